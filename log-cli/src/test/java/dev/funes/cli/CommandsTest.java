@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -332,7 +333,8 @@ class CommandsTest {
   }
 
   private String digest(int node) throws IOException {
-    String line = cli.run("verify", folder(node).toString(), "-f", "json").succeeded().text();
+    copySegment(folder(node));
+    String line = cli.run("verify", directory.toString(), "-f", "json").succeeded().text();
     assertThat(line).contains("\"endOffset\":3", "\"whole\":true");
     return line.replaceFirst("(?s).*\"sha256\":\"([0-9a-f]{64})\".*", "$1");
   }
@@ -350,7 +352,7 @@ class CommandsTest {
   private Path copySegment(Path folder) throws IOException {
     String name = "00000000000000000000.log";
     Path copy = Files.createDirectories(directory.resolve(topic + "-0.1")).resolve(name);
-    return Files.copy(folder.resolve(name), copy);
+    return Files.copy(folder.resolve(name), copy, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static void flipByte(Path file, long position) throws IOException {

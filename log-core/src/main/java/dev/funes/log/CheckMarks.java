@@ -46,6 +46,11 @@ final class CheckMarks {
     }
   }
 
+  /** A batch was found in this unit that was written some time ago. */
+  void found(int unit) {
+    writtenUnit = unit;
+  }
+
   /** A unit was found whole. */
   void checked(int unit, int tick) {
     int[] current = ticks;

@@ -11,8 +11,10 @@ import java.util.Set;
 /**
  * Brings a partition's directory back to what a checkpoint recorded.
  *
- * <p>First everything below the recorded positions is checked, and only then is anything cut or
- * deleted: a log that is refused is left as it was found.
+ * <p>First everything below the recorded positions is checked, and only then is anything deleted: a
+ * log that is refused is left as it was found. What lies behind the last recorded batch stays: the
+ * Raft log may hold entries whose batches a {@link DirectWriter} has put there. It is written over
+ * by whatever else is appended.
  */
 final class LogRecovery {
   private LogRecovery() {}
@@ -69,7 +71,7 @@ final class LogRecovery {
     }
   }
 
-  /** What is not in the checkpoint was created after it, or trimmed before it. */
+  /** What is not in the checkpoint was trimmed before it, or created after it, and then stays. */
   private static void deleteUnlisted(Path directory, PartitionCheckpoint checkpoint)
       throws IOException {
     Set<Path> listed = new HashSet<>();
@@ -79,10 +81,15 @@ final class LogRecovery {
       listed.add(SegmentFiles.indexOf(file));
     }
     for (Path file : SegmentFiles.all(directory)) {
-      if (!listed.contains(file)) {
+      if (!listed.contains(file) && !isLater(file, checkpoint)) {
         Files.delete(file);
       }
     }
+  }
+
+  /** A segment that the log will come to again. Its index is of no use without what it knows. */
+  private static boolean isLater(Path file, PartitionCheckpoint checkpoint) {
+    return SegmentFiles.isLog(file) && SegmentFiles.baseOffset(file) >= checkpoint.endOffset();
   }
 
   private static LogView open(
@@ -93,7 +100,6 @@ final class LogRecovery {
       for (int i = 0; i < walks.size(); i++) {
         SegmentPosition recorded = checkpoint.segments().get(i);
         Path file = SegmentFiles.log(directory, recorded.baseOffset());
-        SegmentFiles.cut(file, recorded.positionBytes());
         segments.add(
             i + 1 < walks.size()
                 ? Segment.openSealed(file, recorded, walks.get(i))
@@ -104,39 +110,6 @@ final class LogRecovery {
       throw e;
     }
     return view(checkpoint.logStartOffset(), checkpoint.endOffset(), segments);
-  }
-
-  /** Everything that is whole from the first segment on; no file is changed. */
-  static LogView readOnly(Path directory) throws IOException {
-    List<Segment> segments = new ArrayList<>();
-    List<Path> files = SegmentFiles.logs(directory);
-    long start = files.isEmpty() ? 0 : SegmentFiles.baseOffset(files.getFirst());
-    long end = start;
-    try {
-      for (Path file : files) {
-        if (SegmentFiles.baseOffset(file) != end) {
-          break; // The segment before it is not whole.
-        }
-        BatchWalk walk = wholeBatches(file);
-        if (walk.position() > 0) {
-          segments.add(Segment.openReadOnly(file, walk));
-          end = walk.nextOffset();
-        }
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      segments.forEach(Segment::close);
-      throw e;
-    }
-    return view(start, end, segments);
-  }
-
-  private static BatchWalk wholeBatches(Path file) throws IOException {
-    try (BatchFile batches = BatchFile.open(file)) {
-      int size = batches.size(Integer.MAX_VALUE);
-      BatchWalk walk = new BatchWalk(batches, size, SegmentFiles.baseOffset(file), true);
-      walk.finish(); // What comes after it is not whole.
-      return walk;
-    }
   }
 
   private static LogView view(long start, long end, List<Segment> segments) {

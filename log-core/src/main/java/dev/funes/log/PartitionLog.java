@@ -25,7 +25,6 @@ public final class PartitionLog implements AutoCloseable {
   private final Path directory;
   private final BatchWriter writer;
   private final OpenFiles files;
-  private final boolean readOnly;
   private final SegmentSync sync;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final long foundEndOffset;
@@ -35,18 +34,12 @@ public final class PartitionLog implements AutoCloseable {
   private volatile boolean closed;
 
   private PartitionLog(
-      Path directory,
-      LogSettings settings,
-      LogView view,
-      BatchWriter writer,
-      OpenFiles files,
-      boolean readOnly) {
+      Path directory, LogSettings settings, LogView view, BatchWriter writer, OpenFiles files) {
     this.directory = directory;
     this.settings = settings;
     this.view = view;
     this.writer = writer;
     this.files = files;
-    this.readOnly = readOnly;
     this.sync = new SegmentSync(directory, this::view, files);
     this.foundEndOffset = view.endOffset();
   }
@@ -80,16 +73,16 @@ public final class PartitionLog implements AutoCloseable {
   public record TimestampHit(long offset, long timestampMillis) {}
 
   /**
-   * An empty log from offset 0. The directory is created; segments that lie in it already are
-   * deleted.
+   * An empty log from offset 0. The directory is created when it is not there; a file that lies in
+   * it already is written over when the log comes to that segment.
    */
   public static PartitionLog create(Path directory, LogSettings settings) throws IOException {
     return restore(directory, settings, PartitionCheckpoint.EMPTY);
   }
 
   /**
-   * Goes back to what a checkpoint recorded: what is beyond it is cut off, segments that it does
-   * not list are deleted.
+   * Goes back to what a checkpoint recorded. What was trimmed before it is deleted; what lies
+   * beyond it stays, for {@link #appendWritten}, and is written over by {@link #append}.
    *
    * @throws CorruptLogException when what the checkpoint recorded is not whole; nothing was changed
    *     then
@@ -119,21 +112,7 @@ public final class PartitionLog implements AutoCloseable {
       OpenFiles files)
       throws IOException {
     LogView view = LogRecovery.restore(directory, settings, checkpoint, verification);
-    return new PartitionLog(directory, settings, view, writer, files, false);
-  }
-
-  /**
-   * Opens a log that no node has open, for tools: all batches that are whole, from the first
-   * segment up to the first damage. Writes nothing.
-   */
-  public static PartitionLog openReadOnly(Path directory) throws IOException {
-    return new PartitionLog(
-        directory,
-        LogSettings.DEFAULTS,
-        LogRecovery.readOnly(directory),
-        BatchWriter.TO_CHANNEL,
-        new OpenFiles(OpenFiles.FILES_MIN),
-        true);
+    return new PartitionLog(directory, settings, view, writer, files);
   }
 
   /**
@@ -146,7 +125,6 @@ public final class PartitionLog implements AutoCloseable {
    * @throws IOException when the disk is full or fails; nothing was published then
    */
   public long append(ByteBuffer batch, int leaderEpoch, long nowMillis) throws IOException {
-    requireWritable();
     RecordBatch header = RecordBatch.at(batch, batch.position());
     LogView now = view;
     long offset = now.endOffset();
@@ -154,42 +132,119 @@ public final class PartitionLog implements AutoCloseable {
     Segment active = now.last();
     List<Segment> segments = now.segments();
     if (active == null
-        || active.isFull(settings, size, offset + header.lastOffsetDelta(), nowMillis)) {
+        || active.isFull(
+            settings, active.position(), size, offset + header.lastOffsetDelta(), nowMillis)) {
       active = roll(batch, header, offset, leaderEpoch, nowMillis);
-      segments = new ArrayList<>(segments);
-      segments.add(active);
-      segments = List.copyOf(segments);
+      segments = with(segments, active);
     } else {
       active.append(batch, header, offset, leaderEpoch, nowMillis, files, writer);
     }
-    long end = offset + header.lastOffsetDelta() + 1;
-    view = new LogView(now.startOffset(), end, segments, active.position());
+    publish(now.startOffset(), offset + header.lastOffsetDelta() + 1, segments, active);
+    return offset;
+  }
+
+  /** Where the log ends in its last segment; null when it has none. Any thread. */
+  public @Nullable AppendPlace endPlace() {
+    LogView now = view;
+    Segment active = now.last();
+    return active == null ? null : new AppendPlace(active.baseOffset(), now.lastPosition());
+  }
+
+  /**
+   * Whether batches go into the segment of this place, which is the last one or will be. Any
+   * thread.
+   *
+   * @param bytes of all of them
+   * @param lastOffset of the last record in them
+   */
+  public boolean fits(AppendPlace place, int bytes, long lastOffset, long nowMillis) {
+    Segment active = view.last();
+    if (active == null || active.baseOffset() < place.segment()) {
+      return (long) place.position() + bytes <= settings.segmentBytes(); // Not there yet.
+    }
+    return active.baseOffset() == place.segment()
+        && !active.isFull(settings, place.position(), bytes, lastOffset, nowMillis);
+  }
+
+  /** Whether batches of this log lie in this place. Any thread. */
+  public boolean isTaken(AppendPlace place) {
+    LogView now = view;
+    for (int i = now.segments().size() - 1; i >= 0; i--) {
+      long baseOffset = now.segments().get(i).baseOffset();
+      if (baseOffset <= place.segment()) {
+        return baseOffset == place.segment() && place.position() < now.endPosition(i);
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Appends a committed batch that a {@link DirectWriter} has put in its place, header and all.
+   * Begins a segment when the place does. Apply thread only.
+   *
+   * @param header of the batch, as it lies there; its offset is where the log ends
+   * @param isNew whether this process has written it: else it is checked before it is read
+   * @return false when the log goes on in another place: the batch has to be copied there, by
+   *     {@link #append}
+   * @throws IOException when the disk is full or fails; nothing was published then
+   */
+  public boolean appendWritten(AppendPlace place, RecordBatch header, long nowMillis, boolean isNew)
+      throws IOException {
+    LogView now = view;
+    Segment active = now.last();
+    List<Segment> segments = now.segments();
+    if (place.equals(new AppendPlace(header.baseOffset(), 0))) {
+      Segment next = begin(header.baseOffset(), header.sizeBytes(), nowMillis);
+      seal(active);
+      active = next;
+      segments = with(segments, next);
+    } else if (active == null || !place.equals(endPlace())) {
+      return false;
+    }
+    active.appendWritten(header, nowMillis, isNew);
+    publish(now.startOffset(), header.nextOffset(), segments, active);
+    return true;
+  }
+
+  private static List<Segment> with(List<Segment> segments, Segment next) {
+    List<Segment> more = new ArrayList<>(segments);
+    more.add(next);
+    return List.copyOf(more);
+  }
+
+  private void publish(long startOffset, long endOffset, List<Segment> segments, Segment active) {
+    view = new LogView(startOffset, endOffset, segments, active.position());
     for (Runnable listener : listeners) {
       listener.run();
     }
-    return offset;
   }
 
   /** A new segment that begins with the batch; the full one is sealed only when that succeeded. */
   private Segment roll(
       ByteBuffer batch, RecordBatch header, long offset, int leaderEpoch, long nowMillis)
       throws IOException {
-    sync.directoryChanges();
-    Path file = SegmentFiles.log(directory, offset);
-    Segment next = Segment.create(file, settings.segmentBytes(), batch.remaining(), nowMillis);
+    Segment next = begin(offset, batch.remaining(), nowMillis);
     try {
       next.append(batch, header, offset, leaderEpoch, nowMillis, files, writer);
-      Segment full = view.last();
-      if (full != null) {
-        full.seal();
-        files.close(full);
-      }
+      seal(view.last());
       return next;
     } catch (IOException e) {
       files.close(next);
       next.close();
-      next.deleteFiles(); // Nobody has seen it.
       throw e;
+    }
+  }
+
+  private Segment begin(long offset, int bytes, long nowMillis) throws IOException {
+    sync.directoryChanges();
+    Path file = SegmentFiles.log(directory, offset);
+    return Segment.create(file, settings.segmentBytes(), bytes, nowMillis);
+  }
+
+  private void seal(@Nullable Segment full) throws IOException {
+    if (full != null) {
+      full.seal();
+      files.close(full);
     }
   }
 
@@ -272,7 +327,6 @@ public final class PartitionLog implements AutoCloseable {
    * them is durable.
    */
   public void trimBefore(long startOffset) throws IOException {
-    requireWritable();
     LogView now = view;
     long start = Math.min(startOffset, now.endOffset());
     if (start <= now.startOffset()) {
@@ -290,6 +344,10 @@ public final class PartitionLog implements AutoCloseable {
 
   /** Other limits from now on. Apply thread only. */
   public void alter(LogSettings changed) {
+    Segment active = view.last();
+    if (active != null) {
+      active.grow(changed.segmentBytes());
+    }
     settings = changed;
   }
 
@@ -384,11 +442,5 @@ public final class PartitionLog implements AutoCloseable {
   /** Whether the log was closed: it was dropped, left this node, or another one took its place. */
   public boolean isClosed() {
     return closed;
-  }
-
-  private void requireWritable() {
-    if (readOnly) {
-      throw new IllegalStateException(directory + " was opened to be read only");
-    }
   }
 }

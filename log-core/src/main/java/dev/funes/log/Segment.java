@@ -67,10 +67,15 @@ final class Segment {
     this.askedBytes = found.position();
   }
 
-  /** A new segment for at least one batch of {@code bytesNeeded}. */
+  /**
+   * A new segment for at least one batch of {@code bytesNeeded}. Its file may be there, with
+   * batches that a {@link DirectWriter} has written behind the first one.
+   */
   static Segment create(Path file, int segmentBytes, int bytesNeeded, long nowMillis)
       throws IOException {
-    Files.createFile(file); // An existing file is a bug: it was not deleted at restore.
+    if (!Files.exists(file)) {
+      Files.createFile(file);
+    }
     BatchWalk nothing = BatchWalk.ofNothing(SegmentFiles.baseOffset(file));
     Segment segment = new Segment(file, Math.max(segmentBytes, bytesNeeded), true, nothing);
     segment.firstAppendMillis = nowMillis;
@@ -78,7 +83,7 @@ final class Segment {
     return segment;
   }
 
-  /** The last segment of a restored log, after it was cut to what the walk found in it. */
+  /** The last segment of a restored log; appends go on behind what the walk found in it. */
   static Segment reopen(Path file, int segmentBytes, SegmentPosition recorded, BatchWalk found) {
     return new Segment(file, Math.max(segmentBytes, found.position()), true, found)
         .restored(recorded);
@@ -95,23 +100,26 @@ final class Segment {
     return segment;
   }
 
-  /** A segment that is only looked at: no file is written. */
-  static Segment openReadOnly(Path file, BatchWalk found) {
-    return new Segment(file, found.position(), false, found);
-  }
-
   private Segment restored(SegmentPosition recorded) {
     firstAppendMillis = recorded.firstAppendMillis();
     lastAppendMillis = recorded.lastAppendMillis();
     return this;
   }
 
-  /** Whether one more batch has no place; a segment never passes the size it was created with. */
-  boolean isFull(LogSettings limits, int batchBytes, long lastOffset, long nowMillis) {
-    long end = (long) position + batchBytes;
-    return end > Math.min(mapping.capacityBytes(), limits.segmentBytes())
+  /**
+   * Whether one more batch has no place. Says the same on every replica and after every start: a
+   * {@link DirectWriter} writes where the leader's log ends.
+   */
+  boolean isFull(LogSettings limits, int at, int batchBytes, long lastOffset, long nowMillis) {
+    long end = (long) at + batchBytes;
+    return end > limits.segmentBytes()
         || lastOffset - baseOffset > Integer.MAX_VALUE
         || isOlderThan(limits.segmentMillis(), nowMillis);
+  }
+
+  /** It may become so large from now on. */
+  void grow(int segmentBytes) {
+    mapping.grow(segmentBytes);
   }
 
   boolean isOlderThan(long ageMillis, long nowMillis) {
@@ -139,7 +147,7 @@ final class Segment {
         batch.slice(batch.position() + RecordBatch.HEADER_BYTES, size - RecordBatch.HEADER_BYTES);
     synchronized (mapping) {
       int at = position;
-      FileChannel out = files.of(this);
+      FileChannel out = files.of(this).position(at);
       try {
         writer.write(out, new ByteBuffer[] {stamped, records});
       } catch (IOException e) {
@@ -157,6 +165,26 @@ final class Segment {
     writeBack(WriteBack.PIECE_BYTES);
   }
 
+  /** As {@link PartitionLog#appendWritten}, at the segment's end. */
+  void appendWritten(RecordBatch header, long nowMillis, boolean isNew) {
+    OffsetIndex growing = Objects.requireNonNull(index, "expected a segment that is not sealed");
+    synchronized (mapping) {
+      writeBack(1); // What is before it; the batch itself is on the disk.
+      epochs.add(header.baseOffset(), header.leaderEpoch());
+      growing.add((int) (header.baseOffset() - baseOffset), position, maxTimestampMillis);
+      headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
+      position += header.sizeBytes();
+      askedBytes = position;
+    }
+    if (isNew) {
+      marks.written(growing.count());
+    } else {
+      marks.found(growing.count());
+    }
+    maxTimestampMillis = Math.max(maxTimestampMillis, header.maxTimestamp());
+    lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
+  }
+
   /** Has what was appended brought to the disk, when it is as much as that. Apply thread only. */
   private void writeBack(int bytesMin) {
     if (position - askedBytes >= bytesMin) {
@@ -165,18 +193,16 @@ final class Segment {
     }
   }
 
-  /** Nothing more is appended: moves the index from memory to its file. */
+  /**
+   * Nothing more is appended: moves the index from memory to its file. What lies behind the last
+   * batch stays: a {@link DirectWriter} may have put batches there that go on in the next segment.
+   */
   void seal() throws IOException {
     OffsetIndex grown = index;
     if (grown == null) {
       return;
     }
     writeBack(1);
-    synchronized (mapping) {
-      if (Files.exists(file)) { // Else it was deleted, and there is nothing but to repair it.
-        SegmentFiles.cut(file, position); // A write that failed may have left something behind it.
-      }
-    }
     grown.save(SegmentFiles.indexOf(file), indexFooter());
     index = null;
   }
@@ -352,21 +378,28 @@ final class Segment {
           || whole.headersCrc() != (int) headersCrc.getValue()) {
         return false;
       }
-      try {
-        whole.force();
-        Files.move(whole.path(), file, StandardCopyOption.ATOMIC_MOVE);
-        Path directory = file.toAbsolutePath().getParent();
-        if (directory != null) {
-          SegmentFiles.syncDirectory(directory);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(file + " could not be replaced durably", e);
+      synchronized (SegmentFiles.lengthLock(file)) {
+        whole.addUncommitted(files.of(this));
+        moveHere(whole);
       }
       files.close(this);
       mapping.fileChanged();
       loadedIndex = null;
       marks.clear();
       return true;
+    }
+  }
+
+  private void moveHere(SegmentRewrite whole) {
+    try {
+      whole.force();
+      Files.move(whole.path(), file, StandardCopyOption.ATOMIC_MOVE);
+      Path directory = file.toAbsolutePath().getParent();
+      if (directory != null) {
+        SegmentFiles.syncDirectory(directory);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(file + " could not be replaced durably", e);
     }
   }
 

@@ -1,18 +1,31 @@
 package dev.funes.log;
 
-import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks segment files offline, for people who want to see what is in them and whether it is whole.
  */
 public final class SegmentDump {
-  private SegmentDump() {}
+  private static final long NONE = -1;
+
+  private final @Nullable PartitionCheckpoint checkpoint;
+  private final Consumer<Finding> visitor;
+  private long nextOffset = NONE;
+
+  private SegmentDump(@Nullable PartitionCheckpoint checkpoint, Consumer<Finding> visitor) {
+    this.checkpoint = checkpoint;
+    this.visitor = visitor;
+  }
 
   /** What was found at one position of a segment file. */
   public sealed interface Finding {
@@ -26,8 +39,11 @@ public final class SegmentDump {
      * A whole batch with a right checksum that goes on where the one before ended.
      *
      * @param batch its bytes, from position 0; readable during the visit only
+     * @param inCheckpoint false for one behind the checkpoint: the node knows more of it than its
+     *     segments do, and it may never have been committed
      */
-    record Whole(Path file, long position, ByteBuffer batch) implements Finding {}
+    record Whole(Path file, long position, ByteBuffer batch, boolean inCheckpoint)
+        implements Finding {}
 
     /**
      * Bytes that are no such batch, or a gap before the file; nothing behind them in the file is
@@ -35,57 +51,115 @@ public final class SegmentDump {
      */
     record Damaged(Path file, long position, String problem) implements Finding {}
 
-    /** The rest of the file is there but was never written. */
+    /** The rest of the file is no part of the log. */
     record Unused(Path file, long position, long bytes) implements Finding {}
-  }
-
-  /** The segment files of a partition's directory, in offset order. */
-  public static List<Path> segmentFiles(Path partitionDirectory) throws IOException {
-    return SegmentFiles.logs(partitionDirectory);
   }
 
   /**
    * Shows every batch of a segment file, or of all segments of a partition's directory in order, to
    * the visitor.
+   *
+   * @param checkpoint the newest one of the node whose files they are: what it lists has to be
+   *     there. What lies behind that is shown as far as it goes on, and the rest is unused, for
+   *     batches are written before they are committed. Null when there is none to ask, as for a
+   *     copy of a file: then all of it has to be whole
    */
-  public static void walk(Path fileOrDirectory, Consumer<Finding> visitor) throws IOException {
-    if (!Files.isDirectory(fileOrDirectory)) {
-      walkFile(fileOrDirectory, visitor);
+  public static void walk(
+      Path fileOrDirectory, @Nullable PartitionCheckpoint checkpoint, Consumer<Finding> visitor)
+      throws IOException {
+    SegmentDump dump = new SegmentDump(checkpoint, visitor);
+    if (Files.isDirectory(fileOrDirectory)) {
+      for (Part part : dump.parts(fileOrDirectory)) {
+        dump.walk(part);
+      }
       return;
     }
-    long expected = -1;
-    for (Path file : segmentFiles(fileOrDirectory)) {
-      long baseOffset = SegmentFiles.baseOffset(file);
-      if (expected >= 0 && baseOffset != expected) {
-        visitor.accept(
-            new Finding.Damaged(
-                file,
-                0,
-                "the segment before ends before offset " + expected + ", not " + baseOffset));
+    long baseOffset = SegmentFiles.baseOffset(fileOrDirectory);
+    for (Part part : dump.parts(fileOrDirectory.resolveSibling(""))) {
+      if (part.baseOffset == baseOffset) {
+        dump.walk(part);
+        return;
       }
-      expected = walkFile(file, visitor);
+    }
+    visitor.accept(new Finding.Unused(fileOrDirectory, 0, Files.size(fileOrDirectory)));
+  }
+
+  /**
+   * A segment file that belongs to the log.
+   *
+   * @param listedBytes how much of it the checkpoint lists
+   * @param endOffset where the next one begins
+   */
+  private record Part(Path file, long baseOffset, int listedBytes, long endOffset) {}
+
+  private List<Part> parts(Path directory) throws IOException {
+    NavigableMap<Long, Integer> listedBytes = new TreeMap<>();
+    for (Path file : SegmentFiles.logs(directory)) {
+      long baseOffset = SegmentFiles.baseOffset(file);
+      if (checkpoint == null || baseOffset >= checkpoint.endOffset()) {
+        listedBytes.put(baseOffset, 0); // Others were trimmed, and are about to be deleted.
+      }
+    }
+    if (checkpoint != null) {
+      for (SegmentPosition each : checkpoint.segments()) {
+        listedBytes.put(each.baseOffset(), each.positionBytes());
+      }
+    }
+    List<Part> parts = new ArrayList<>();
+    listedBytes.forEach(
+        (baseOffset, bytes) -> {
+          Long next = listedBytes.higherKey(baseOffset);
+          Path file = SegmentFiles.log(directory, baseOffset);
+          parts.add(new Part(file, baseOffset, bytes, next == null ? Long.MAX_VALUE : next));
+        });
+    return parts;
+  }
+
+  private void walk(Part part) throws IOException {
+    boolean isLater = checkpoint != null && part.listedBytes == 0;
+    if (nextOffset != NONE && nextOffset != part.baseOffset) {
+      if (isLater) {
+        visitor.accept(new Finding.Unused(part.file, 0, Files.size(part.file)));
+        return;
+      }
+      damaged(
+          part,
+          0,
+          "the segment before ends before offset " + nextOffset + ", not " + part.baseOffset);
+    }
+    try (BatchFile batches = BatchFile.open(part.file)) {
+      walk(part, batches, batches.size(Integer.MAX_VALUE));
+    } catch (NoSuchFileException e) {
+      damaged(part, 0, "the file is missing");
+      nextOffset = NONE;
     }
   }
 
-  /** Returns the offset after the last whole batch. */
-  private static long walkFile(Path file, Consumer<Finding> visitor) throws IOException {
-    try (BatchFile batches = BatchFile.open(file)) {
-      int size = batches.size(Integer.MAX_VALUE);
-      BatchWalk walk = new BatchWalk(batches, size, SegmentFiles.baseOffset(file), true);
-      while (!walk.atLimit()) {
-        int position = walk.position();
-        String problem = walk.problem();
-        if (problem != null) {
-          visitor.accept(
-              batches.isZero(position, size)
-                  ? new Finding.Unused(file, position, size - position)
-                  : new Finding.Damaged(file, position, problem));
-          break;
-        }
-        RecordBatch batch = walk.advance();
-        visitor.accept(new Finding.Whole(file, position, batch.bytes()));
+  private void walk(Part part, BatchFile batches, int size) throws IOException {
+    BatchWalk walk = new BatchWalk(batches, size, part.baseOffset, true);
+    String problem = null;
+    while (!walk.atLimit() && walk.nextOffset() < part.endOffset) {
+      int position = walk.position();
+      problem = walk.problem();
+      if (problem != null) {
+        break;
       }
-      return walk.nextOffset();
+      boolean inCheckpoint = checkpoint == null || position < part.listedBytes;
+      ByteBuffer batch = walk.advance().bytes();
+      visitor.accept(new Finding.Whole(part.file, position, batch, inCheckpoint));
     }
+    nextOffset = walk.nextOffset();
+    int end = walk.position();
+    if (end < part.listedBytes) {
+      damaged(part, end, problem != null ? problem : "the file ends at byte " + size);
+    } else if (checkpoint == null && problem != null && !batches.isZero(end, size)) {
+      damaged(part, end, problem);
+    } else if (end < size) {
+      visitor.accept(new Finding.Unused(part.file, end, size - end));
+    }
+  }
+
+  private void damaged(Part part, long position, String problem) {
+    visitor.accept(new Finding.Damaged(part.file, position, problem));
   }
 }

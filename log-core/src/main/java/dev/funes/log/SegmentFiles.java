@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,21 @@ final class SegmentFiles {
   private static final String INDEX = ".index";
   private static final int DIGITS = 20;
 
+  private static final Object[] LENGTH_LOCKS = new Object[64];
+
+  static {
+    Arrays.setAll(LENGTH_LOCKS, _ -> new Object());
+  }
+
   private SegmentFiles() {}
+
+  /**
+   * Held by whoever writes to a file ahead of its {@link Segment}, and by whoever makes it shorter
+   * or puts another one in its place.
+   */
+  static Object lengthLock(Path log) {
+    return LENGTH_LOCKS[Math.floorMod(log.hashCode(), LENGTH_LOCKS.length)];
+  }
 
   static Path log(Path directory, long baseOffset) {
     String digits = Long.toString(baseOffset);
@@ -40,10 +55,14 @@ final class SegmentFiles {
     return Long.parseLong(name.substring(0, DIGITS));
   }
 
+  static boolean isLog(Path file) {
+    return file.getFileName().toString().endsWith(LOG);
+  }
+
   /** The log files of a directory in offset order. */
   static List<Path> logs(Path directory) throws IOException {
     return all(directory).stream()
-        .filter(file -> file.getFileName().toString().endsWith(LOG))
+        .filter(SegmentFiles::isLog)
         .sorted(Comparator.comparingLong(SegmentFiles::baseOffset))
         .toList();
   }

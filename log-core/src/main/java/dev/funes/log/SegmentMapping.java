@@ -45,7 +45,7 @@ final class SegmentMapping {
   }
 
   private final Path file;
-  private final int capacityBytes;
+  private volatile int capacityBytes;
   private final boolean growing;
   private volatile @Nullable Mapped mapped;
   private volatile @Nullable Mapped former; // Of a file that is not there any more.
@@ -58,10 +58,6 @@ final class SegmentMapping {
     this.file = file;
     this.capacityBytes = capacityBytes;
     this.growing = growing;
-  }
-
-  int capacityBytes() {
-    return capacityBytes;
   }
 
   /** The mapping; throws IllegalStateException when the segment is closed. */
@@ -79,20 +75,31 @@ final class SegmentMapping {
       throw new IllegalStateException(file + " is closed");
     }
     Arena arena = Arena.ofShared();
-    try (FileChannel channel =
-        growing
-            ? FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)
-            : FileChannel.open(file, StandardOpenOption.READ)) {
-      long length = channel.size();
-      now = new Mapped(arena, channel.map(MapMode.READ_ONLY, 0, capacityBytes, arena));
-      if (growing) {
-        channel.truncate(length); // Mapping made the file as long as the mapping.
-      }
+    try {
+      now = new Mapped(arena, growing ? mapGrowing(arena) : map(arena));
       mapped = now;
       return now;
     } catch (IOException | RuntimeException | Error e) {
       arena.close();
       throw e;
+    }
+  }
+
+  private MemorySegment map(Arena arena) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      return channel.map(MapMode.READ_ONLY, 0, capacityBytes, arena);
+    }
+  }
+
+  private MemorySegment mapGrowing(Arena arena) throws IOException {
+    synchronized (SegmentFiles.lengthLock(file)) {
+      try (FileChannel channel =
+          FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        long length = channel.size();
+        MemorySegment memory = channel.map(MapMode.READ_ONLY, 0, capacityBytes, arena);
+        channel.truncate(length); // Mapping made the file as long as the mapping.
+        return memory;
+      }
     }
   }
 
@@ -119,8 +126,8 @@ final class SegmentMapping {
   }
 
   /**
-   * Another file has the name now: who comes next maps that one. Who reads the old one may go on;
-   * it is let go with the next {@link #release} or {@link #close}.
+   * Another file has the name now, or a longer one: who comes next maps that one. Who reads the old
+   * one may go on; it is let go with the next {@link #release} or {@link #close}.
    */
   synchronized void fileChanged() {
     Mapped now = mapped;
@@ -128,6 +135,14 @@ final class SegmentMapping {
       closeFormer(); // Seldom does a file change twice; whoever reads that one has to come again.
       former = now;
       mapped = null;
+    }
+  }
+
+  /** The file may become so long from now on; it never may less than before. */
+  synchronized void grow(int bytes) {
+    if (growing && bytes > capacityBytes) {
+      capacityBytes = bytes;
+      fileChanged();
     }
   }
 

@@ -7,6 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,6 +23,10 @@ final class SegmentRewrite implements AutoCloseable {
   private int end;
   private final Pace pace;
   private final CRC32C headers = new CRC32C();
+
+  /** What another replica has sent and was not needed so far: the next damage may be near. */
+  private final Deque<RecordBatch> others = new ArrayDeque<>();
+
   private int position;
   private long offset;
   private int fetched;
@@ -75,7 +82,8 @@ final class SegmentRewrite implements AutoCloseable {
       if (isWhole(old)) {
         add(old.batch());
       } else {
-        addFrom(source, old);
+        add(fetch(source));
+        fetched++;
       }
     }
   }
@@ -93,27 +101,37 @@ final class SegmentRewrite implements AutoCloseable {
     pace.spent(batch.sizeBytes());
   }
 
-  /** Takes over batches until the ones that are here are whole again. */
-  private void addFrom(BatchSource source, BatchFile old) throws IOException, InterruptedException {
+  /** The batch at the offset, as another replica has it. */
+  private RecordBatch fetch(BatchSource source) throws IOException, InterruptedException {
+    while (!others.isEmpty() && others.getFirst().baseOffset() < offset) {
+      others.removeFirst();
+    }
+    if (others.isEmpty()) {
+      others.addAll(split(source.batchesFrom(offset)));
+    }
+    RecordBatch batch = others.removeFirst();
+    String problem =
+        batch.sizeBytes() > end - position
+            ? "it is longer than what is missing"
+            : BatchFile.problem(batch, offset, epochs);
+    if (problem != null) {
+      throw new IOException(
+          "the batch of another replica at offset " + offset + " does not fit: " + problem);
+    }
+    return batch;
+  }
+
+  private static List<RecordBatch> split(ByteBuffer batches) throws IOException {
+    String problem = "there are none";
     try {
-      for (RecordBatch batch : RecordBatch.split(source.batchesFrom(offset))) {
-        String problem =
-            batch.sizeBytes() > end - position
-                ? "it is longer than what is missing"
-                : BatchFile.problem(batch, offset, epochs);
-        if (problem != null) {
-          throw new IOException(
-              "the batch of another replica at offset " + offset + " does not fit: " + problem);
-        }
-        add(batch);
-        fetched++;
-        if (position == end || isWhole(old)) {
-          return;
-        }
+      List<RecordBatch> split = RecordBatch.split(batches);
+      if (!split.isEmpty()) {
+        return split;
       }
     } catch (InvalidBatchException e) {
-      throw new IOException("another replica sent no batches: " + e.getMessage(), e);
+      problem = e.getMessage();
     }
+    throw new IOException("another replica sent no batches: " + problem);
   }
 
   /** Copies what was appended behind the end meanwhile; false when that is damaged as well. */
@@ -138,6 +156,18 @@ final class SegmentRewrite implements AutoCloseable {
     write(tail, position);
     position = newEnd;
     return true;
+  }
+
+  /** Copies what a {@link DirectWriter} has written behind the last batch. */
+  void addUncommitted(FileChannel in) throws IOException {
+    long at = position;
+    while (at < in.size()) {
+      long copied = in.transferTo(at, in.size() - at, out.position(at));
+      if (copied == 0) {
+        return;
+      }
+      at += copied;
+    }
   }
 
   private void write(ByteBuffer bytes, int at) throws IOException {

@@ -193,8 +193,10 @@ final class SegmentSync {
   void deleteRetired(PartitionCheckpoint durable) throws IOException {
     for (Iterator<Segment> segments = retired.iterator(); segments.hasNext(); ) {
       Segment segment = segments.next();
+      // A later one than the checkpoint knows is needed by a start that goes back to it.
       boolean needed =
-          durable.segments().stream().anyMatch(s -> s.baseOffset() == segment.baseOffset());
+          segment.baseOffset() >= durable.endOffset()
+              || durable.segments().stream().anyMatch(s -> s.baseOffset() == segment.baseOffset());
       if (!needed && close(segment)) {
         segment.deleteFiles();
         segments.remove();

@@ -3,6 +3,7 @@ package dev.funes.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.record.Compression;
+import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,6 +21,16 @@ final class Batches {
       builder.append(timestampMillis, null, value.getBytes(UTF_8), List.of());
     }
     return builder.build();
+  }
+
+  /** The batch as a leader puts it into a segment: with offset and leader epoch. */
+  static ByteBuffer stamped(ByteBuffer batch, long baseOffset, int leaderEpoch) {
+    ByteBuffer stamped = ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
+    return stamped.put(
+        0,
+        RecordBatch.at(batch, batch.position()).stampedHeader(baseOffset, leaderEpoch),
+        0,
+        RecordBatch.HEADER_BYTES);
   }
 
   /** One batch with a record for each timestamp. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.funes.log.PartitionLog.Fetch;
+import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -299,6 +300,34 @@ class LogScrubTest {
     }
     assertThat(log.digest()).isEqualTo(peer.digest());
     log.force();
+  }
+
+  @Test
+  void asksOtherReplicasOnceForManyBatches() throws Exception {
+    long base = scrub.segments().getFirst();
+    Path file = SegmentFiles.log(parent.resolve("log"), base);
+    ByteBuffer all = fromPeer(base);
+    int position = 0;
+    int damaged = 0;
+    for (RecordBatch batch : RecordBatch.split(all)) {
+      if (damaged == 0 || position % 2 == 0) {
+        flip(file, position + RecordBatch.HEADER_BYTES);
+        damaged++;
+      }
+      position += batch.sizeBytes();
+    }
+    int[] questions = new int[1];
+    BatchSource counted =
+        offset -> {
+          questions[0]++;
+          return fromPeer(offset);
+        };
+
+    assertThat(repair(base, counted)).isEqualTo(new SegmentRepair.Done(damaged, position));
+
+    assertThat(damaged).isGreaterThan(1);
+    assertThat(questions[0]).isEqualTo(1);
+    assertThat(log.digest()).isEqualTo(peer.digest());
   }
 
   @Test

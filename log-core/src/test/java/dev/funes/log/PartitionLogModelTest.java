@@ -8,6 +8,7 @@ import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ class PartitionLogModelTest {
 
     private final Path directory;
     private final Random random;
+    private final DirectWriter direct = new DirectWriter();
     private PartitionLog log;
     private long nowMillis = 1_000_000;
     private Model model = new Model(List.of(), 0, 0);
@@ -91,18 +93,41 @@ class PartitionLogModelTest {
       List<Written> records = new ArrayList<>(model.records);
       long base = model.endOffset;
       if (padding > 0) {
-        assertThat(log.append(Batches.ofBytes(timestamps[0], padding), 1, nowMillis))
-            .isEqualTo(base);
+        append(Batches.ofBytes(timestamps[0], padding), 1);
         records.add(new Written(base, base, base + 1, timestamps[0]));
         model = new Model(records, model.startOffset, base + 1);
         return;
       }
-      assertThat(log.append(Batches.at(timestamps), 1, nowMillis)).isEqualTo(base);
+      append(Batches.at(timestamps), timestamps.length);
       long next = base + timestamps.length;
       for (int i = 0; i < timestamps.length; i++) {
         records.add(new Written(base + i, base, next, timestamps[i]));
       }
       model = new Model(records, model.startOffset, next);
+    }
+
+    /** The way of a small batch, or that of a large one, which is in its place before. */
+    private void append(ByteBuffer batch, int records) throws IOException {
+      AppendPlace end = log.endPlace();
+      if (random.nextBoolean()) {
+        assertThat(log.append(batch, 1, nowMillis)).isEqualTo(model.endOffset);
+        return;
+      }
+      long last = model.endOffset + records - 1;
+      AppendPlace place =
+          end == null
+                  || !log.fits(end, batch.remaining(), last, nowMillis)
+                  || random.nextInt(20) == 0
+              ? new AppendPlace(model.endOffset, 0)
+              : end;
+      ByteBuffer stamped = Batches.stamped(batch, model.endOffset, 1);
+      direct.write(directory, place, stamped);
+      if (random.nextInt(4) == 0) {
+        fetch(); // Whoever maps the file leaves what lies behind the end.
+      }
+      direct.force();
+      RecordBatch header = RecordBatch.headerAt(stamped, 0);
+      assertThat(log.appendWritten(place, header, nowMillis, random.nextBoolean())).isTrue();
     }
 
     private void trim(long offset) throws IOException {
@@ -215,7 +240,8 @@ class PartitionLogModelTest {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
+      direct.close();
       log.close();
     }
   }

@@ -171,14 +171,15 @@ class PartitionLogTest {
           .isInstanceOf(IOException.class);
 
       assertThat(log.endOffset()).isEqualTo(1);
-      assertThat(files()).filteredOn(file -> file.toString().endsWith(".log")).hasSize(1);
+      assertThat(log.segmentCount()).isEqualTo(1);
 
       full[0] = false;
-      log.append(Batches.of(1, "c"), 1, 0);
-      Fetch.Batches fetched = (Fetch.Batches) log.fetch(0, MIB);
+      log.append(Batches.of(1, "c"), 1, SEGMENT_MILLIS);
+      assertThat(log.segmentCount()).as("the file of the roll that failed is used").isEqualTo(2);
+      Fetch.Batches fetched = (Fetch.Batches) log.fetch(1, MIB);
       assertThat(RecordBatch.split(fetched.bytes()))
           .extracting(RecordBatch::baseOffset)
-          .containsExactly(0L, 1L);
+          .containsExactly(1L);
     }
   }
 
@@ -222,7 +223,9 @@ class PartitionLogTest {
     try (PartitionLog restored = PartitionLog.restore(directory(), SMALL, empty)) {
       assertThat(restored.logStartOffset()).isEqualTo(2);
       assertThat(restored.endOffset()).isEqualTo(2);
-      assertThat(files()).isEmpty();
+      assertThat(files())
+          .as("what the log will come to again stays, what was trimmed goes")
+          .containsExactly(SegmentFiles.log(directory(), 2));
     }
   }
 
@@ -363,26 +366,6 @@ class PartitionLogTest {
     assertThat(log.logStartOffset()).isZero();
     assertThat(log.endOffset()).isEqualTo(1);
     assertThat(directory()).doesNotExist();
-  }
-
-  @Test
-  void readsOfflineWhatIsWholeAndWritesNothing() throws IOException {
-    try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
-      log.append(Batches.of(1, "a"), 1, 0);
-      log.append(Batches.of(1, "b"), 1, SEGMENT_MILLIS);
-      log.append(Batches.of(1, "c"), 1, SEGMENT_MILLIS);
-    }
-    List<Path> before = files();
-
-    try (PartitionLog log = PartitionLog.openReadOnly(directory())) {
-      assertThat(log.logStartOffset()).isZero();
-      assertThat(log.endOffset()).isEqualTo(3);
-      assertThat(((Fetch.Batches) log.fetch(2, MIB)).nextOffset()).isEqualTo(3);
-      assertThatThrownBy(() -> log.append(Batches.of(1, "d"), 1, 0))
-          .isInstanceOf(IllegalStateException.class);
-    }
-
-    assertThat(files()).isEqualTo(before);
   }
 
   private List<Path> files() throws IOException {

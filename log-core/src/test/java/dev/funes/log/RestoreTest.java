@@ -1,15 +1,11 @@
 package dev.funes.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.funes.log.SegmentDump.Finding;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,41 +183,6 @@ class RestoreTest {
       }
       assertThat(Files.readAllBytes(index)).as("byte %d", at).isEqualTo(right);
     }
-  }
-
-  @Test
-  void showsEveryBatchAndWhereDamageBegins() throws IOException {
-    assertThat(findings(original))
-        .extracting(finding -> finding.getClass().getSimpleName())
-        .containsExactly("Whole", "Whole", "Whole", "Whole", "Whole");
-
-    try (RandomAccessFile last =
-        new RandomAccessFile(SegmentFiles.logs(original).getLast().toFile(), "rw")) {
-      last.setLength(last.length() + 100_001); // As a crash leaves it while it is mapped.
-    }
-    assertThat(findings(original).getLast()).isInstanceOf(Finding.Unused.class);
-
-    Path file = SegmentFiles.log(original, 0);
-    flip(file, 70);
-
-    List<Finding> damaged = findings(file);
-    assertThat(damaged).singleElement().isInstanceOf(Finding.Damaged.class);
-    assertThat(findings(original).get(1))
-        .as("the next segment does not go on where the whole batches ended")
-        .isInstanceOf(Finding.Damaged.class);
-  }
-
-  private static List<Finding> findings(Path path) throws IOException {
-    List<Finding> findings = new ArrayList<>();
-    SegmentDump.walk(path, findings::add);
-    return findings;
-  }
-
-  @Test
-  void refusesToDumpAFileThatIsNoSegment() throws IOException {
-    Path other = Files.createFile(parent.resolve("manifest"));
-    assertThatThrownBy(() -> SegmentDump.walk(other, finding -> {}))
-        .isInstanceOf(IllegalArgumentException.class);
   }
 
   private Path copy() throws IOException {

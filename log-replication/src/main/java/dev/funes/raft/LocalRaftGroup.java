@@ -95,8 +95,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     left = true;
   }
 
-  CompletableFuture<Submission> submit(ByteBuffer command) {
-    int bytes = command.remaining();
+  CompletableFuture<Submission> submit(ByteBuffer command, ByteBuffer data) {
+    int bytes = command.remaining() + data.remaining();
     if (bytes > RaftSettings.COMMAND_BYTES_MAX) {
       return CompletableFuture.completedFuture(
           new Submission.Refused(
@@ -105,7 +105,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
                   + " bytes is above the limit of "
                   + RaftSettings.COMMAND_BYTES_MAX));
     }
-    Proposal proposal = new Proposal(command);
+    Proposal proposal = new Proposal(command, data);
     CompletableFuture<Submission> result = new CompletableFuture<>();
     try {
       var _ =
@@ -274,6 +274,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   /** How large the entries of the Raft log are that are in memory. */
   long cachedBytes() {
     return CachedEntries.bytes(division.getRaftLog());
+  }
+
+  /** See {@link RaftNode#leaderTerm}. Who leads has not led in the same term before. */
+  long leaderTerm() {
+    long term = info().getCurrentTerm();
+    return isLeaderReady() && info().getCurrentTerm() == term ? term : -1;
   }
 
   LifeCycle.State lifeCycle() {

@@ -12,11 +12,24 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 final class Proposal implements Message {
 
   private final ByteString content;
+  private final ByteString data;
   // Set by the thread that submits, read by the one that answers.
   private volatile boolean enteredLog;
 
-  Proposal(ByteBuffer command) {
+  /**
+   * @param data see {@link EntryData}; empty when the command has none
+   */
+  Proposal(ByteBuffer command, ByteBuffer data) {
     this.content = UnsafeByteOperations.unsafeWrap(command);
+    this.data = UnsafeByteOperations.unsafeWrap(data);
+  }
+
+  ByteString data() {
+    return data;
+  }
+
+  int sizeBytes() {
+    return content.size() + data.size();
   }
 
   @Override
@@ -34,6 +47,6 @@ final class Proposal implements Message {
 
   @Override
   public String toString() {
-    return "command of " + content.size() + " bytes";
+    return "command of " + sizeBytes() + " bytes";
   }
 }

@@ -72,13 +72,14 @@ public final class RaftGroupDirectory {
    * @param checkpointIndex Raft index of the state's checkpoint, -1 when there is none
    * @param copied whether that came from another node: a Raft log that ends before it is no damage
    *     then, and goes
+   * @return the last index that is there, -1 when there is none
    */
-  void repair(long checkpointIndex, boolean copied) throws IOException {
+  long repair(long checkpointIndex, boolean copied) throws IOException {
     if (!Files.isDirectory(current)) {
       if (checkpointIndex >= 0 || AppliedMark.read(path, false) >= 0) {
         throw new CorruptRaftLogException(current, 0, "the Raft log is missing");
       }
-      return;
+      return -1;
     }
     if (copied) {
       CoveredRaftLog.drop(path, checkpointIndex);
@@ -115,6 +116,7 @@ public final class RaftGroupDirectory {
     if (log.isEmpty() || log.firstKey() > 0) {
       requireVoters(used);
     }
+    return Math.max(next - 1, -1);
   }
 
   /** The next index after all files; -1 when there are none. */

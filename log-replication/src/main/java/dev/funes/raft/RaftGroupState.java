@@ -28,6 +28,17 @@ public interface RaftGroupState extends AutoCloseable {
    */
   ByteBuffer apply(long term, long index, ByteBuffer command) throws IOException;
 
+  /** Where data of commands is that the Raft log does not have. Asked once. */
+  default EntryData data() {
+    return EntryData.NONE;
+  }
+
+  /**
+   * Called once, before the first {@link #apply}: whatever was written before this start is gone
+   * through once this Raft index is applied.
+   */
+  default void foundUpTo(long lastIndex) {}
+
   /** Steps over an entry without a command, such as a change of the Raft configuration. */
   void advance(long term, long index);
 

@@ -145,11 +145,12 @@ public final class RaftNode implements AutoCloseable {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     StateMachineAdapter adapter =
-        new StateMachineAdapter(id, state, applied, fatal, () -> left(id));
+        new StateMachineAdapter(id, state, applied, settings.segmentBytes(), fatal, () -> left(id));
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
     boolean begun = false;
     try {
-      directory.repair(state.latestCheckpoint().index(), state.isCheckpointCopied());
+      state.foundUpTo(
+          directory.repair(state.latestCheckpoint().index(), state.isCheckpointCopied()));
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
         throw new IllegalStateException("raft group " + id + " is on this node already");
       }
@@ -295,10 +296,29 @@ public final class RaftNode implements AutoCloseable {
    *     change until the future is completed, and not afterwards when the outcome is unknown
    */
   public CompletableFuture<Submission> submit(RaftGroupId group, ByteBuffer command) {
+    return submit(group, command, ByteBuffer.allocate(0));
+  }
+
+  /**
+   * The same for a command with data that is not kept in the Raft log.
+   *
+   * @param data see {@link EntryData}; counts as a part of the command
+   */
+  public CompletableFuture<Submission> submit(
+      RaftGroupId group, ByteBuffer command, ByteBuffer data) {
     LocalRaftGroup local = groups.get(group);
     return local == null
         ? CompletableFuture.completedFuture(new Submission.NotLeader(null, false))
-        : local.submit(command);
+        : local.submit(command, data);
+  }
+
+  /**
+   * The term in which this node leads the raft group and has applied everything of the terms
+   * before; -1 when there is none.
+   */
+  public long leaderTerm(RaftGroupId group) {
+    LocalRaftGroup local = groups.get(group);
+    return local == null ? -1 : local.leaderTerm();
   }
 
   /** Who leads the raft group, as far as this node knows; null also when it has no replica here. */

@@ -83,6 +83,10 @@ final class RatisSettings {
     Log.setLogMetadataEnabled(properties, false);
     // Followers lose a third of their throughput to it.
     Log.setAppendEntriesComposeEnabled(properties, false);
+    // Large batches are written once, to their segments (DataBesideLog), and are no part of the
+    // cached Raft log: its files say nothing of how large they are. Ratis waits for the write.
+    Log.StateMachineData.setCachingEnabled(properties, true);
+    Log.StateMachineData.setSync(properties, true);
     // One force for everything that queued up meanwhile, also when entries are small.
     Log.setForceSyncNum(properties, 1_024);
     // AppliedEntries lets go of what all followers have. What one lacks stays on the heap until its

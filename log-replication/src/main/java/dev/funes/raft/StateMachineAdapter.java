@@ -15,11 +15,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -61,16 +63,19 @@ final class StateMachineAdapter extends BaseStateMachine {
   private volatile @Nullable Checkpoint checkpoint;
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
+  private final DataBesideLog data;
   private final PurgeableFiles purgeable = new PurgeableFiles(this::where, this::raftLog);
 
   /**
    * @param applied is told of each entry; closed here
+   * @param fileBytesMax size of a file of the Raft log
    * @param onLeft the leader says that this node is not a voter any more, so the raft group stops
    */
   StateMachineAdapter(
       RaftGroupId group,
       RaftGroupState state,
       AppliedMark applied,
+      int fileBytesMax,
       FatalHandler fatal,
       Runnable onLeft) {
     this.group = group;
@@ -79,6 +84,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     this.fatal = fatal;
     this.onLeft = onLeft;
     this.changeover = new Changeover(group);
+    this.data = new DataBesideLog(state.data(), fileBytesMax, this::stop);
     // Not above the checkpoint: Ratis applies again from there and insists on going forward.
     setLastAppliedTermIndex(termIndex(state.latestCheckpoint()));
   }
@@ -101,12 +107,30 @@ final class StateMachineAdapter extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }
 
+  @Override
+  public DataApi data() {
+    return data;
+  }
+
+  @Override
+  public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+    if (request.getMessage() instanceof Proposal proposal && !proposal.data().isEmpty()) {
+      return TransactionContext.newBuilder()
+          .setStateMachine(this)
+          .setClientRequest(request)
+          .setLogData(proposal.getContent())
+          .setStateMachineData(proposal.data())
+          .build();
+    }
+    return super.startTransaction(request);
+  }
+
   /** Called under the lock of the raft group, just before the entry goes into the log. */
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction) {
     if (transaction.getClientRequest().getMessage() instanceof Proposal proposal) {
       proposal.enterLog();
-      proposedBytes.addAndGet(proposal.getContent().size());
+      proposedBytes.addAndGet(proposal.sizeBytes());
     }
     return transaction;
   }
@@ -134,8 +158,19 @@ final class StateMachineAdapter extends BaseStateMachine {
     if (entries.add(entry.getSerializedSize())) {
       release(entry.getIndex());
     }
+    if (data.isFileFull()) {
+      closeFile();
+    }
     return CompletableFuture.completedFuture(
         Message.valueOf(UnsafeByteOperations.unsafeWrap(reply)));
+  }
+
+  private void closeFile() {
+    try {
+      CachedEntries.closeFile(raftLog());
+    } catch (IOException e) {
+      LOG.debug("{} is being closed", where(), e);
+    }
   }
 
   private void release(long index) {
@@ -308,6 +343,7 @@ final class StateMachineAdapter extends BaseStateMachine {
   // Ratis checks for PAUSED before it reinitializes; the base class does nothing here.
   @Override
   public void pause() {
+    data.pause();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
@@ -317,6 +353,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     getLifeCycle().transition(LifeCycle.State.STARTING);
     try {
       state.reopen();
+      data.goOn();
       changeover.over();
     } catch (Throwable e) {
       throw stop("cannot go over to the checkpoint that was copied", e);
@@ -330,6 +367,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     if (closed.compareAndSet(false, true)) {
       leads(false);
       changeover.over();
+      data.goOn();
       try (applied) {
         state.close();
       }

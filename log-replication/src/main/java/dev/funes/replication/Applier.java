@@ -6,6 +6,7 @@ import dev.funes.log.PartitionLog;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.Command.Append;
+import dev.funes.replication.Command.DirectAppend;
 import dev.funes.replication.Command.DropPartition;
 import dev.funes.replication.Command.ExpireProducers;
 import dev.funes.replication.Command.PutPartition;
@@ -48,23 +49,28 @@ final class Applier implements AutoCloseable {
     this.groups = new GroupApplier(keyed, changes);
   }
 
-  /** Total for every entry; an IOException is this node's own trouble. */
-  Reply apply(long term, long index, Entry entry) throws IOException {
+  /**
+   * Total for every entry; an IOException is this node's own trouble.
+   *
+   * @param data the batches that are not in the entry
+   */
+  Reply apply(long term, long index, Entry entry, DirectData data) throws IOException {
     this.leaderEpoch = Math.toIntExact(term);
     this.index = index;
     this.timeMillis = entry.timeMillis();
     changes.begin(index);
     List<Applied> outcomes = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
-      outcomes.add(apply(command));
+      outcomes.add(apply(command, data));
     }
     changes.flush();
     return new Reply(outcomes);
   }
 
-  private Applied apply(Command command) throws IOException {
+  private Applied apply(Command command, DirectData data) throws IOException {
     return switch (command) {
       case Append append -> append(append);
+      case DirectAppend direct -> append(direct, data);
       case PutPartition put -> put(put);
       case DropPartition(PartitionId partition) -> drop(partition);
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
@@ -89,42 +95,68 @@ final class Applier implements AutoCloseable {
       return new Invalid(
           "expected one batch of " + bytes.remaining() + " bytes, was " + batch.sizeBytes());
     }
-    if (batch.producerId() < 0) {
-      return conflicts(append, log)
-          ? new Conflict(log.endOffset())
-          : new Appended(log.append(bytes, leaderEpoch, timeMillis), false);
-    }
-    return appendOnce(append, log, batch);
+    return appendOnce(
+        append.partition(),
+        batch,
+        () ->
+            append.expectedOffset() >= 0 && append.expectedOffset() != log.endOffset()
+                ? new Conflict(log.endOffset())
+                : new Appended(log.append(bytes, leaderEpoch, timeMillis), false));
   }
 
-  private static boolean conflicts(Append append, PartitionLog log) {
-    return append.expectedOffset() >= 0 && append.expectedOffset() != log.endOffset();
+  private Applied append(DirectAppend append, DirectData data) throws IOException {
+    PartitionLog log = partitions.log(append.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    RecordBatch header = append.batch();
+    return appendOnce(
+        append.partition(),
+        header,
+        () -> {
+          long endOffset = log.endOffset();
+          if (header.leaderEpoch() != leaderEpoch || header.baseOffset() != endOffset) {
+            return new Conflict(endOffset);
+          }
+          boolean isNew = data.hasWritten(index);
+          if (!log.appendWritten(append.place(), header, timeMillis, isNew)) {
+            log.append(data.read(append), leaderEpoch, timeMillis);
+          }
+          return new Appended(endOffset, false);
+        });
+  }
+
+  /** Appends a batch, or says why not. */
+  @FunctionalInterface
+  private interface Attempt {
+    Applied make() throws IOException;
   }
 
   /** A duplicate is one whatever was expected; a conflict leaves the producer where it was. */
-  private Applied appendOnce(Append append, PartitionLog log, RecordBatch batch)
+  private Applied appendOnce(PartitionId id, RecordBatch batch, Attempt attempt)
       throws IOException {
-    PartitionId id = append.partition();
+    if (batch.producerId() < 0) {
+      return attempt.make();
+    }
     short epoch = batch.producerEpoch();
     int first = batch.baseSequence();
     int last = batch.lastSequence();
     ProducerState known = changes.now().producer(id.topicId(), id.partition(), batch.producerId());
     return switch (ProducerState.judge(known, epoch, first, last)) {
       case ProducerState.Check.Next() -> {
-        if (conflicts(append, log)) {
-          yield new Conflict(log.endOffset());
+        Applied outcome = attempt.make();
+        if (outcome instanceof Appended(long baseOffset, _)) {
+          changes
+              .now()
+              .putProducer(
+                  id.topicId(),
+                  id.partition(),
+                  batch.producerId(),
+                  known == null
+                      ? ProducerState.first(epoch, first, last, baseOffset, timeMillis)
+                      : known.appended(epoch, first, last, baseOffset, timeMillis));
         }
-        long baseOffset = log.append(append.batch(), leaderEpoch, timeMillis);
-        changes
-            .now()
-            .putProducer(
-                id.topicId(),
-                id.partition(),
-                batch.producerId(),
-                known == null
-                    ? ProducerState.first(epoch, first, last, baseOffset, timeMillis)
-                    : known.appended(epoch, first, last, baseOffset, timeMillis));
-        yield new Appended(baseOffset, false);
+        yield outcome;
       }
       case ProducerState.Check.Duplicate(long baseOffset) -> new Appended(baseOffset, true);
       case ProducerState.Check.OutOfOrder(int expected) -> new OutOfOrder(expected, first);

@@ -263,7 +263,7 @@ final class Batcher implements AutoCloseable {
     CompletableFuture<Submission> submitted;
     try {
       List<Command> commands = gathered.stream().map(Pending::command).toList();
-      submitted = proposals.submit(new Entry(clock.millis(), commands).encode());
+      submitted = proposals.submit(new Entry(clock.millis(), commands));
     } catch (RuntimeException e) {
       submitted = CompletableFuture.failedFuture(e);
     }
@@ -321,7 +321,7 @@ final class Batcher implements AutoCloseable {
     try {
       List<Outcome.Applied> outcomes = Reply.decode(reply).outcomes();
       if (outcomes.size() == gathered.size()) {
-        return outcomes;
+        return answers(gathered, outcomes);
       }
       return same(
           gathered,
@@ -329,6 +329,22 @@ final class Batcher implements AutoCloseable {
     } catch (MalformedEntryException e) {
       return unknown(gathered, e);
     }
+  }
+
+  /**
+   * A conflict where nobody expected an offset: the batch was to go directly into its segment
+   * ({@link DirectAppends}), and the partition has ended elsewhere, as one before it was refused.
+   */
+  private static List<Outcome> answers(List<Pending> gathered, List<Outcome.Applied> outcomes) {
+    List<Outcome> answers = new ArrayList<>(outcomes);
+    for (int i = 0; i < answers.size(); i++) {
+      if (answers.get(i) instanceof Outcome.Conflict
+          && gathered.get(i).command() instanceof Command.Append append
+          && append.expectedOffset() == Command.Append.ANY_OFFSET) {
+        answers.set(i, new Busy(BUSY_RETRY_MILLIS));
+      }
+    }
+    return answers;
   }
 
   private static List<? extends Outcome> unknown(

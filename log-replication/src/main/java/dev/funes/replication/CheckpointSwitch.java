@@ -124,7 +124,7 @@ final class CheckpointSwitch {
     }
     Path named = store.directoryOf(copied.index());
     steps.before("make room for checkpoints");
-    Disk.createDirectories(directory.resolve("checkpoints"));
+    Disk.createDirectories(directory.resolve(OpenState.CHECKPOINTS));
     steps.before("name the checkpoint");
     Files.move(arrived(), named, StandardCopyOption.ATOMIC_MOVE);
     steps.before("sync its name");

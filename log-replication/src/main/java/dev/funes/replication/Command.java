@@ -1,14 +1,18 @@
 package dev.funes.replication;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.AppendPlace;
 import dev.funes.log.LogSettings;
+import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /** Everything that may enter the Raft log of a data raft group. */
 public sealed interface Command permits Command.OfPartition, Command.ExpireProducers, GroupCommand {
 
   /** Concerns one partition. */
-  sealed interface OfPartition extends Command {}
+  sealed interface OfPartition extends Command {
+    PartitionId partition();
+  }
 
   /**
    * One validated record batch for the end of a partition. The bytes must not change until the
@@ -30,6 +34,23 @@ public sealed interface Command permits Command.OfPartition, Command.ExpireProdu
     /** Wherever the partition ends. */
     public Append(PartitionId partition, ByteBuffer batch) {
       this(partition, batch, ANY_OFFSET);
+    }
+  }
+
+  /**
+   * A batch that is in the partition's segment already, and only there: the entry has its header.
+   * Appended only if the partition ends at the offset, and in the leader's term, that the header
+   * names. Where the partition ends in another place, the batch is copied there.
+   *
+   * @param topicName as in {@link PutPartition}: a replica may not have come to that yet
+   * @param header as it lies there, with base offset and leader epoch
+   */
+  record DirectAppend(PartitionId partition, String topicName, AppendPlace place, ByteBuffer header)
+      implements OfPartition {
+
+    /** The header as that of a batch of which nothing else is here. */
+    RecordBatch batch() {
+      return RecordBatch.headerAt(header, header.position());
     }
   }
 

@@ -1,7 +1,11 @@
 package dev.funes.replication;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.TopicName;
+import dev.funes.log.AppendPlace;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.Command.Append;
+import dev.funes.replication.Command.DirectAppend;
 import dev.funes.replication.Command.DropPartition;
 import dev.funes.replication.Command.ExpireProducers;
 import dev.funes.replication.Command.PutPartition;
@@ -23,6 +27,8 @@ final class CommandCodec {
   private static final byte TRIM_BEFORE = 4;
   private static final byte EXPIRE_PRODUCERS = 7;
   private static final byte APPEND_EXPECTING = 8;
+  private static final byte DIRECT_APPEND = 17;
+  private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
 
@@ -32,6 +38,11 @@ final class CommandCodec {
         + switch (command) {
           case Append(_, ByteBuffer batch, long expected) ->
               Wire.PARTITION_BYTES + batch.remaining() + (expected < 0 ? 0 : Long.BYTES);
+          case DirectAppend(_, String name, _, _) ->
+              Wire.PARTITION_BYTES
+                  + Wire.stringBytes(name)
+                  + PLACE_BYTES
+                  + RecordBatch.HEADER_BYTES;
           case PutPartition(_, String name, _) ->
               Wire.PARTITION_BYTES + Wire.stringBytes(name) + Wire.SETTINGS_BYTES;
           case DropPartition _ -> Wire.PARTITION_BYTES;
@@ -53,6 +64,13 @@ final class CommandCodec {
             }
             out.put(batch.duplicate());
             yield expected < 0 ? APPEND : APPEND_EXPECTING;
+          }
+          case DirectAppend(var partition, String name, AppendPlace place, ByteBuffer header) -> {
+            Wire.putPartition(out, partition);
+            Wire.putString(out, name);
+            out.putLong(place.segment()).putInt(place.position());
+            out.put(header.duplicate());
+            yield DIRECT_APPEND;
           }
           case PutPartition put -> {
             Wire.putPartition(out, put.partition());
@@ -101,6 +119,7 @@ final class CommandCodec {
             long expected = Wire.readPositive(body);
             yield new Append(partition, Wire.readRest(body), expected);
           }
+          case DIRECT_APPEND -> decodeDirect(body);
           case PUT_PARTITION ->
               new PutPartition(
                   Wire.readPartition(body), Wire.readString(body), Wire.readSettings(body));
@@ -111,5 +130,26 @@ final class CommandCodec {
         };
     Wire.readEnd(body);
     return command;
+  }
+
+  private static DirectAppend decodeDirect(ByteBuffer body) {
+    PartitionId partition = Wire.readPartition(body);
+    String topicName = Wire.readString(body);
+    // The name becomes a directory, so it is never taken on trust.
+    String problem = TopicName.problem(topicName);
+    if (problem != null) {
+      throw new MalformedEntryException(problem);
+    }
+    try {
+      AppendPlace place = new AppendPlace(Wire.readLong(body), Wire.readInt(body));
+      Wire.need(body, RecordBatch.HEADER_BYTES);
+      ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
+      body.position(body.position() + RecordBatch.HEADER_BYTES);
+      DirectAppend append = new DirectAppend(partition, topicName, place, header);
+      append.batch(); // Throws when it says what cannot be.
+      return append;
+    } catch (IllegalArgumentException e) {
+      throw new MalformedEntryException(String.valueOf(e.getMessage()));
+    }
   }
 }

@@ -57,7 +57,11 @@ public final class DataGroup {
     this.batcher =
         new Batcher(
             id.toString(),
-            command -> raft.submit(id, command),
+            new DirectAppends(
+                partition -> state.partitions().partition(partition),
+                () -> raft.leaderTerm(id),
+                (command, data) -> raft.submit(id, command, data),
+                limits.directAppendBytes()),
             clock,
             limits,
             new Restraint(others, System::nanoTime));

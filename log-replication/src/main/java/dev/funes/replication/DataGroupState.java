@@ -3,6 +3,7 @@ package dev.funes.replication;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.EntryData;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupState;
 import dev.funes.raft.TermIndexed;
@@ -52,6 +53,7 @@ final class DataGroupState implements RaftGroupState {
   private final Context context;
   private final Consumer<PartitionId> listener;
   private final CheckpointCopies copies;
+  private final DirectData data;
   private volatile OpenState open; // another one after each copy of a checkpoint
   private volatile boolean leads;
   private volatile Runnable onLeadershipChanged = () -> {};
@@ -71,6 +73,8 @@ final class DataGroupState implements RaftGroupState {
     this.context = context;
     this.listener = listener;
     this.copies = new CheckpointCopies(group, context.catchUp);
+    this.data =
+        new DirectData(directory.resolve(PartitionFiles.DIRECTORY), id -> partitions().log(id));
     this.open = open;
     this.applied = open.checkpointer().latest();
   }
@@ -124,11 +128,12 @@ final class DataGroupState implements RaftGroupState {
   @Override
   @SuppressWarnings("NonAtomicVolatileUpdate") // only the apply thread writes
   public ByteBuffer apply(long term, long index, ByteBuffer command) throws IOException {
-    int sizeBytes = command.remaining();
+    long sizeBytes = command.remaining();
     Reply reply;
     try {
       Entry entry = Entry.decode(command);
-      reply = open.applier().apply(term, index, entry);
+      reply = open.applier().apply(term, index, entry, data);
+      sizeBytes += entry.directBytes();
       context.smallProducers.applied(group, entry);
     } catch (MalformedEntryException e) {
       // Total: every replica has the same bytes, and none of them does anything.
@@ -145,6 +150,16 @@ final class DataGroupState implements RaftGroupState {
     appliedBytes += RaftLogKeeping.ENTRY_BYTES + sizeBytes;
     open.checkpointer().startWhenDue(applied, appliedBytes);
     return reply.encode();
+  }
+
+  @Override
+  public EntryData data() {
+    return data;
+  }
+
+  @Override
+  public void foundUpTo(long lastIndex) {
+    open.partitions().foundUpTo(lastIndex);
   }
 
   @Override

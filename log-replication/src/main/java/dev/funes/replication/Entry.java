@@ -1,5 +1,6 @@
 package dev.funes.replication;
 
+import dev.funes.replication.Command.DirectAppend;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,17 @@ record Entry(long timeMillis, List<Command> commands) {
       CommandCodec.encode(command, out);
     }
     return out.flip();
+  }
+
+  /** Bytes of the batches that are not in the entry. */
+  long directBytes() {
+    long bytes = 0;
+    for (Command command : commands) {
+      if (command instanceof DirectAppend direct) {
+        bytes += direct.batch().sizeBytes();
+      }
+    }
+    return bytes;
   }
 
   /**

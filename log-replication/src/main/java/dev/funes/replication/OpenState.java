@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 record OpenState(
     Partitions partitions, KeyedState keyed, Applier applier, Checkpointer checkpointer) {
 
+  /** The directory of the checkpoints, in the raft group's. */
+  static final String CHECKPOINTS = "checkpoints";
+
   /**
    * Goes back to the newest checkpoint in the raft group's directory, or begins empty. A checkpoint
    * that was copied from another node, and that no start has gone over to yet, is the newest.
@@ -28,7 +31,7 @@ record OpenState(
       throws IOException {
     Path stateDirectory = directory.resolve("state");
     Disk.createDirectories(directory);
-    CheckpointStore store = new CheckpointStore(directory.resolve("checkpoints"));
+    CheckpointStore store = new CheckpointStore(directory.resolve(CHECKPOINTS));
     new CheckpointSwitch(directory).finish(store);
     Checkpoint newest = store.newest();
     Disk.deleteTree(stateDirectory);

@@ -64,13 +64,32 @@ final class PartitionFiles {
     }
   }
 
-  /** Leaves the directories that a checkpoint at this Raft index lists, and no others. */
-  void restore(List<ManifestPartition> listed, long index) throws IOException {
+  /** Whether this is where the files lie that a checkpoint at this Raft index lists. */
+  boolean isListed(Path partition, ManifestPartition listed, long index) throws IOException {
+    Path own = directory(listed);
+    if (!partition.toString().startsWith(own.toString())) {
+      return false;
+    }
+    Long droppedIndex = firstSetAsideAfter(index).get(own);
+    return partition.equals(droppedIndex == null ? own : setAside(own, droppedIndex));
+  }
+
+  private Path directory(ManifestPartition listed) {
+    return directory(new PartitionId(listed.topicId(), listed.partition()), listed.topicName());
+  }
+
+  /**
+   * Goes back to the directories that a checkpoint at this Raft index lists.
+   *
+   * @return other partitions that are there: dropped before the checkpoint, or put after it. Then
+   *     the Raft log comes to them again, and may count on what is in their files
+   */
+  Set<Path> restore(List<ManifestPartition> listed, long index) throws IOException {
     Disk.createDirectories(directory);
     Map<Path, Long> setAside = firstSetAsideAfter(index);
     Set<Path> kept = new HashSet<>();
     for (ManifestPartition each : listed) {
-      Path own = directory(new PartitionId(each.topicId(), each.partition()), each.topicName());
+      Path own = directory(each);
       Long droppedIndex = setAside.get(own);
       if (droppedIndex != null) {
         Disk.deleteTree(own);
@@ -78,11 +97,15 @@ final class PartitionFiles {
       }
       kept.add(own);
     }
+    Set<Path> others = new HashSet<>();
     for (Path each : Disk.list(directory)) {
-      if (!kept.contains(each)) {
+      if (droppedIndex(each) >= 0) {
         Disk.deleteTree(each);
+      } else if (!kept.contains(each)) {
+        others.add(each);
       }
     }
+    return others;
   }
 
   /** The life that a checkpoint knew is the first one that was dropped after it. */

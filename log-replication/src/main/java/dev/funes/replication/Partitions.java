@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,14 +36,14 @@ final class Partitions implements AutoCloseable {
   /** A partition that is there. */
   record Partition(PartitionId id, String topicName, PartitionLog log) {}
 
-  /** A partition and what it held when the checkpoint was taken. */
-  record Captured(Partition partition, PartitionCheckpoint checkpoint) {
+  /** A partition, and its limits and what it held when the checkpoint was taken. */
+  record Captured(Partition partition, LogSettings settings, PartitionCheckpoint checkpoint) {
     ManifestPartition manifest() {
       return new ManifestPartition(
           partition.id.topicId(),
           partition.id.partition(),
           partition.topicName,
-          partition.log.settings(),
+          settings,
           checkpoint);
     }
   }
@@ -60,6 +61,11 @@ final class Partitions implements AutoCloseable {
   private final Consumer<PartitionId> listener;
   private final Map<PartitionId, Partition> live = new ConcurrentHashMap<>();
   private final ConcurrentLinkedQueue<Dropped> dropped = new ConcurrentLinkedQueue<>();
+
+  /** Directories that were found and that nothing has asked for yet. */
+  private final Set<Path> unclaimed = ConcurrentHashMap.newKeySet();
+
+  private volatile long foundUpTo = Long.MAX_VALUE;
   // Held by whoever forces, moves or deletes files, so that none does it to a closed log.
   private final ReentrantLock filesLock = new ReentrantLock();
 
@@ -71,7 +77,8 @@ final class Partitions implements AutoCloseable {
   }
 
   /**
-   * Goes back to a checkpoint, or to nothing when there is none: files that it does not list go.
+   * Goes back to a checkpoint, or to nothing when there is none. Partitions that it does not list
+   * go once the Raft log has not asked for them, see {@link #foundUpTo}.
    *
    * @param openFiles the files that this raft group's active segments may have open
    * @param listener is told of each partition that comes or goes, on the apply thread
@@ -85,7 +92,8 @@ final class Partitions implements AutoCloseable {
     Disk.createDirectories(directory);
     Partitions partitions = new Partitions(directory, openFiles, listener);
     List<ManifestPartition> listed = manifest == null ? List.of() : manifest.partitions();
-    partitions.files.restore(listed, manifest == null ? -1 : manifest.index());
+    partitions.unclaimed.addAll(
+        partitions.files.restore(listed, manifest == null ? -1 : manifest.index()));
     boolean whole = false;
     try {
       for (ManifestPartition each : listed) {
@@ -112,6 +120,10 @@ final class Partitions implements AutoCloseable {
     return partition == null ? null : partition.log;
   }
 
+  @Nullable Partition partition(PartitionId id) {
+    return live.get(id);
+  }
+
   Collection<Partition> all() {
     return live.values();
   }
@@ -127,6 +139,7 @@ final class Partitions implements AutoCloseable {
     }
     setAside(id);
     Path directory = files.directory(id, topicName);
+    unclaimed.remove(directory);
     PartitionLog log =
         PartitionLog.restore(directory, settings, PartitionCheckpoint.EMPTY, openFiles);
     live.put(id, new Partition(id, topicName, log));
@@ -143,6 +156,11 @@ final class Partitions implements AutoCloseable {
     live.remove(id);
     listener.accept(id);
     return true;
+  }
+
+  /** The Raft log that was found at the start ends there: behind it, nobody asks for old files. */
+  void foundUpTo(long lastIndex) {
+    foundUpTo = lastIndex;
   }
 
   /** Whether files of dropped partitions wait for a checkpoint that does not list them. */
@@ -175,7 +193,7 @@ final class Partitions implements AutoCloseable {
   List<Captured> capture() {
     List<Captured> captured = new ArrayList<>(live.size());
     for (Partition partition : live.values()) {
-      captured.add(new Captured(partition, partition.log.checkpoint()));
+      captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));
     }
     captured.sort((a, b) -> a.partition.id.compareTo(b.partition.id));
     return captured;
@@ -234,6 +252,12 @@ final class Partitions implements AutoCloseable {
         }
       }
       files.deleteSetAside(index);
+      if (index >= foundUpTo) {
+        for (Path each : unclaimed) {
+          Disk.deleteTree(each);
+        }
+        unclaimed.clear();
+      }
     } finally {
       filesLock.unlock();
     }

@@ -1,13 +1,12 @@
 package dev.funes.replication;
 
 import dev.funes.raft.Submission;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /** Where entries go: one raft group. Entries submitted by one thread keep their order. */
 @FunctionalInterface
 interface Proposals {
 
-  /** The entry's bytes are the raft group's from now on. */
-  CompletableFuture<Submission> submit(ByteBuffer entry);
+  /** The bytes of batches in the entry must not change until the future is completed. */
+  CompletableFuture<Submission> submit(Entry entry);
 }

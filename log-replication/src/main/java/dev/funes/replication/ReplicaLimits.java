@@ -20,6 +20,8 @@ package dev.funes.replication;
  * @param diskReserveBytes what records leave free on the disk; {@link #DISK_RESERVE_DEFAULT}: 5 %
  *     of it, at most 1 GiB
  * @param catchUpBytesPerSecond what a node reads from others when it copies their checkpoints
+ * @param directAppendBytes what a partition gets in one entry, from which on its batches are
+ *     written once, into their segment, and not into the Raft log first; 0: always
  * @param groups of consumer groups
  * @param scrub of looking for damage
  */
@@ -37,6 +39,7 @@ public record ReplicaLimits(
     int partitionsMax,
     long diskReserveBytes,
     long catchUpBytesPerSecond,
+    int directAppendBytes,
     GroupLimits groups,
     ScrubLimits scrub) {
 
@@ -57,6 +60,7 @@ public record ReplicaLimits(
           20_000,
           DISK_RESERVE_DEFAULT,
           64L << 20,
+          64 << 10,
           GroupLimits.DEFAULTS,
           ScrubLimits.DEFAULTS);
 
@@ -73,6 +77,10 @@ public record ReplicaLimits(
     requirePositive("producer-expiry-millis", producerExpiryMillis);
     requirePositive("partitions-max", partitionsMax);
     requirePositive("catch-up-bytes-per-second", catchUpBytesPerSecond);
+    if (directAppendBytes < 0) {
+      throw new IllegalArgumentException(
+          "direct-append-bytes must be 0 or more, was " + directAppendBytes);
+    }
     if (diskReserveBytes < DISK_RESERVE_DEFAULT) {
       throw new IllegalArgumentException(
           "disk-reserve-bytes must be 0 or more, was " + diskReserveBytes);
@@ -142,6 +150,13 @@ public record ReplicaLimits(
     return draft.limits();
   }
 
+  /** These limits with another size from which on batches are written once. */
+  public ReplicaLimits withDirectAppends(int fromBytes) {
+    Draft draft = new Draft(this);
+    draft.directAppendBytes = fromBytes;
+    return draft.limits();
+  }
+
   /** Limits of which some are about to be changed. */
   private static final class Draft {
     private long pendingBytesMax;
@@ -157,6 +172,7 @@ public record ReplicaLimits(
     private int partitionsMax;
     private long diskReserveBytes;
     private long catchUpBytesPerSecond;
+    private int directAppendBytes;
     private GroupLimits groups;
     private ScrubLimits scrub;
 
@@ -174,6 +190,7 @@ public record ReplicaLimits(
       partitionsMax = from.partitionsMax;
       diskReserveBytes = from.diskReserveBytes;
       catchUpBytesPerSecond = from.catchUpBytesPerSecond;
+      directAppendBytes = from.directAppendBytes;
       groups = from.groups;
       scrub = from.scrub;
     }
@@ -193,6 +210,7 @@ public record ReplicaLimits(
           partitionsMax,
           diskReserveBytes,
           catchUpBytesPerSecond,
+          directAppendBytes,
           groups,
           scrub);
     }

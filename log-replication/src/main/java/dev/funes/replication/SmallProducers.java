@@ -3,6 +3,7 @@ package dev.funes.replication;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.Command.Append;
+import dev.funes.replication.Command.DirectAppend;
 import dev.funes.replication.Restraint.Others;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,7 +50,10 @@ final class SmallProducers {
   void applied(RaftGroupId group, Entry entry) {
     long now = nanos.getAsLong();
     for (Command command : entry.commands()) {
-      if (command instanceof Append(_, var batch, _)
+      if (command instanceof DirectAppend direct) {
+        long producerId = direct.batch().producerId();
+        var _ = count((int) producerId & (PLACES - 1), direct.batch().sizeBytes(), now);
+      } else if (command instanceof Append(_, var batch, _)
           && batch.remaining() >= RecordBatch.HEADER_BYTES) {
         long producerId = RecordBatch.producerIdAt(batch, batch.position());
         long aheadNanos = count((int) producerId & (PLACES - 1), batch.remaining(), now);

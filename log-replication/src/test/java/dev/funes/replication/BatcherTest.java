@@ -397,14 +397,15 @@ class BatcherTest {
     private volatile boolean answersAtOnce;
 
     @Override
-    public CompletableFuture<Submission> submit(ByteBuffer entry) {
+    public CompletableFuture<Submission> submit(Entry entry) {
       RuntimeException failure = failNext;
       if (failure != null) {
         failNext = null;
         throw failure;
       }
-      int bytes = entry.remaining();
-      Sent each = new Sent(Entry.decode(entry), bytes, new CompletableFuture<>());
+      ByteBuffer encoded = entry.encode();
+      int bytes = encoded.remaining();
+      Sent each = new Sent(Entry.decode(encoded), bytes, new CompletableFuture<>());
       threads.add(Thread.currentThread());
       sent.add(each);
       if (answersAtOnce) {

@@ -58,8 +58,14 @@ class CheckpointTest {
     replica.crash();
 
     assertThat(replica.state.partitions().all()).isEmpty();
-    assertThat(partitionDirectories()).isEmpty();
+    assertThat(partitionDirectories()).as("the Raft log may come to it again").hasSize(1);
+    replica.state.foundUpTo(-1);
+    index = 0;
+    apply(replica, new Command.PutPartition(new PartitionId(2, 0), "other", TestCommands.SMALL));
     replica.state.close();
+    assertThat(partitionDirectories())
+        .as("it has not")
+        .containsExactly(directory.resolve("partitions/other-0.2"));
   }
 
   @Test

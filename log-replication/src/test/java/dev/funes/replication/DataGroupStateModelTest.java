@@ -1,12 +1,8 @@
 package dev.funes.replication;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.group.GroupRecord;
-import dev.funes.log.PartitionLog;
-import dev.funes.log.PartitionLog.Fetch.Batches;
-import dev.funes.record.RecordBatch;
 import dev.funes.replication.Outcome.Applied;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
@@ -14,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +94,7 @@ class DataGroupStateModelTest {
         (id, log) -> {
           assertThat(replica.log(id).logStartOffset()).isEqualTo(log.start);
           assertThat(replica.log(id).endOffset()).isEqualTo(log.values.size());
-          assertThat(values(replica.log(id)))
+          assertThat(StateHarness.values(replica.log(id)))
               .isEqualTo(log.values.subList((int) log.start, log.values.size()));
         });
     assertSameGroups(replica.state.keyed(), model.consumerGroups);
@@ -117,21 +112,5 @@ class DataGroupStateModelTest {
           assertThat(keyed.historyBounds(name).newestId()).isEqualTo(group.newestId);
           assertThat(keyed.bookmarks(name)).isEqualTo(List.copyOf(group.bookmarks.values()));
         });
-  }
-
-  private static List<String> values(PartitionLog log) {
-    List<String> values = new ArrayList<>();
-    long offset = log.logStartOffset();
-    while (log.fetch(offset, 1 << 20) instanceof Batches found) {
-      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
-        for (var each : batch.records(1 << 20)) {
-          if (each.offset() >= offset) {
-            values.add(new String(Objects.requireNonNull(each.value()), UTF_8));
-          }
-        }
-      }
-      offset = found.nextOffset();
-    }
-    return values;
   }
 }

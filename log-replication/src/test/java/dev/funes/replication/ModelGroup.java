@@ -43,6 +43,8 @@ final class ModelGroup {
   Applied apply(Command command, long timeMillis) {
     return switch (command) {
       case Command.Append append -> append(append, timeMillis);
+      case Command.DirectAppend direct ->
+          throw new IllegalArgumentException("expected no " + direct);
       case Command.PutPartition put -> {
         logs.computeIfAbsent(put.partition(), _ -> new Log());
         yield new Done();

@@ -52,7 +52,7 @@ final class ReplicaTrio implements AutoCloseable {
 
   ReplicaTrio(Path directory, ReplicaLimits limits) throws IOException {
     this.directory = directory;
-    this.limits = limits;
+    this.limits = limits.withDirectAppends(1); // Of the same ways as the large ones.
     List<Integer> ports = FreePorts.pick(2 * NODES_MAX);
     for (int id = 1; id <= NODES_MAX; id++) {
       endpoints.add(

@@ -1,9 +1,13 @@
 package dev.funes.replication;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.PartitionLog.Fetch.Batches;
 import dev.funes.raft.TermIndexed;
+import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -14,6 +18,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -106,5 +111,22 @@ final class StateHarness {
       throw new AssertionError("no partition " + id);
     }
     return log;
+  }
+
+  /** The values of all records that may be read. */
+  static List<String> values(PartitionLog log) {
+    List<String> values = new ArrayList<>();
+    long offset = log.logStartOffset();
+    while (log.fetch(offset, 1 << 20) instanceof Batches found) {
+      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
+        for (var each : batch.records(1 << 20)) {
+          if (each.offset() >= offset) {
+            values.add(new String(Objects.requireNonNull(each.value()), UTF_8));
+          }
+        }
+      }
+      offset = found.nextOffset();
+    }
+    return values;
   }
 }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
+import dev.funes.log.AppendPlace;
 import dev.funes.log.LogSettings;
 import dev.funes.record.Compression;
+import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -23,6 +25,16 @@ final class TestCommands {
   /** A batch of a producer that is not idempotent. */
   static ByteBuffer batch(String... values) {
     return build(new RecordBatchBuilder(Compression.NONE, 1 << 22), 0, values);
+  }
+
+  /** A batch with what a leader puts into its header. */
+  static ByteBuffer stamped(String value, long baseOffset, int leaderEpoch) {
+    ByteBuffer batch = batch(value);
+    ByteBuffer header = RecordBatch.at(batch, 0).stampedHeader(baseOffset, leaderEpoch);
+    return ByteBuffer.allocate(batch.remaining())
+        .put(batch)
+        .put(0, header, 0, RecordBatch.HEADER_BYTES)
+        .flip();
   }
 
   /** A batch of an idempotent producer. */
@@ -53,7 +65,7 @@ final class TestCommands {
 
   static Command random(Random random) {
     PartitionId id = new PartitionId(1 + random.nextInt(3), random.nextInt(3));
-    return switch (random.nextInt(9)) {
+    return switch (random.nextInt(10)) {
       case 0 -> new Command.Append(id, batch(values(random, 1 + random.nextInt(4), 50)));
       case 1 -> new Command.PutPartition(id, "topic-" + id.topicId(), SMALL);
       case 2 -> new Command.DropPartition(id);
@@ -62,6 +74,12 @@ final class TestCommands {
           new Command.Append(
               id, batch(values(random, 1 + random.nextInt(4), 50)), random.nextInt(100));
       case 5, 6, 7 -> new RandomGroupCommands(random, _ -> EMPTY).next(random.nextInt(1_000));
+      case 8 ->
+          new Command.DirectAppend(
+              id,
+              "topic-" + id.topicId(),
+              new AppendPlace(random.nextInt(1_000), random.nextInt(1_000)),
+              batch("a").slice(0, RecordBatch.HEADER_BYTES));
       default -> new Command.ExpireProducers(random.nextLong());
     };
   }

@@ -228,6 +228,7 @@ public record NodeConfig(
         limits.integer("partitions-max", 1, 1_000_000, absent.partitionsMax()),
         top.number("disk-reserve-bytes", 0, MIB << 24, absent.diskReserveBytes()),
         top.number("catch-up-bytes-per-second", MIB, MIB << 14, absent.catchUpBytesPerSecond()),
+        top.integer("direct-append-bytes", 0, 1 << 30, absent.directAppendBytes()),
         groupLimits(top, limits),
         scrubLimits(top));
   }

@@ -47,7 +47,11 @@ class DamagedNodeTest {
   @RegisterExtension
   final FunesCluster cluster =
       FunesCluster.ofNodes(3)
-          .with(ReplicaLimits.DEFAULTS.withCheckpoints(1 << 20, 500).withCatchUp(1, 1, 64L << 20));
+          .with(
+              ReplicaLimits.DEFAULTS
+                  .withDirectAppends(1)
+                  .withCheckpoints(1 << 20, 500)
+                  .withCatchUp(1, 1, 64L << 20));
 
   @Test
   void comesBackFromTheOthersAlthoughTheirRaftLogsWerePurged() throws Exception {

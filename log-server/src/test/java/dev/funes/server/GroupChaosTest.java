@@ -9,6 +9,7 @@ import dev.funes.client.FunesException;
 import dev.funes.client.GroupOptions;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.TopicSettings;
+import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,9 @@ class GroupChaosTest {
     KILL_COORDINATOR
   }
 
-  @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  final FunesCluster cluster =
+      FunesCluster.ofNodes(3).with(ReplicaLimits.DEFAULTS.withDirectAppends(1));
 
   private final GroupBook book = new GroupBook();
   private final List<GroupWorker> workers = new ArrayList<>();

@@ -9,6 +9,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.Digest;
 import dev.funes.log.PartitionLog;
+import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.HashSet;
@@ -21,7 +22,9 @@ class LeaderLossTest {
   private static final int PARTITIONS = 6;
   private static final int ENOUGH = 1_000;
 
-  @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  final FunesCluster cluster =
+      FunesCluster.ofNodes(3).with(ReplicaLimits.DEFAULTS.withDirectAppends(1));
 
   @Test
   void nothingAcknowledgedIsLostOrDoubledAndTheReplicasAreEqual() throws InterruptedException {

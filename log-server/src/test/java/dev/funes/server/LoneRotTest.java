@@ -33,7 +33,10 @@ class LoneRotTest {
   @RegisterExtension
   static final FunesCluster CLUSTER =
       FunesCluster.ofNodes(1)
-          .with(ReplicaLimits.DEFAULTS.withScrub(new ScrubLimits(1L << 30, 0, 0)));
+          .with(
+              ReplicaLimits.DEFAULTS
+                  .withDirectAppends(1)
+                  .withScrub(new ScrubLimits(1L << 30, 0, 0)));
 
   private final TopicPartition partition = new TopicPartition("lone", 0);
 

@@ -10,7 +10,7 @@ import dev.funes.client.NodeAddress;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.log.Digest;
-import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentDump;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
@@ -23,6 +23,8 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -242,12 +244,28 @@ class ProcessClusterIT {
     Path groups = cluster.data(node).resolve("groups");
     try (Stream<Path> files = Files.find(groups, 3, ProcessClusterIT::isPartition)) {
       for (Path partition : files.toList()) {
-        try (PartitionLog log = PartitionLog.openReadOnly(partition)) {
-          digests.put(partition.getFileName().toString(), log.digest());
-        }
+        digests.put(partition.getFileName().toString(), digest(partition));
       }
     }
     return digests;
+  }
+
+  private static Digest digest(Path partition) throws IOException {
+    MessageDigest sha256;
+    try {
+      sha256 = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
+    SegmentDump.walk(
+        partition,
+        null,
+        finding -> {
+          if (finding instanceof SegmentDump.Finding.Whole whole) {
+            sha256.update(whole.batch());
+          }
+        });
+    return Digest.of(sha256);
   }
 
   private static boolean isPartition(Path path, Object attributes) {

@@ -13,6 +13,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.Digest;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentDump;
+import dev.funes.log.SegmentPosition;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchRequest;
@@ -54,7 +55,10 @@ class RotTest {
   @RegisterExtension
   static final FunesCluster CLUSTER =
       FunesCluster.ofNodes(3)
-          .with(ReplicaLimits.DEFAULTS.withScrub(new ScrubLimits(1L << 30, 0, 0)));
+          .with(
+              ReplicaLimits.DEFAULTS
+                  .withDirectAppends(1)
+                  .withScrub(new ScrubLimits(1L << 30, 0, 0)));
 
   private final Map<TopicPartition, List<String>> written =
       new TreeMap<>((a, b) -> Integer.compare(a.partition(), b.partition()));
@@ -70,7 +74,8 @@ class RotTest {
       ScrubStatus before = node.replica().scrubber().status();
       List<Path> files = segmentFiles(node);
       Path file = files.get(random.nextInt(files.size()));
-      String what = "seed %d round %d: %s".formatted(seed, round, rot(file, random));
+      String what =
+          "seed %d round %d: %s".formatted(seed, round, rot(file, usedBytes(node, file), random));
       System.out.println(what);
       boolean log = file.toString().endsWith(".log");
       if (log) {
@@ -140,8 +145,17 @@ class RotTest {
     return text.toString();
   }
 
-  private static String rot(Path file, SplittableRandom random) throws IOException {
-    long size = Files.size(file);
+  /** Behind the last batch may lie what was not committed, and nobody asks for it. */
+  private static long usedBytes(FunesNode node, Path file) throws IOException {
+    for (SegmentPosition each : logOf(node, file).checkpoint().segments()) {
+      if (file.toString().endsWith("%020d.log".formatted(each.baseOffset()))) {
+        return each.positionBytes();
+      }
+    }
+    return Files.size(file);
+  }
+
+  private static String rot(Path file, long size, SplittableRandom random) throws IOException {
     long at = random.nextLong(size);
     String name = file.toString();
     int kind = random.nextInt(4);
@@ -248,6 +262,7 @@ class RotTest {
       if (file.toString().endsWith(".log")) {
         SegmentDump.walk(
             file,
+            logOf(node, file).checkpoint(),
             finding ->
                 assertThat(finding).as(what).isNotInstanceOf(SegmentDump.Finding.Damaged.class));
       } else {
@@ -264,6 +279,11 @@ class RotTest {
       }
       assertThat(digests).as("%s, partition %d", what, partition).hasSize(1);
     }
+  }
+
+  private static PartitionLog logOf(FunesNode node, Path segmentFile) {
+    String partition = segmentFile.toString().replaceFirst(".*/rot-(\\d+)\\..*", "$1");
+    return log(node, Integer.parseInt(partition));
   }
 
   private static PartitionLog log(FunesNode node, int partition) {

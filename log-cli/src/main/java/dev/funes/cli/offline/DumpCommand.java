@@ -12,6 +12,7 @@ import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.OfflineCheckpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -31,7 +32,8 @@ import picocli.CommandLine.Spec;
     name = "dump",
     description = {
       "Print what is in segment files: one line a batch, or with --records one a record.",
-      "Works without a node, and beside one that runs. Exit code 1 when something is damaged."
+      "Works without a node, and beside one that runs. Exit code 1 when something is damaged.",
+      "What is behind the node's newest checkpoint is told apart: it may not be committed."
     },
     footer = {
       "%nExamples:",
@@ -58,6 +60,7 @@ public final class DumpCommand implements Callable<Integer> {
   @Mixin private FormatOption format;
 
   private long damaged;
+  private boolean behindCheckpoint;
 
   /** A command that prints to these streams. */
   public DumpCommand(StandardStreams streams) {
@@ -85,8 +88,11 @@ public final class DumpCommand implements Callable<Integer> {
     ByteSink sink = new ByteSink(streams.out());
     RecordFormat recordFormat =
         RecordFormat.parse(format.value() == OutputFormat.JSON ? "json" : "%p %o %T %k %v\\n");
+    behindCheckpoint = false;
+    Path folder = Files.isDirectory(place) ? place : place.resolveSibling("");
     SegmentDump.walk(
         place,
+        OfflineCheckpoint.of(folder),
         finding -> {
           try {
             print(finding, out, recordFormat, sink);
@@ -106,6 +112,7 @@ public final class DumpCommand implements Callable<Integer> {
         if (records) {
           printRecords(whole, batch, recordFormat, sink);
         } else {
+          printCheckpoint(whole, out);
           printBatch(whole, batch, out);
         }
       }
@@ -133,6 +140,13 @@ public final class DumpCommand implements Callable<Integer> {
     }
   }
 
+  private void printCheckpoint(Finding.Whole whole, PrintWriter out) {
+    if (format.value() == OutputFormat.TABLE && !whole.inCheckpoint() && !behindCheckpoint) {
+      behindCheckpoint = true;
+      out.println("  behind the newest checkpoint:");
+    }
+  }
+
   private void printBatch(Finding.Whole whole, RecordBatch batch, PrintWriter out) {
     switch (format.value()) {
       case JSON ->
@@ -151,6 +165,7 @@ public final class DumpCommand implements Callable<Integer> {
                 json.writeNumberField("producerEpoch", batch.producerEpoch());
                 json.writeNumberField("baseSequence", batch.baseSequence());
                 json.writeNumberField("maxTimestamp", batch.maxTimestamp());
+                json.writeBooleanField("inCheckpoint", whole.inCheckpoint());
               });
       case TABLE ->
           out.println(

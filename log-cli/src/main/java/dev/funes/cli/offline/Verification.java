@@ -4,11 +4,14 @@ import dev.funes.log.Digest;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.OfflineCheckpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What was found in one partition's folder.
@@ -31,18 +34,18 @@ record Verification(
     List<String> problems) {
 
   /**
-   * Reads every batch in the folder.
+   * Reads every batch in the folder that the node's newest checkpoint lists.
    *
    * @param digestEvery how many offsets are a piece; 0: no pieces
    */
   static Verification of(Path directory, int digestEvery) throws IOException {
     Collected collected = new Collected(digestEvery);
-    SegmentDump.walk(directory, collected::add);
+    SegmentDump.walk(directory, OfflineCheckpoint.of(directory), collected::add);
     return new Verification(
         directory,
         collected.startOffset,
         collected.endOffset,
-        SegmentDump.segmentFiles(directory).size(),
+        collected.files.size(),
         collected.batches,
         collected.records,
         collected.bytes,
@@ -64,6 +67,7 @@ record Verification(
     private final MessageDigest sha256 = PieceDigests.sha256();
     private final List<String> problems = new ArrayList<>();
     private final PieceDigests pieces;
+    private final Set<Path> files = new HashSet<>();
     private long startOffset;
     private long endOffset;
     private long batches;
@@ -77,6 +81,10 @@ record Verification(
     void add(Finding finding) {
       switch (finding) {
         case Finding.Whole whole -> {
+          if (!whole.inCheckpoint()) {
+            return;
+          }
+          files.add(whole.file());
           RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
           if (batches == 0) {
             startOffset = batch.baseOffset();
@@ -97,7 +105,7 @@ record Verification(
                 "%s at byte %d: %s"
                     .formatted(damaged.file(), damaged.position(), damaged.problem()));
         case Finding.Unused _ -> {
-          // Space that is allocated ahead; nothing to check.
+          // Nothing to check.
         }
       }
     }

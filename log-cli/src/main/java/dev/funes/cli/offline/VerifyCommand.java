@@ -25,8 +25,10 @@ import picocli.CommandLine.Spec;
       "Check that the segments in a folder are whole: every checksum, and no gap in the offsets.",
       "DIR is a partition's folder or any folder above, such as a node's data folder. Nothing is"
           + " changed. Replicas of a partition that are equal have the same digest. Exit code 1 when"
-          + " something is damaged. After a crash the last batches may be torn: the node heals that"
-          + " when it starts."
+          + " something is damaged.",
+      "In a node's folder this is about what its newest checkpoint lists, which after a clean stop is"
+          + " all; the rest comes from the Raft log when the node starts. In a copy of a partition's"
+          + " folder it is about everything."
     },
     footer = {
       "%nExamples:",

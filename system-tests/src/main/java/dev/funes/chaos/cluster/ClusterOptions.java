@@ -38,12 +38,14 @@ public record ClusterOptions(
 
   /**
    * Three nodes and three raft groups. Checkpoints are made often and the Raft log is kept short,
-   * so that a short run meets them.
+   * so that a short run meets them; and some batches are written directly into their segments,
+   * which by default only large ones are.
    */
   public static ClusterOptions of(Path funes) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("checkpoint-bytes", Integer.toString(4 << 20));
     settings.put("checkpoint-millis", "10000");
+    settings.put("direct-append-bytes", "600");
     return new ClusterOptions(funes, 3, 3, 3, 768, settings, Map.of(), List.of(), false);
   }
 

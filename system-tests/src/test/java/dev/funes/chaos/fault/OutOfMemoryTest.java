@@ -23,6 +23,9 @@ class OutOfMemoryTest {
   private static final int ENOUGH = 100;
   private static final int RECORD_BYTES = 512 << 10;
 
+  /** All batches go through the Raft log: those that are written directly need less memory. */
+  private static final String SETTINGS = "raft-groups: 1\ndirect-append-bytes: 1073741824\n";
+
   /** Enough to start, and not for the load. */
   private static final Map<String, String> SMALL_HEAP = Map.of("FUNES_JAVA_OPTS", "-Xmx32m");
 
@@ -30,7 +33,7 @@ class OutOfMemoryTest {
 
   @Test
   void endsByItselfAndLosesNothing() throws Exception {
-    try (RealNodes nodes = RealNodes.of(1, directory, "raft-groups: 1\n")) {
+    try (RealNodes nodes = RealNodes.of(1, directory, SETTINGS)) {
       nodes.startAll();
       try (Admin admin = Admin.open(nodes.clients().build())) {
         admin.createTopic("events", 1, TopicSettings.DEFAULTS);

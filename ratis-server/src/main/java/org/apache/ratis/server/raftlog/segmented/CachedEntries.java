@@ -1,9 +1,11 @@
 package org.apache.ratis.server.raftlog.segmented;
 
 import java.io.File;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +14,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedEntries {
 
+  /** The thread that writes the files; Ratis keeps it to itself. */
+  private static final Field WORKER = worker();
+
   private CachedEntries() {}
+
+  private static Field worker() {
+    try {
+      Field field = SegmentedRaftLog.class.getDeclaredField("fileLogWorker");
+      field.setAccessible(true);
+      return field;
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("expected the SegmentedRaftLog of Ratis 3.3.0", e);
+    }
+  }
+
+  /** Closes the file that is written to, if there is an entry in it, and begins another one. */
+  public static void closeFile(RaftLog log) {
+    if (!(log instanceof SegmentedRaftLog files)) {
+      return;
+    }
+    try (AutoCloseableLock _ = files.writeLock()) {
+      LogSegment open = files.getRaftLogCache().getOpenSegment();
+      if (open != null && open.hasEntries()) {
+        files.getRaftLogCache().rollOpenSegment(true);
+        ((SegmentedRaftLogWorker) WORKER.get(files)).rollLogSegment(open);
+      }
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("expected access to " + WORKER, e);
+    }
+  }
 
   /** Raft index of the first entry of the file that has this one; the index itself without one. */
   public static long fileStart(RaftLog log, long index) {

@@ -1,0 +1,129 @@
+package dev.funes.log;
+
+import dev.funes.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Writes batches into the segments of partitions before it is known whether they are committed, and
+ * makes them durable there. Nobody sees them before {@link PartitionLog#appendWritten}. What is
+ * written twice to a place is what was written last.
+ *
+ * <p>The files may be ahead of their {@link PartitionLog}: it may not have come to the segment yet,
+ * or to the partition. One thread.
+ */
+public final class DirectWriter implements AutoCloseable {
+  /** Opened for each write, for a repair may put another file in the place of a segment's. */
+  private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
+
+  /** By the partition's directory, the last of its segments whose name is durable. */
+  private final Map<Path, Path> named = new HashMap<>();
+
+  /**
+   * Writes batches that lie back to back.
+   *
+   * @param partition the partition's directory; made when it is not there
+   * @param batches from position to limit; not changed
+   * @throws IOException when the disk is full or fails
+   */
+  public void write(Path partition, AppendPlace place, ByteBuffer batches) throws IOException {
+    Path file = SegmentFiles.log(partition, place.segment());
+    synchronized (SegmentFiles.lengthLock(file)) {
+      FileChannel channel = open(partition, file);
+      FileChannel before = unforced.put(file, channel);
+      if (before != null) {
+        before.close();
+      }
+      ByteBuffer left = batches.slice();
+      while (left.hasRemaining()) {
+        channel.write(left, (long) place.position() + left.position());
+      }
+    }
+  }
+
+  private static FileChannel open(Path partition, Path file) throws IOException {
+    try {
+      return FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+    } catch (NoSuchFileException e) {
+      Files.createDirectories(partition);
+      return FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+    }
+  }
+
+  /**
+   * Makes durable what was written.
+   *
+   * @throws IOException when the disk fails; the node has to stop, for the kernel may call the next
+   *     try a success
+   */
+  public void force() throws IOException {
+    for (Map.Entry<Path, FileChannel> each : unforced.entrySet()) {
+      try (FileChannel channel = each.getValue()) {
+        channel.force(false);
+      }
+      WriteBack.requireWritten(each.getKey());
+      forceName(each.getKey());
+    }
+    unforced.clear();
+  }
+
+  /**
+   * Reads a batch back. Any thread.
+   *
+   * @param header of the batch, as it was written
+   * @param into gets it, from its position on
+   * @return false when something else lies there, or nothing
+   * @throws IOException when the disk fails
+   */
+  public static boolean read(Path partition, AppendPlace place, RecordBatch header, ByteBuffer into)
+      throws IOException {
+    int start = into.position();
+    ByteBuffer bytes = into.slice(start, header.sizeBytes());
+    Path file = SegmentFiles.log(partition, place.segment());
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+      while (bytes.hasRemaining()) {
+        if (channel.read(bytes, (long) place.position() + bytes.position()) < 0) {
+          return false;
+        }
+      }
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+    bytes.flip();
+    ByteBuffer written = header.bytes().limit(RecordBatch.HEADER_BYTES);
+    if (bytes.slice(0, RecordBatch.HEADER_BYTES).mismatch(written) >= 0
+        || !RecordBatch.at(bytes, 0).crcMatches()) {
+      return false;
+    }
+    into.position(start + header.sizeBytes());
+    return true;
+  }
+
+  private void forceName(Path file) throws IOException {
+    Path partition = file.toAbsolutePath().getParent();
+    if (partition != null && !file.equals(named.put(partition, file))) {
+      SegmentFiles.syncDirectory(partition);
+      Path all = partition.getParent();
+      if (all != null) {
+        SegmentFiles.syncDirectory(all);
+      }
+    }
+  }
+
+  /** Closes files; what was not forced may be lost. */
+  @Override
+  public void close() throws IOException {
+    for (FileChannel channel : unforced.values()) {
+      channel.close();
+    }
+    unforced.clear();
+  }
+}

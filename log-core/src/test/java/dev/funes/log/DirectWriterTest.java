@@ -1,0 +1,242 @@
+package dev.funes.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.log.PartitionLog.Fetch;
+import dev.funes.record.RecordBatch;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Batches that are in their segment before anybody knows whether they are committed. */
+class DirectWriterTest {
+  private static final LogSettings SETTINGS =
+      new LogSettings(1 << 20, 1000, LogSettings.UNLIMITED, LogSettings.UNLIMITED);
+  private static final int EPOCH = 3;
+  private static final int MIB = 1 << 20;
+
+  @TempDir Path parent;
+
+  private final DirectWriter writer = new DirectWriter();
+  private Path directory;
+  private PartitionLog log;
+
+  @BeforeEach
+  void open() throws IOException {
+    directory = parent.resolve("log");
+    log = PartitionLog.create(directory, SETTINGS);
+    log.append(Batches.of(1, "first"), EPOCH, 0);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    writer.close();
+    log.close();
+  }
+
+  /** A batch in its place, not yet appended. */
+  private record Written(AppendPlace place, RecordBatch batch) {}
+
+  private Written write(String value) throws IOException {
+    ByteBuffer batch = Batches.of(2, value);
+    AppendPlace place = Objects.requireNonNull(log.endPlace());
+    ByteBuffer stamped = Batches.stamped(batch, log.endOffset(), EPOCH);
+    writer.write(directory, place, stamped);
+    writer.force();
+    return new Written(place, RecordBatch.at(stamped, 0));
+  }
+
+  private boolean append(Written written, boolean isNew) throws IOException {
+    RecordBatch header = RecordBatch.headerAt(written.batch.bytes(), 0);
+    return log.appendWritten(written.place, header, 0, isNew);
+  }
+
+  @Test
+  void isSeenOnceItIsAppendedAndIsTheSameAsAnyOther() throws IOException {
+    Written second = write("second");
+    assertThat(log.fetch(1, MIB)).isEqualTo(new Fetch.AtEnd(1));
+
+    assertThat(append(second, true)).isTrue();
+    log.append(Batches.of(3, "third"), EPOCH, 0);
+
+    try (PartitionLog other = PartitionLog.create(parent.resolve("other"), SETTINGS)) {
+      other.append(Batches.of(1, "first"), EPOCH, 0);
+      other.append(Batches.of(2, "second"), EPOCH, 0);
+      other.append(Batches.of(3, "third"), EPOCH, 0);
+      assertThat(log.digest()).isEqualTo(other.digest());
+      assertThat(log.checkpoint()).isEqualTo(other.checkpoint());
+    }
+  }
+
+  @Test
+  void isNotAppendedWhereTheLogDoesNotEnd() throws IOException {
+    Written second = write("second");
+    Digest before = log.digest();
+
+    assertThat(append(new Written(second.place.plus(1), second.batch), true)).isFalse();
+    assertThat(append(new Written(new AppendPlace(9, 0), second.batch), true)).isFalse();
+    assertThat(log.digest()).isEqualTo(before);
+    assertThat(append(second, true)).isTrue();
+  }
+
+  @Test
+  void beginsASegment() throws IOException {
+    ByteBuffer stamped = Batches.stamped(Batches.of(2, "second"), 1, EPOCH);
+    AppendPlace place = new AppendPlace(1, 0);
+    writer.write(directory, place, stamped);
+    writer.force();
+
+    assertThat(append(new Written(place, RecordBatch.at(stamped, 0)), true)).isTrue();
+
+    assertThat(log.segmentCount()).isEqualTo(2);
+    assertThat(((Fetch.Batches) log.fetch(1, MIB)).bytes()).isEqualTo(stamped);
+    assertThat(((Fetch.Batches) log.fetch(0, MIB)).nextOffset()).isEqualTo(1);
+  }
+
+  @Test
+  void canBeReadBehindASegmentThatWasSealedBeforeIt() throws IOException {
+    Written second = write("second");
+    log.append(Batches.of(2, "another"), EPOCH, SETTINGS.segmentMillis());
+    PartitionCheckpoint checkpoint = log.checkpoint();
+    log.close();
+
+    assertThat(DirectWriter.read(directory, second.place, second.batch, buffer(second))).isTrue();
+    log = PartitionLog.restore(directory, SETTINGS, checkpoint);
+    assertThat(DirectWriter.read(directory, second.place, second.batch, buffer(second))).isTrue();
+  }
+
+  @Test
+  void hasNoPlaceWhereASegmentBegins() throws IOException {
+    AppendPlace end = Objects.requireNonNull(log.endPlace());
+    assertThat(log.fits(end, 100, 1, 0)).isTrue();
+    assertThat(log.fits(end.plus(MIB - 150), 100, 1, 0)).as("behind others").isFalse();
+    assertThat(log.fits(end, MIB, 1, 0)).as("too large").isFalse();
+    assertThat(log.fits(end, 100, 1, SETTINGS.segmentMillis())).as("too old").isFalse();
+    log.append(Batches.of(2, "a new segment"), EPOCH, SETTINGS.segmentMillis());
+    assertThat(log.fits(end, 100, 1, 0)).as("another segment").isFalse();
+    log.trimBefore(2);
+    assertThat(log.endPlace()).as("nothing there").isNull();
+  }
+
+  @Test
+  void knowsWhichPlacesAreTaken() throws IOException {
+    AppendPlace first = new AppendPlace(0, 0);
+    AppendPlace end = Objects.requireNonNull(log.endPlace());
+    assertThat(log.isTaken(first)).isTrue();
+    assertThat(log.isTaken(end)).isFalse();
+    assertThat(log.isTaken(new AppendPlace(7, 0))).isFalse();
+    log.append(Batches.of(2, "a new segment"), EPOCH, SETTINGS.segmentMillis());
+    assertThat(log.isTaken(first)).isTrue();
+    assertThat(log.isTaken(end)).as("behind the end of its segment").isFalse();
+    assertThat(log.isTaken(new AppendPlace(1, 0))).isTrue();
+  }
+
+  @Test
+  void survivesTheStartThatComesBeforeItIsAppended() throws IOException {
+    PartitionCheckpoint checkpoint = log.checkpoint();
+    log.force();
+    Written second = write("second");
+    assertThat(append(second, true)).isTrue();
+    log.append(Batches.of(2, "a new segment"), EPOCH, SETTINGS.segmentMillis());
+    Written third = write("third");
+    assertThat(third.place.segment()).isEqualTo(2);
+    log.close();
+
+    log = PartitionLog.restore(directory, SETTINGS, checkpoint);
+    assertThat(log.endOffset()).isEqualTo(1);
+    assertThat(append(second, false)).isTrue();
+    log.append(Batches.of(2, "a new segment"), EPOCH, SETTINGS.segmentMillis());
+    assertThat(append(third, false)).isTrue();
+
+    assertThat(((Fetch.Batches) log.fetch(1, MIB)).bytes()).isEqualTo(second.batch.bytes());
+    assertThat(((Fetch.Batches) log.fetch(3, MIB)).bytes()).isEqualTo(third.batch.bytes());
+  }
+
+  @Test
+  void isThereBeforeItsPartitionAndItsSegment() throws IOException {
+    Path early = parent.resolve("early");
+    ByteBuffer stamped = Batches.stamped(Batches.of(2, "second"), 1, EPOCH);
+    ByteBuffer first = Batches.of(1, "first");
+    writer.write(early, new AppendPlace(0, first.remaining()), stamped);
+    writer.force();
+
+    try (PartitionLog late = PartitionLog.create(early, SETTINGS)) {
+      late.append(first, EPOCH, 0);
+      RecordBatch header = RecordBatch.headerAt(stamped, 0);
+      AppendPlace place = new AppendPlace(0, first.remaining());
+      assertThat(late.appendWritten(place, header, 0, true)).isTrue();
+      assertThat(((Fetch.Batches) late.fetch(1, MIB)).bytes()).isEqualTo(stamped);
+    }
+  }
+
+  @Test
+  void isCheckedBeforeItIsReadWhenAnotherProcessWroteIt() throws IOException {
+    PartitionCheckpoint checkpoint = log.checkpoint();
+    Written second = write("second");
+    log.close();
+    log = PartitionLog.restore(directory, SETTINGS, checkpoint);
+    flip(second.place.position() + second.batch.sizeBytes() - 1);
+
+    assertThat(append(second, false)).isTrue();
+
+    assertThat(log.fetch(1, MIB)).isInstanceOf(Fetch.Damaged.class);
+  }
+
+  @Test
+  void staysWhenTheSegmentIsRepaired() throws Exception {
+    PartitionLog peer = PartitionLog.create(parent.resolve("peer"), SETTINGS);
+    peer.append(Batches.of(1, "first"), EPOCH, 0);
+    Written second = write("second");
+    flip(30);
+
+    SegmentRepair repair =
+        new LogScrub(log)
+            .repair(
+                0,
+                offset -> ((Fetch.Batches) peer.fetch(offset, MIB)).bytes(),
+                parent.resolve("work"),
+                Pace.UNLIMITED);
+
+    assertThat(repair).isInstanceOf(SegmentRepair.Done.class);
+    assertThat(append(second, true)).isTrue();
+    assertThat(((Fetch.Batches) log.fetch(1, MIB)).bytes()).isEqualTo(second.batch.bytes());
+    peer.close();
+  }
+
+  @Test
+  void isReadBackOnlyAsItWasWritten() throws IOException {
+    Written second = write("second");
+    ByteBuffer into = buffer(second);
+    assertThat(DirectWriter.read(directory, second.place, second.batch, into)).isTrue();
+    assertThat(into.flip()).isEqualTo(second.batch.bytes());
+
+    assertThat(DirectWriter.read(directory, new AppendPlace(9, 0), second.batch, buffer(second)))
+        .as("no such segment")
+        .isFalse();
+    assertThat(DirectWriter.read(directory, second.place.plus(9), second.batch, buffer(second)))
+        .as("beyond the end")
+        .isFalse();
+    flip(second.place.position() + second.batch.sizeBytes() - 1);
+    assertThat(DirectWriter.read(directory, second.place, second.batch, buffer(second))).isFalse();
+  }
+
+  private static ByteBuffer buffer(Written written) {
+    return ByteBuffer.allocate(written.batch.sizeBytes());
+  }
+
+  private void flip(int position) throws IOException {
+    Path file = SegmentFiles.log(directory, 0);
+    try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+      bytes.seek(position);
+      int value = bytes.read();
+      bytes.seek(position);
+      bytes.write(value ^ 1);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.funes.raft;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Data of commands that is not kept in the Raft log, but by the state in files of its own: so it is
+ * written once. It goes to all replicas with its command, and is durable on each before the command
+ * is in the Raft log there; nobody knows by then whether it will be committed. What was written for
+ * a command that comes to nothing may be written over, or left.
+ */
+public interface EntryData {
+
+  /** For a state whose commands are in the Raft log with all they have. */
+  EntryData NONE =
+      new EntryData() {
+        @Override
+        public void write(long term, long index, ByteBuffer command, ByteBuffer data) {
+          throw new IllegalStateException("expected no data outside the Raft log");
+        }
+
+        @Override
+        public void force() {
+          throw new IllegalStateException("expected no data outside the Raft log");
+        }
+
+        @Override
+        public ByteBuffer read(ByteBuffer command) {
+          throw new IllegalStateException("expected no data outside the Raft log");
+        }
+      };
+
+  /**
+   * Writes the data of a command that will be written to the Raft log. On one thread, in the order
+   * of the Raft log; it may be far ahead of what is applied.
+   *
+   * @throws IOException when this node cannot; it then stops
+   */
+  void write(long term, long index, ByteBuffer command, ByteBuffer data) throws IOException;
+
+  /**
+   * Makes durable what was written, on the same thread. Before that none of the commands is written
+   * to the Raft log.
+   *
+   * @throws IOException when this node cannot; it then stops
+   */
+  void force() throws IOException;
+
+  /**
+   * The data once more, for another replica. It has the same size, whatever is left of it: what was
+   * deleted since, another replica will delete, too. Any thread.
+   */
+  ByteBuffer read(ByteBuffer command);
+}

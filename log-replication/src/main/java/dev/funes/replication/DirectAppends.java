@@ -1,0 +1,233 @@
+package dev.funes.replication;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.AppendPlace;
+import dev.funes.raft.Submission;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.Command.Append;
+import dev.funes.replication.Command.DirectAppend;
+import dev.funes.replication.Command.OfPartition;
+import dev.funes.replication.Partitions.Partition;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has large batches written once, directly into their segments, and not into the Raft log first.
+ *
+ * <p>The leader says where they go, and so has to know at which offset their partition will end
+ * when it comes to them. It does as long as all that is under way to the partition are appends.
+ * Otherwise batches go through the Raft log, until nothing is under way. If one of them is refused
+ * after all, those behind it are, too, and their producers send them again. Small ones always go
+ * through the Raft log.
+ *
+ * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
+ * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
+ * not, batches are copied when they are applied.
+ *
+ * <p>Submits from one thread at a time.
+ */
+final class DirectAppends implements Proposals {
+
+  /** The raft group. */
+  @FunctionalInterface
+  interface RaftLog {
+    CompletableFuture<Submission> submit(ByteBuffer command, ByteBuffer data);
+  }
+
+  private static final ByteBuffer NO_DATA = ByteBuffer.allocate(0);
+
+  private final Function<PartitionId, @Nullable Partition> partitions;
+  private final LongSupplier leaderTerm;
+  private final RaftLog log;
+  private final int bytesMin;
+
+  private final Map<PartitionId, End> ends = new HashMap<>();
+
+  /** The first segment that this leader has begun in a partition. */
+  private final Map<PartitionId, Long> firstBegun = new HashMap<>();
+
+  private long begunInTerm;
+  private long submitted; // entries so far
+  private final AtomicLong applied = new AtomicLong(); // the last known to be, and all before it
+
+  /**
+   * @param leaderTerm see {@link dev.funes.raft.RaftNode#leaderTerm}
+   * @param bytesMin see {@link ReplicaLimits#directAppendBytes}
+   */
+  DirectAppends(
+      Function<PartitionId, @Nullable Partition> partitions,
+      LongSupplier leaderTerm,
+      RaftLog log,
+      int bytesMin) {
+    this.partitions = partitions;
+    this.leaderTerm = leaderTerm;
+    this.log = log;
+    this.bytesMin = bytesMin;
+  }
+
+  /** Where a partition ends after all that is under way. */
+  private static final class End {
+    private @Nullable Partition partition; // null: that is not known
+    private @Nullable AppendPlace place; // null: it has no segment
+    private long offset;
+    private long term;
+    private long lastEntry;
+    private boolean direct; // the batches of the entry that is being made
+  }
+
+  /** What an entry has for one partition. */
+  private static final class Share {
+    private final List<RecordBatch> headers = new ArrayList<>();
+    private int bytes;
+    private boolean appendsOnly = true;
+
+    void add(ByteBuffer batch) {
+      try {
+        headers.add(RecordBatch.headerAt(batch, batch.position()));
+        bytes += batch.remaining();
+      } catch (InvalidBatchException e) {
+        appendsOnly = false; // It will be refused.
+      }
+    }
+
+    /** Whether it is whole batches, which nothing speaks against, and nothing else. */
+    boolean isWhole() {
+      return appendsOnly
+          && headers.stream().allMatch(header -> header.lastOffsetDelta() >= 0)
+          && headers.stream().mapToInt(RecordBatch::sizeBytes).sum() == bytes;
+    }
+
+    long records() {
+      return headers.stream().mapToLong(header -> 1 + header.lastOffsetDelta()).sum();
+    }
+  }
+
+  @Override
+  public CompletableFuture<Submission> submit(Entry entry) {
+    long number = ++submitted;
+    if (applied.get() == number - 1) {
+      ends.clear();
+    }
+    long term = leaderTerm.getAsLong();
+    if (term != begunInTerm) {
+      firstBegun.clear();
+      begunInTerm = term;
+    }
+    int directBytes = 0;
+    for (Map.Entry<PartitionId, Share> each : shares(entry).entrySet()) {
+      PartitionId id = each.getKey();
+      Share share = each.getValue();
+      End end = ends.computeIfAbsent(id, _ -> new End());
+      look(end, id, term);
+      boolean fits = fits(end, share, entry.timeMillis());
+      end.direct = end.partition != null && share.isWhole() && share.bytes >= bytesMin;
+      if (end.direct) {
+        long firstSegment = firstBegun.computeIfAbsent(id, _ -> end.offset);
+        if (!fits || end.place == null || end.place.segment() < firstSegment) {
+          end.place = new AppendPlace(end.offset, 0);
+        }
+        directBytes += share.bytes;
+      } else if (fits) {
+        share.headers.forEach(header -> advance(end, header));
+      } else {
+        end.partition = null;
+      }
+      end.lastEntry = number;
+    }
+    CompletableFuture<Submission> submission =
+        directBytes > 0
+            ? submitDirect(entry, directBytes, Math.toIntExact(term))
+            : log.submit(entry.encode(), NO_DATA);
+    return submission.whenComplete(
+        (result, _) -> {
+          // Of one without an answer nobody knows what becomes of it, until a later one has its.
+          if (result instanceof Submission.Committed) {
+            applied.accumulateAndGet(number, Math::max);
+          }
+        });
+  }
+
+  private static Map<PartitionId, Share> shares(Entry entry) {
+    Map<PartitionId, Share> shares = new HashMap<>();
+    for (Command command : entry.commands()) {
+      if (command instanceof OfPartition ofPartition) {
+        Share share = shares.computeIfAbsent(ofPartition.partition(), _ -> new Share());
+        if (command instanceof Append(_, ByteBuffer batch, long expected)
+            && expected == Append.ANY_OFFSET) {
+          share.add(batch);
+        } else {
+          share.appendsOnly = false;
+        }
+      }
+    }
+    return shares;
+  }
+
+  /** Where nothing is under way, the partition says itself where it ends. */
+  private void look(End end, PartitionId id, long term) {
+    if (term < 0) {
+      end.partition = null;
+    } else if (end.lastEntry <= applied.get()) {
+      Partition partition = partitions.apply(id);
+      end.partition = partition;
+      end.place = partition == null ? null : partition.log().endPlace();
+      end.offset = partition == null ? 0 : partition.log().endOffset();
+    } else if (end.term != term) {
+      end.partition = null;
+    }
+    end.term = term;
+  }
+
+  private static boolean fits(End end, Share share, long timeMillis) {
+    return end.partition != null
+        && end.place != null
+        && share.isWhole()
+        && end.partition
+            .log()
+            .fits(end.place, share.bytes, end.offset + share.records() - 1, timeMillis);
+  }
+
+  private static void advance(End end, RecordBatch header) {
+    if (end.place != null) {
+      end.place = end.place.plus(header.sizeBytes());
+      end.offset += 1 + header.lastOffsetDelta();
+    }
+  }
+
+  private CompletableFuture<Submission> submitDirect(Entry entry, int directBytes, int term) {
+    ByteBuffer data = ByteBuffer.allocate(directBytes);
+    List<Command> commands = new ArrayList<>(entry.commands().size());
+    for (Command command : entry.commands()) {
+      commands.add(command instanceof Append append ? direct(append, term, data) : command);
+    }
+    return log.submit(new Entry(entry.timeMillis(), commands).encode(), data.flip());
+  }
+
+  /** The command that appends the batch from its place, where it is to be written by the data. */
+  private Command direct(Append append, int term, ByteBuffer data) {
+    End end = ends.get(append.partition());
+    if (end == null || !end.direct || end.partition == null || end.place == null) {
+      return append;
+    }
+    ByteBuffer batch = append.batch();
+    int at = data.position();
+    data.put(RecordBatch.headerAt(batch, batch.position()).stampedHeader(end.offset, term));
+    int headerBytes = data.position() - at;
+    data.put(batch.slice(batch.position() + headerBytes, batch.remaining() - headerBytes));
+    RecordBatch header = RecordBatch.headerAt(data.duplicate().clear(), at);
+    ByteBuffer headerOnly = data.slice(at, headerBytes);
+    Command direct =
+        new DirectAppend(append.partition(), end.partition.topicName(), end.place, headerOnly);
+    advance(end, header);
+    return direct;
+  }
+}
