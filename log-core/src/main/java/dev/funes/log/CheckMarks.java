@@ -46,9 +46,10 @@ final class CheckMarks {
     }
   }
 
-  /** A batch was found in this unit that was written some time ago. */
-  void found(int unit) {
+  /** A batch that may not be whole was added to this unit, whatever was known of it before. */
+  void doubted(int unit) {
     writtenUnit = unit;
+    checked(unit, 0);
   }
 
   /** A unit was found whole. */

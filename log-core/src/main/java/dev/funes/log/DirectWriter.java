@@ -21,6 +21,9 @@ import java.util.Map;
  * or to the partition. One thread.
  */
 public final class DirectWriter implements AutoCloseable {
+  /** Then all is forgotten, and with it the partitions that are gone. */
+  private static final int NAMED_MAX = 16_384;
+
   /** Opened for each write, for a repair may put another file in the place of a segment's. */
   private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
 
@@ -36,6 +39,9 @@ public final class DirectWriter implements AutoCloseable {
    */
   public void write(Path partition, AppendPlace place, ByteBuffer batches) throws IOException {
     Path file = SegmentFiles.log(partition, place.segment());
+    if (place.position() == 0) {
+      named.remove(partition.toAbsolutePath()); // It may be a new file under a known name.
+    }
     synchronized (SegmentFiles.lengthLock(file)) {
       FileChannel channel = open(partition, file);
       FileChannel before = unforced.put(file, channel);
@@ -108,6 +114,9 @@ public final class DirectWriter implements AutoCloseable {
   }
 
   private void forceName(Path file) throws IOException {
+    if (named.size() >= NAMED_MAX) {
+      named.clear();
+    }
     Path partition = file.toAbsolutePath().getParent();
     if (partition != null && !file.equals(named.put(partition, file))) {
       SegmentFiles.syncDirectory(partition);

@@ -183,13 +183,14 @@ public final class PartitionLog implements AutoCloseable {
    * Begins a segment when the place does. Apply thread only.
    *
    * @param header of the batch, as it lies there; its offset is where the log ends
-   * @param isNew whether this process has written it: else it is checked before it is read
+   * @param isWhole whether it was written or checked a moment ago: else it is checked before it is
+   *     read
    * @return false when the log goes on in another place: the batch has to be copied there, by
    *     {@link #append}
    * @throws IOException when the disk is full or fails; nothing was published then
    */
-  public boolean appendWritten(AppendPlace place, RecordBatch header, long nowMillis, boolean isNew)
-      throws IOException {
+  public boolean appendWritten(
+      AppendPlace place, RecordBatch header, long nowMillis, boolean isWhole) throws IOException {
     LogView now = view;
     Segment active = now.last();
     List<Segment> segments = now.segments();
@@ -201,7 +202,7 @@ public final class PartitionLog implements AutoCloseable {
     } else if (active == null || !place.equals(endPlace())) {
       return false;
     }
-    active.appendWritten(header, nowMillis, isNew);
+    active.appendWritten(header, nowMillis, isWhole);
     publish(now.startOffset(), header.nextOffset(), segments, active);
     return true;
   }

@@ -166,7 +166,7 @@ final class Segment {
   }
 
   /** As {@link PartitionLog#appendWritten}, at the segment's end. */
-  void appendWritten(RecordBatch header, long nowMillis, boolean isNew) {
+  void appendWritten(RecordBatch header, long nowMillis, boolean isWhole) {
     OffsetIndex growing = Objects.requireNonNull(index, "expected a segment that is not sealed");
     synchronized (mapping) {
       writeBack(1); // What is before it; the batch itself is on the disk.
@@ -176,10 +176,10 @@ final class Segment {
       position += header.sizeBytes();
       askedBytes = position;
     }
-    if (isNew) {
+    if (isWhole) {
       marks.written(growing.count());
     } else {
-      marks.found(growing.count());
+      marks.doubted(growing.count());
     }
     maxTimestampMillis = Math.max(maxTimestampMillis, header.maxTimestamp());
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);

@@ -191,6 +191,7 @@ final class SegmentSync {
 
   /** See {@link PartitionLog#deleteRetired}. */
   void deleteRetired(PartitionCheckpoint durable) throws IOException {
+    boolean deleted = false;
     for (Iterator<Segment> segments = retired.iterator(); segments.hasNext(); ) {
       Segment segment = segments.next();
       // A later one than the checkpoint knows is needed by a start that goes back to it.
@@ -200,6 +201,24 @@ final class SegmentSync {
       if (!needed && close(segment)) {
         segment.deleteFiles();
         segments.remove();
+        deleted = true;
+      }
+    }
+    if (deleted) {
+      deleteAbandoned(durable);
+    }
+  }
+
+  /** Files that a {@link DirectWriter} began for nothing go with the records around them. */
+  private void deleteAbandoned(PartitionCheckpoint durable) throws IOException {
+    long first =
+        durable.segments().isEmpty()
+            ? durable.endOffset()
+            : durable.segments().getFirst().baseOffset();
+    for (Path file : SegmentFiles.logs(directory)) {
+      if (SegmentFiles.baseOffset(file) < first
+          && retired.stream().noneMatch(each -> each.file().equals(file))) {
+        GradualDeletion.delete(file);
       }
     }
   }

@@ -52,9 +52,9 @@ class DirectWriterTest {
     return new Written(place, RecordBatch.at(stamped, 0));
   }
 
-  private boolean append(Written written, boolean isNew) throws IOException {
+  private boolean append(Written written, boolean isWhole) throws IOException {
     RecordBatch header = RecordBatch.headerAt(written.batch.bytes(), 0);
-    return log.appendWritten(written.place, header, 0, isNew);
+    return log.appendWritten(written.place, header, 0, isWhole);
   }
 
   @Test
@@ -83,6 +83,23 @@ class DirectWriterTest {
     assertThat(append(new Written(new AppendPlace(9, 0), second.batch), true)).isFalse();
     assertThat(log.digest()).isEqualTo(before);
     assertThat(append(second, true)).isTrue();
+  }
+
+  @Test
+  void aSegmentThatWasBegunForNothingGoesWithTheRecordsAroundIt() throws IOException {
+    for (long offset : new long[] {1, 3}) {
+      writer.write(
+          directory,
+          new AppendPlace(offset, 0),
+          Batches.stamped(Batches.of(2, "x"), offset, EPOCH));
+    }
+    log.append(Batches.of(2, "second"), EPOCH, 0);
+    log.append(Batches.of(3, "third"), EPOCH, SETTINGS.segmentMillis());
+
+    log.trimBefore(2);
+    log.deleteRetired(log.checkpoint());
+
+    assertThat(SegmentFiles.logs(directory)).map(SegmentFiles::baseOffset).containsExactly(2L, 3L);
   }
 
   @Test

@@ -32,6 +32,7 @@ final class AppliedMark implements AutoCloseable {
   private static final int CHECK_BITS = 16;
   private static final long NONE = -1;
 
+  private final Path directory;
   private final Path path;
   // Not a channel: an interrupt would close that, and Ratis interrupts the thread that applies.
   private @Nullable RandomAccessFile file;
@@ -41,6 +42,7 @@ final class AppliedMark implements AutoCloseable {
    * @param directory of the raft group; need not be there before the first entry is applied
    */
   AppliedMark(Path directory) {
+    this.directory = directory;
     this.path = directory.resolve(FILE);
   }
 
@@ -68,6 +70,11 @@ final class AppliedMark implements AutoCloseable {
       Files.delete(path);
     }
     return index;
+  }
+
+  /** The last Raft index that was applied, in this run or before; -1 when none is known. */
+  synchronized long index() throws IOException {
+    return file == null ? read(directory, false) : known;
   }
 
   /** Notes that an entry was applied. A lower index than before is known already. */
@@ -108,8 +115,8 @@ final class AppliedMark implements AutoCloseable {
   }
 
   private void forceDirectory() throws IOException {
-    try (FileChannel directory = FileChannel.open(path.getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 

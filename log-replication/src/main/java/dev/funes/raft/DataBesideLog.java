@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.statemachine.StateMachine;
@@ -25,6 +26,9 @@ final class DataBesideLog implements StateMachine.DataApi {
   /** Data that is made durable together, in bytes, once there is as much of it. */
   private static final int TOGETHER_BYTES = 4 << 20;
 
+  /** How long an entry without its data may keep a follower waiting; some elections fit into it. */
+  static final long WITHHELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
   /** What becomes of a failure: the node stops. */
   @FunctionalInterface
   interface Failures {
@@ -33,6 +37,8 @@ final class DataBesideLog implements StateMachine.DataApi {
 
   private final EntryData data;
   private final Failures failures;
+  private final LongSupplier committedIndex;
+  private final LongSupplier nanos;
   private final int fileBytesMax;
   private final AtomicLong fileBytes = new AtomicLong();
 
@@ -44,10 +50,23 @@ final class DataBesideLog implements StateMachine.DataApi {
 
   private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
+  // When an entry was withheld first and last, without a long break between. Guarded by this.
+  private long withheldFirstNanos;
+  private long withheldLastNanos;
+
   /**
    * @param fileBytesMax see {@link #isFileFull}
+   * @param committedIndex the last Raft index that this node knows to be committed
    */
-  DataBesideLog(EntryData data, int fileBytesMax, Failures failures) {
+  DataBesideLog(
+      EntryData data,
+      int fileBytesMax,
+      LongSupplier committedIndex,
+      LongSupplier nanos,
+      Failures failures) {
+    this.committedIndex = committedIndex;
+    this.nanos = nanos;
+    this.withheldLastNanos = nanos.getAsLong() - WITHHELD_NANOS_MAX;
     this.data = data;
     this.failures = failures;
     this.fileBytesMax = fileBytesMax;
@@ -152,9 +171,36 @@ final class DataBesideLog implements StateMachine.DataApi {
     }
     if (known.isEmpty()) {
       ByteBuffer command = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
-      known = UnsafeByteOperations.unsafeWrap(data.read(command));
+      EntryData.Found found = data.read(command);
+      if (!found.whole() && entry.getIndex() > committedIndex.getAsLong()) {
+        return withhold(entry.getIndex());
+      }
+      known = UnsafeByteOperations.unsafeWrap(found.bytes());
     }
     return CompletableFuture.completedFuture(known);
+  }
+
+  /**
+   * No follower may help to commit an entry of whose data it has got a stand-in: perhaps nobody has
+   * the data. Ratis gives up waiting and asks again. Either those who have it commit the entry
+   * meanwhile, or this node makes way for a leader whose Raft log is without it.
+   */
+  private synchronized CompletableFuture<ByteString> withhold(long index) {
+    long now = nanos.getAsLong();
+    if (now - withheldLastNanos >= WITHHELD_NANOS_MAX) {
+      withheldFirstNanos = now;
+    }
+    withheldLastNanos = now;
+    if (now - withheldFirstNanos >= WITHHELD_NANOS_MAX) {
+      throw failures.stop(
+          "cannot lead",
+          new IOException(
+              "the batches of index "
+                  + index
+                  + " are missing from its segments, and no majority has confirmed them;"
+                  + " start this node again when the other replicas run"));
+    }
+    return new CompletableFuture<>();
   }
 
   private static ByteString data(@Nullable LogEntryProto entry, long term) {

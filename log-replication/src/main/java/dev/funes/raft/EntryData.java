@@ -25,7 +25,7 @@ public interface EntryData {
         }
 
         @Override
-        public ByteBuffer read(ByteBuffer command) {
+        public Found read(ByteBuffer command) {
           throw new IllegalStateException("expected no data outside the Raft log");
         }
       };
@@ -46,9 +46,15 @@ public interface EntryData {
    */
   void force() throws IOException;
 
+  /** The data once more, for another replica. Any thread. */
+  Found read(ByteBuffer command);
+
   /**
-   * The data once more, for another replica. It has the same size, whatever is left of it: what was
-   * deleted since, another replica will delete, too. Any thread.
+   * What is left of the data of a command.
+   *
+   * @param bytes as many as were written
+   * @param whole false when some only stand in for what was deleted, written over or damaged; who
+   *     is given them to {@link #write} knows them for that
    */
-  ByteBuffer read(ByteBuffer command);
+  record Found(ByteBuffer bytes, boolean whole) {}
 }

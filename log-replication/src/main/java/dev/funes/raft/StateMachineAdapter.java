@@ -84,7 +84,9 @@ final class StateMachineAdapter extends BaseStateMachine {
     this.fatal = fatal;
     this.onLeft = onLeft;
     this.changeover = new Changeover(group);
-    this.data = new DataBesideLog(state.data(), fileBytesMax, this::stop);
+    this.data =
+        new DataBesideLog(
+            state.data(), fileBytesMax, this::committedIndex, System::nanoTime, this::stop);
     // Not above the checkpoint: Ratis applies again from there and insists on going forward.
     setLastAppliedTermIndex(termIndex(state.latestCheckpoint()));
   }
@@ -163,6 +165,16 @@ final class StateMachineAdapter extends BaseStateMachine {
     }
     return CompletableFuture.completedFuture(
         Message.valueOf(UnsafeByteOperations.unsafeWrap(reply)));
+  }
+
+  /** After a start Ratis knows of no commit behind the checkpoint, until there is a new one. */
+  private long committedIndex() {
+    try {
+      return Math.max(raftLog().getLastCommittedIndex(), applied.index());
+    } catch (IOException e) {
+      LOG.debug("{} is being closed", where(), e);
+      return RaftLog.INVALID_LOG_INDEX;
+    }
   }
 
   private void closeFile() {

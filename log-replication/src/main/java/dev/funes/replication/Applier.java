@@ -118,10 +118,7 @@ final class Applier implements AutoCloseable {
           if (header.leaderEpoch() != leaderEpoch || header.baseOffset() != endOffset) {
             return new Conflict(endOffset);
           }
-          boolean isNew = data.hasWritten(index);
-          if (!log.appendWritten(append.place(), header, timeMillis, isNew)) {
-            log.append(data.read(append), leaderEpoch, timeMillis);
-          }
+          data.append(append, log, index, timeMillis);
           return new Appended(endOffset, false);
         });
   }

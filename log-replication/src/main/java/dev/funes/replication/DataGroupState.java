@@ -3,7 +3,6 @@ package dev.funes.replication;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.EntryData;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupState;
 import dev.funes.raft.TermIndexed;
@@ -153,7 +152,7 @@ final class DataGroupState implements RaftGroupState {
   }
 
   @Override
-  public EntryData data() {
+  public DirectData data() {
     return data;
   }
 

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -26,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The leader says where they go, and so has to know at which offset their partition will end
  * when it comes to them. It does as long as all that is under way to the partition are appends.
  * Otherwise batches go through the Raft log, until nothing is under way. If one of them is refused
- * after all, those behind it are, too, and their producers send them again. Small ones always go
- * through the Raft log.
+ * after all, those under way behind it are, too, and their producers send them again. Small ones
+ * always go through the Raft log.
  *
  * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
  * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
@@ -54,6 +56,9 @@ final class DirectAppends implements Proposals {
 
   /** The first segment that this leader has begun in a partition. */
   private final Map<PartitionId, Long> firstBegun = new HashMap<>();
+
+  /** Partitions that do not end where they were expected to, for a batch was not appended. */
+  private final Queue<PartitionId> mispredicted = new ConcurrentLinkedQueue<>();
 
   private long begunInTerm;
   private long submitted; // entries so far
@@ -117,6 +122,7 @@ final class DirectAppends implements Proposals {
     if (applied.get() == number - 1) {
       ends.clear();
     }
+    forgetMispredicted();
     long term = leaderTerm.getAsLong();
     if (term != begunInTerm) {
       firstBegun.clear();
@@ -150,10 +156,30 @@ final class DirectAppends implements Proposals {
     return submission.whenComplete(
         (result, _) -> {
           // Of one without an answer nobody knows what becomes of it, until a later one has its.
-          if (result instanceof Submission.Committed) {
+          if (result instanceof Submission.Committed(ByteBuffer reply)) {
+            noteMispredicted(entry.commands(), Reply.decode(reply.duplicate()).outcomes());
             applied.accumulateAndGet(number, Math::max);
           }
         });
+  }
+
+  private void noteMispredicted(List<Command> commands, List<Outcome.Applied> outcomes) {
+    for (int i = 0; i < outcomes.size(); i++) {
+      if (commands.get(i) instanceof Append append
+          && !(outcomes.get(i) instanceof Outcome.Appended appended && !appended.duplicate())) {
+        mispredicted.add(append.partition());
+      }
+    }
+  }
+
+  /** Else all would be refused for as long as producers keep something under way. */
+  private void forgetMispredicted() {
+    for (PartitionId id = mispredicted.poll(); id != null; id = mispredicted.poll()) {
+      End end = ends.get(id);
+      if (end != null) {
+        end.partition = null;
+      }
+    }
   }
 
   private static Map<PartitionId, Share> shares(Entry entry) {

@@ -2,6 +2,7 @@ package dev.funes.replication;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.DirectWriter;
+import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.EntryData;
 import dev.funes.record.RecordBatch;
@@ -27,7 +28,10 @@ final class DirectData implements EntryData {
   private final PartitionFiles files;
   private final Function<PartitionId, @Nullable PartitionLog> logs;
   private final DirectWriter writer = new DirectWriter();
-  private volatile long firstWritten = Long.MAX_VALUE;
+  private final MissingBatches missing = new MissingBatches();
+
+  /** From this Raft index on this process has written all batches, and they were whole. */
+  private volatile long wholeFrom = Long.MAX_VALUE;
 
   /**
    * @param partitions the directory of all partitions of the raft group
@@ -47,9 +51,29 @@ final class DirectData implements EntryData {
     }
   }
 
-  /** Whether this process has written the batches of that index, so that they need no check. */
-  boolean hasWritten(long index) {
-    return index >= firstWritten;
+  /** Committed batches of which this replica has the header alone. */
+  MissingBatches missing() {
+    return missing;
+  }
+
+  /**
+   * Appends the batch of a committed command to a log that ends at its offset. It gets its offsets
+   * also when it is missing here, as on every replica, and is damage then. Apply thread only.
+   */
+  void append(DirectAppend append, PartitionLog log, long index, long timeMillis)
+      throws IOException {
+    RecordBatch header = append.batch();
+    boolean whole = index >= wholeFrom || read(List.of(append)).whole();
+    if (!log.appendWritten(append.place(), header, timeMillis, whole)) {
+      Found found = read(List.of(append));
+      log.append(found.bytes(), header.leaderEpoch(), timeMillis);
+      whole = found.whole();
+    }
+    if (!whole) {
+      LogScrub scrub = new LogScrub(log);
+      scrub.distrust();
+      missing.add(new Scrubber.Place(append.partition(), scrub.segmentOf(header.baseOffset())));
+    }
   }
 
   @Override
@@ -61,8 +85,10 @@ final class DirectData implements EntryData {
       }
       at += run.bytes;
     }
-    if (firstWritten == Long.MAX_VALUE) {
-      firstWritten = index;
+    if (!RecordBatch.split(data).stream().allMatch(RecordBatch::crcMatches)) {
+      wholeFrom = index + 1;
+    } else if (wholeFrom > index) {
+      wholeFrom = index;
     }
   }
 
@@ -99,44 +125,37 @@ final class DirectData implements EntryData {
   }
 
   @Override
-  public ByteBuffer read(ByteBuffer command) {
-    List<DirectAppend> appends = appends(command);
-    ByteBuffer data =
-        ByteBuffer.allocate(appends.stream().mapToInt(each -> each.batch().sizeBytes()).sum());
-    appends.forEach(each -> read(each, data));
-    return data.flip();
+  public Found read(ByteBuffer command) {
+    return read(appends(command));
   }
 
-  /** The batch of a command, as it was written. */
-  ByteBuffer read(DirectAppend append) {
-    ByteBuffer batch = ByteBuffer.allocate(append.batch().sizeBytes());
-    read(append, batch);
-    return batch.flip();
+  private Found read(List<DirectAppend> appends) {
+    ByteBuffer data =
+        ByteBuffer.allocate(appends.stream().mapToInt(each -> each.batch().sizeBytes()).sum());
+    boolean whole = true;
+    for (DirectAppend each : appends) {
+      if (!isThere(each, data)) {
+        putStandIn(each, data);
+        whole = false;
+      }
+    }
+    return new Found(data.flip(), whole);
   }
 
   /**
-   * Of what is not there any more, or damaged, there is the header and then zeros: whoever comes to
-   * it notices, and gets it from another replica, if it is still there.
+   * The header and then zeros, which its checksum gives away. The batch was trimmed, damaged, or,
+   * mostly, refused: then others were written over it.
    */
-  private void read(DirectAppend append, ByteBuffer into) {
-    int start = into.position();
-    if (!isThere(append, into)) {
-      // Trimmed, damaged, or, mostly, refused: then others were written over it.
-      LOG.debug(
-          "a batch of {} at offset {} is not there any more as it was written",
-          append.partition(),
-          append.batch().baseOffset());
-      into.put(start, new byte[append.batch().sizeBytes()]);
-      into.put(start, append.header(), append.header().position(), RecordBatch.HEADER_BYTES);
-      into.position(start + append.batch().sizeBytes());
-    }
+  private static void putStandIn(DirectAppend append, ByteBuffer into) {
+    into.put(append.header().duplicate());
+    into.put(new byte[append.batch().sizeBytes() - RecordBatch.HEADER_BYTES]);
   }
 
   private boolean isThere(DirectAppend append, ByteBuffer into) {
     try {
       return DirectWriter.read(directory(append), append.place(), append.batch(), into);
     } catch (IOException e) {
-      LOG.warn("a batch of {} cannot be read for another node", append.partition(), e);
+      LOG.warn("a batch of {} cannot be read back", append.partition(), e);
       return false;
     }
   }

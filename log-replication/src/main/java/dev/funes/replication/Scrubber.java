@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ public final class Scrubber implements AutoCloseable {
   private static final long FIRST_MILLIS_MAX = 60_000;
 
   private static final long NAP_MILLIS = 100;
+  private static final long MISSING_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long CLOSE_MILLIS_MAX = 2_000;
 
   /** A segment by its partition and base offset. */
@@ -61,6 +63,7 @@ public final class Scrubber implements AutoCloseable {
   private volatile long passDoneBytes;
   private volatile long passTotalBytes;
   private final AtomicLong passes = new AtomicLong();
+  private long askedForMissingNanos = System.nanoTime();
 
   /**
    * A scrubber that does nothing before {@link #begin}.
@@ -176,7 +179,23 @@ public final class Scrubber implements AutoCloseable {
     return tasks;
   }
 
+  private void suspectMissing() {
+    if (System.nanoTime() - askedForMissingNanos < MISSING_NANOS) {
+      return;
+    }
+    askedForMissingNanos = System.nanoTime();
+    for (DataGroup group : groups.get()) {
+      for (Place place : group.groupState().data().missing().takeSettled()) {
+        PartitionLog log = group.groupState().partitions().log(place.partition());
+        if (log != null && suspected.add(place)) {
+          suspects.add(new Task(place.partition(), log, place.baseOffset()));
+        }
+      }
+    }
+  }
+
   private void lookAtSuspects() throws InterruptedException {
+    suspectMissing();
     for (SegmentCure.Patient due : cure.due()) {
       look(new Task(due.partition(), due.log(), due.baseOffset()), false);
     }

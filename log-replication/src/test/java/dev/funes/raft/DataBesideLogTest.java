@@ -23,6 +23,9 @@ class DataBesideLogTest {
 
   private final List<String> written = new ArrayList<>();
   private boolean diskFails;
+  private boolean whole = true;
+  private long committedIndex;
+  private long nowNanos;
 
   private final EntryData data =
       new EntryData() {
@@ -41,13 +44,18 @@ class DataBesideLogTest {
         }
 
         @Override
-        public ByteBuffer read(ByteBuffer command) {
-          return ByteBuffer.wrap("from the file".getBytes(UTF_8));
+        public Found read(ByteBuffer command) {
+          return new Found(ByteBuffer.wrap("from the file".getBytes(UTF_8)), whole);
         }
       };
 
   private final DataBesideLog beside =
-      new DataBesideLog(data, 100, (what, cause) -> new IllegalStateException(what, cause));
+      new DataBesideLog(
+          data,
+          100,
+          () -> committedIndex,
+          () -> nowNanos,
+          (what, cause) -> new IllegalStateException(what, cause));
 
   private static LogEntryProto entry(long term, long index, String bytes) {
     return LogEntryProto.newBuilder()
@@ -128,6 +136,30 @@ class DataBesideLogTest {
     assertThat(written).containsExactly("3/7 command b", "3/8 command c", "forced");
     assertThat(droppedByTheRaftLog).isCompleted();
     assertThat(read(entry(3, 8, ""))).isEqualTo("from the file");
+  }
+
+  @Test
+  void aStandInIsSentOnlyForWhatIsCommitted() {
+    whole = false;
+    committedIndex = 6;
+    assertThat(beside.read(entry(2, 7, ""), null)).isNotDone();
+
+    committedIndex = 7;
+    assertThat(beside.read(entry(2, 7, ""), null)).isCompleted();
+  }
+
+  @Test
+  void aLeaderStopsThatHasToWithholdAnEntryWithoutABreak() {
+    whole = false;
+    assertThat(beside.read(entry(2, 7, ""), null)).isNotDone();
+    nowNanos += DataBesideLog.WITHHELD_NANOS_MAX;
+    assertThat(beside.read(entry(2, 7, ""), null)).as("after a break").isNotDone();
+    nowNanos += DataBesideLog.WITHHELD_NANOS_MAX - 1;
+    assertThat(beside.read(entry(2, 7, ""), null)).isNotDone();
+
+    nowNanos++;
+
+    assertThatThrownBy(() -> read(entry(2, 7, ""))).cause().hasMessageContaining("index 7");
   }
 
   @Test

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
-import dev.funes.log.LogScrub;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentPrefix;
+import dev.funes.raft.EntryData;
 import dev.funes.raft.Submission;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.Command.DirectAppend;
@@ -17,6 +18,7 @@ import dev.funes.replication.Outcome.Conflict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -128,9 +130,7 @@ class DirectAppendsTest {
         default -> goOn();
       }
     }
-    while (leaderApplied < raftLog.size()) {
-      applyOnTheLeader();
-    }
+    applyAllOnTheLeader();
     while (followerApplied < leaderApplied) {
       followerGoesOn();
     }
@@ -172,8 +172,55 @@ class DirectAppendsTest {
         .containsExactly(new Appended(1, false));
 
     PartitionLog log = follower.log(id(0));
-    new LogScrub(log).distrust();
     assertThat(log.fetch(1, 1 << 20)).isInstanceOf(PartitionLog.Fetch.Damaged.class);
+  }
+
+  @Test
+  void aStandInIsNotServedAndIsLeftForRepair() throws IOException {
+    putOnTheLeader();
+    submit(new Command.Append(id(0), TestCommands.batch("whole")));
+    submit(new Command.Append(id(0), TestCommands.batch("lost")));
+    applyAllOnTheLeader();
+    while (followerApplied < 2) {
+      followerGoesOn();
+    }
+    Path partitions = directory.resolve("leader").resolve(PartitionFiles.DIRECTORY);
+    Files.delete(SegmentPrefix.file(new PartitionFiles(partitions).directory(id(0), "orders"), 0));
+    ByteBuffer command = raftLog.get(2).command;
+
+    EntryData.Found sent = leader.state.data().read(command.slice());
+    follower.state.data().write(term, 2, command.slice(), sent.bytes());
+    follower.state.apply(term, 2, command.slice());
+
+    assertThat(sent.whole()).isFalse();
+    assertThat(follower.log(id(0)).fetch(1, 1 << 20))
+        .isInstanceOf(PartitionLog.Fetch.Damaged.class);
+    MissingBatches missing = follower.state.data().missing();
+    assertThat(missing.takeSettled()).as("more may follow").isEmpty();
+    assertThat(missing.takeSettled()).containsExactly(new Scrubber.Place(id(0), 0));
+    assertThat(missing.takeSettled()).isEmpty();
+  }
+
+  @Test
+  void aDuplicateDisplacesOnlyWhatWasUnderWayBehindIt() throws IOException {
+    putOnTheLeader();
+    submit(new Command.Append(id(0), TestCommands.batch(PRODUCER, 0, 0, "once")));
+    applyOnTheLeader();
+    submit(new Command.Append(id(0), TestCommands.batch(PRODUCER, 0, 0, "once")));
+
+    for (String value : List.of("displaced", "a", "b", "c")) { // One is always under way.
+      submit(new Command.Append(id(0), TestCommands.batch(value)));
+      applyOnTheLeader();
+    }
+    applyOnTheLeader();
+
+    assertThat(StateHarness.values(leader.log(id(0)))).containsExactly("once", "a", "b", "c");
+  }
+
+  private void putOnTheLeader() throws IOException {
+    expected.put(id(0), new ArrayList<>());
+    submit(new Command.PutPartition(id(0), "orders", TestCommands.SMALL));
+    applyOnTheLeader();
   }
 
   /** Its place is in a segment that the follower does not have. */
@@ -228,6 +275,12 @@ class DirectAppendsTest {
     return new PartitionId(1, partition);
   }
 
+  private void applyAllOnTheLeader() throws IOException {
+    while (leaderApplied < raftLog.size()) {
+      applyOnTheLeader();
+    }
+  }
+
   private void applyOnTheLeader() throws IOException {
     int index = leaderApplied++;
     Logged logged = raftLog.get(index);
@@ -279,9 +332,7 @@ class DirectAppendsTest {
     List.copyOf(lost).forEach(each -> each.unknown.run());
     raftLog.subList(kept, raftLog.size()).clear();
     followerWritten = Math.min(followerWritten, kept);
-    while (leaderApplied < raftLog.size()) {
-      applyOnTheLeader();
-    }
+    applyAllOnTheLeader();
     term++;
   }
 }
