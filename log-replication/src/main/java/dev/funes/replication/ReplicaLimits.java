@@ -60,7 +60,7 @@ public record ReplicaLimits(
           20_000,
           DISK_RESERVE_DEFAULT,
           64L << 20,
-          64 << 10,
+          256 << 10,
           GroupLimits.DEFAULTS,
           ScrubLimits.DEFAULTS);
 
