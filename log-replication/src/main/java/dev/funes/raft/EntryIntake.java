@@ -77,7 +77,7 @@ final class EntryIntake implements InvocationHandler {
       Lock turn = turn(division);
       turn.lock();
       try {
-        return append(division, request)
+        return append(division, ReceivedEntries.detached(request))
             .thenApply(reply -> confirmed(division, request.getLeaderTerm(), reply));
       } finally {
         turn.unlock();

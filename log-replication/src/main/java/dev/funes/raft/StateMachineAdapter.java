@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -20,6 +21,7 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.server.storage.FileInfo;
@@ -125,6 +127,12 @@ final class StateMachineAdapter extends BaseStateMachine {
           .build();
     }
     return super.startTransaction(request);
+  }
+
+  /** Kept until the entry is applied, so without its data: see {@link ReceivedEntries}. */
+  @Override
+  public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+    return super.startTransaction(LogProtoUtils.removeStateMachineData(entry), role);
   }
 
   /** Called under the lock of the raft group, just before the entry goes into the log. */
