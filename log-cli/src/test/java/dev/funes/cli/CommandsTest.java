@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.console.ExitCode;
+import dev.funes.log.LogSettings;
+import dev.funes.log.PartitionLog;
+import dev.funes.record.Compression;
+import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -330,6 +334,22 @@ class CommandsTest {
     assertThat(damaged.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(damaged.text()).contains("DAMAGED", segment.toString(), "byte", "1 damaged");
     assertThat(cli.run("dump", segment.toString()).exitCode()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void verifySaysWhatItLeavesOutBehindTheCheckpoint() throws IOException {
+    Path folder = Files.createDirectories(directory.resolve("partitions/orders-0.1"));
+    RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 10);
+    builder.append(0, null, new byte[1], List.of());
+    builder.append(0, null, new byte[1], List.of());
+    try (PartitionLog log = PartitionLog.create(folder, LogSettings.DEFAULTS)) {
+      log.append(builder.build(), 1, 0);
+    }
+
+    assertThat(cli.run("verify", directory.toString()).succeeded().text())
+        .contains("offsets 0 to 0", "left out: 2 records behind the newest checkpoint");
+    assertThat(cli.run("verify", directory.toString(), "-f", "json").succeeded().text())
+        .contains("\"recordsBehindCheckpoint\":2");
   }
 
   private String digest(int node) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Set;
  * What was found in one partition's folder.
  *
  * @param endOffset the offset after the last whole batch
+ * @param laterRecords found behind the newest checkpoint, and no part of the other figures
  * @param digest SHA-256, in hexadecimal, over the whole batches in order
  * @param pieces the same for pieces of as many offsets as were asked for; else none
  * @param problems what is damaged and where, a line each
@@ -29,6 +30,7 @@ record Verification(
     long batches,
     long records,
     long bytes,
+    long laterRecords,
     String digest,
     List<PieceDigests.Piece> pieces,
     List<String> problems) {
@@ -49,6 +51,7 @@ record Verification(
         collected.batches,
         collected.records,
         collected.bytes,
+        collected.laterRecords,
         Digest.of(collected.sha256).hex(),
         collected.pieces.done(),
         List.copyOf(collected.problems));
@@ -71,6 +74,7 @@ record Verification(
     private long startOffset;
     private long endOffset;
     private long batches;
+    private long laterRecords;
     private long records;
     private long bytes;
 
@@ -81,11 +85,12 @@ record Verification(
     void add(Finding finding) {
       switch (finding) {
         case Finding.Whole whole -> {
+          RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
           if (!whole.inCheckpoint()) {
+            laterRecords += batch.nextOffset() - batch.baseOffset();
             return;
           }
           files.add(whole.file());
-          RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
           if (batches == 0) {
             startOffset = batch.baseOffset();
           } else if (batch.baseOffset() != endOffset) {

@@ -102,6 +102,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 json.writeNumberField("batches", result.batches());
                 json.writeNumberField("records", result.records());
                 json.writeNumberField("bytes", result.bytes());
+                json.writeNumberField("recordsBehindCheckpoint", result.laterRecords());
                 json.writeStringField("sha256", result.digest());
                 if (digestEvery != null) {
                   json.writeArrayFieldStart("digests");
@@ -133,6 +134,11 @@ public final class VerifyCommand implements Callable<Integer> {
                     result.segments() == 1 ? "" : "s",
                     Sizes.print(result.bytes()),
                     result.digest()));
+        if (result.laterRecords() > 0) {
+          out.println(
+              "        left out: %s records behind the newest checkpoint, which may not be committed"
+                  .formatted(Sizes.count(result.laterRecords())));
+        }
         result.problems().forEach(problem -> out.println("        " + problem));
       }
     }
