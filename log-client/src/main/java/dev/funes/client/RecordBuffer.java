@@ -111,11 +111,11 @@ final class RecordBuffer {
         }
         wake = true;
       }
-      if (lane.open != null && lane.open.isFull(fullBytes())) {
+      // Behind a sealed one it grows on, and is no news: the sender comes back for that one.
+      if (lane.open != null
+          && lane.open.isFull(lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes)) {
+        seal(lane);
         wake = true;
-        if (lane.sealed.isEmpty() || lane.open.isFull(grownBatchBytes)) {
-          seal(lane);
-        }
       }
       if (wake) {
         signal(lane);

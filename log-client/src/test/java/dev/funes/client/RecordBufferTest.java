@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class RecordBufferTest {
@@ -62,6 +63,22 @@ class RecordBufferTest {
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isPositive();
     fill(buffer, PARTITION, 256 << 10);
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
+  }
+
+  @Test
+  void aBatchThatGrowsBehindAnotherDoesNotWakeTheSender() {
+    AtomicInteger wakes = new AtomicInteger();
+    RecordBuffer buffer =
+        new RecordBuffer(ClientConfig.builder().build(), () -> 0, wakes::incrementAndGet);
+    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    fill(buffer, PARTITION, 80 << 10);
+    wakes.set(0);
+
+    fill(buffer, PARTITION, 256 << 10);
+
+    assertThat(wakes).hasValue(0);
+    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, 0)).isNotNull();
+    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, 0)).isNotNull();
   }
 
   @Test
