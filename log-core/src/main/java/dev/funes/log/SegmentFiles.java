@@ -80,13 +80,6 @@ final class SegmentFiles {
     return name.matches("0\\d{19}\\.(log|index)");
   }
 
-  /** Cuts a file that is longer; never makes it longer. */
-  static void cut(Path file, long bytes) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.truncate(bytes);
-    }
-  }
-
   /** Makes the names in a directory durable. */
   static void syncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {

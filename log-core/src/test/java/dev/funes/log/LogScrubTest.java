@@ -245,7 +245,7 @@ class LogScrubTest {
         List.of(
             () -> unchecked(() -> flip(index, 5)),
             () -> unchecked(() -> Files.delete(index)),
-            () -> unchecked(() -> SegmentFiles.cut(index, 20)));
+            () -> unchecked(() -> DamagedFiles.cut(index, 20)));
     for (Runnable rot : rots) {
       rot.run();
       assertThat(scrub.check(base, true, Pace.UNLIMITED))

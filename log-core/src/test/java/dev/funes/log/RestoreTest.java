@@ -42,7 +42,7 @@ class RestoreTest {
       atEnd = log.digest();
     }
     for (Path file : SegmentFiles.logs(original)) {
-      SegmentFiles.cut(file, 400); // Behind every batch; a whole MiB of zeros has no more to show.
+      DamagedFiles.cut(file, 400); // Behind every batch; a whole MiB of zeros has no more to show.
     }
   }
 
@@ -76,14 +76,14 @@ class RestoreTest {
       flip(SegmentFiles.log(flipped, active.baseOffset()), at);
       assertHeals(flipped);
       Path cut = copy();
-      SegmentFiles.cut(SegmentFiles.log(cut, active.baseOffset()), at);
+      DamagedFiles.cut(SegmentFiles.log(cut, active.baseOffset()), at);
       assertHeals(cut);
     }
     Path segmentAfter = SegmentFiles.log(original, 5);
     assertThat(segmentAfter).exists();
     for (int size = 0; size < 200; size += 13) {
       Path cut = copy();
-      SegmentFiles.cut(SegmentFiles.log(cut, 5), size);
+      DamagedFiles.cut(SegmentFiles.log(cut, 5), size);
       assertHeals(cut);
     }
   }
@@ -126,7 +126,7 @@ class RestoreTest {
       for (int size = 0; size < segment.positionBytes(); size++) {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
-        SegmentFiles.cut(file, size);
+        DamagedFiles.cut(file, size);
         assertRefused(directory, file, size, Verification.HEADERS);
       }
     }

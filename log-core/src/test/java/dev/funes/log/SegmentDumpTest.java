@@ -58,9 +58,9 @@ class SegmentDumpTest {
 
   @Test
   void missesWhatTheCheckpointLists() throws IOException {
-    SegmentFiles.cut(segment(2), 10);
+    DamagedFiles.cut(segment(2), 10);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
-    SegmentFiles.cut(segment(2), 0);
+    DamagedFiles.cut(segment(2), 0);
     assertThat(findings(null)).as("nothing says that there was more").hasSize(2);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
     Files.delete(segment(0));
