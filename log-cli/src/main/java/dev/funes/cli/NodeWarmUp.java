@@ -5,11 +5,8 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
 import dev.funes.client.FunesException;
-import dev.funes.client.Producer;
-import dev.funes.client.ProducerRecord;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
-import dev.funes.record.Compression;
 import dev.funes.state.NativeLibrary;
 import dev.funes.testing.FreePorts;
 import java.io.ByteArrayInputStream;
@@ -19,11 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine;
 
 /**
  * Runs three nodes in this process, started as {@code funes server} starts them, and has records
@@ -33,13 +27,15 @@ import picocli.CommandLine;
 final class NodeWarmUp {
   private static final int NODES = 3;
   private static final int PARTITIONS = 6;
-  private static final int RECORD_BYTES = 1 << 10;
-  private static final int SMALL_RECORD_BYTES = 100;
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
-  // Enough for the methods of the data path to be called some 100,000 times.
-  private static final long LOAD_BYTES = 384L << 20;
-  private static final Duration LOAD_MAX = Duration.ofSeconds(60);
+  /** Each runs its way some hundred times, after which the JVM has compiled it. */
+  private static final List<String> LOADS =
+      List.of(
+          "produce large --records 300000",
+          "produce small --records 200000 --record-size 100 --linger 5ms --compression none",
+          "e2e --records 500 --one-at-a-time",
+          "produce small --records 20000 --rate 10000");
 
   private NodeWarmUp() {}
 
@@ -57,38 +53,33 @@ final class NodeWarmUp {
     for (int node = 1; node <= NODES; node++) {
       startNode(config, node);
     }
-    ClientConfig client = ClientConfig.builder().servers(servers(ports)).build();
-    load(client);
+    load(servers(ports));
     // Closes the nodes on the way, as the end of a node does.
     System.exit(0);
   }
 
   private static void startNode(Path config, int node) {
     String[] args = {"server", "--config", config.toString(), "--node", Integer.toString(node)};
-    Thread.ofPlatform()
-        .daemon()
-        .name("node-" + node)
-        .start(
-            () -> {
-              CommandLine commandLine =
-                  FunesCommandLine.create(
-                      args,
-                      new StandardStreams(
-                          new ByteArrayInputStream(new byte[0]), OutputStream.nullOutputStream()));
-              int exitCode = commandLine.execute(args);
-              if (exitCode != 0) {
-                Runtime.getRuntime().halt(exitCode);
-              }
-            });
+    Thread.ofPlatform().daemon().name("node-" + node).start(() -> run(args));
   }
 
-  private static void load(ClientConfig client) throws InterruptedException {
+  private static void run(String[] args) {
+    StandardStreams streams =
+        new StandardStreams(new ByteArrayInputStream(new byte[0]), OutputStream.nullOutputStream());
+    int exitCode = FunesCommandLine.create(args, streams).execute(args);
+    if (exitCode != 0) {
+      Runtime.getRuntime().halt(exitCode);
+    }
+  }
+
+  private static void load(String servers) throws InterruptedException {
+    ClientConfig client = ClientConfig.builder().servers(servers).build();
     createTopics(client);
     CountDownLatch end = new CountDownLatch(1);
     Thread reader = Thread.ofPlatform().daemon().start(() -> read(client, end));
-    long deadline = System.nanoTime() + LOAD_MAX.toNanos();
-    produce(client, "small", SMALL_RECORD_BYTES, LOAD_BYTES / 64, deadline);
-    produce(client, "large", RECORD_BYTES, LOAD_BYTES, deadline);
+    for (String load : LOADS) {
+      run(("perf " + load + " --warm-up 0s -f json --server " + servers).split(" ", -1));
+    }
     end.countDown();
     reader.join(HEALTHY_MAX.toMillis());
   }
@@ -107,25 +98,6 @@ final class NodeWarmUp {
         }
         Thread.sleep(50);
       }
-    }
-  }
-
-  private static void produce(
-      ClientConfig config, String topic, int recordBytes, long bytesMax, long deadline) {
-    byte[] pool = new byte[1 << 20];
-    new Random(1).nextBytes(pool);
-    ClientConfig own =
-        topic.equals("small")
-            ? ClientConfig.builder().servers(config.servers()).compression(Compression.LZ4).build()
-            : config;
-    try (Producer producer = Producer.open(own)) {
-      int from = 0;
-      for (long sent = 0; sent < bytesMax && System.nanoTime() < deadline; sent += recordBytes) {
-        byte[] value = Arrays.copyOfRange(pool, from, from + recordBytes);
-        from = (from + recordBytes + 1) % (pool.length - recordBytes);
-        var _ = producer.send(ProducerRecord.of(topic, null, value));
-      }
-      producer.flush();
     }
   }
 
