@@ -39,7 +39,8 @@ class Phase(Enum):
     SINGLE = 2
     COLD = 3  # three nodes that have just started
     WARM = 4
-    ONCE = 5  # a cluster of its own, in the first pair only
+    LATENCY = 5  # the same nodes, warmed up again: small batches run other code
+    ONCE = 6  # a cluster of its own, in the first pair only
 
 
 class Batching(Enum):
@@ -90,6 +91,10 @@ def _produce(name: str, *scenarios: str, **changes) -> Load:
     return _load(Kind.PRODUCE, name, *scenarios, **changes)
 
 
+def _latency(kind: Kind, name: str, scenario: str, batching: Batching, **changes) -> Load:
+    return _load(kind, name, scenario, phase=Phase.LATENCY, batching=batching, **changes)
+
+
 LOADS: tuple[Load, ...] = (
     _load(
         Kind.START,
@@ -124,13 +129,13 @@ LOADS: tuple[Load, ...] = (
     _produce("produce-10k", "P3", record_bytes=10240),
     _produce("one-partition", "P4", "P8", partitions=1),
     _produce("one-partition-default", "P4", partitions=1, batching=Batching.DEFAULT),
-    _produce("latency-1000", "P5", rate=1000, batching=Batching.DEFAULT),
-    _produce("latency-10000", "P5", rate=10000, batching=Batching.DEFAULT),
-    _load(Kind.END_TO_END, "e2e-1000", "P7", batching=Batching.DEFAULT, rate=1000),
-    _load(Kind.END_TO_END, "e2e-one", "P7", batching=Batching.AT_ONCE, partitions=1),
     _produce("partitions-10", "P8", partitions=10),
     _produce("partitions-100", "P8", partitions=100),
     _produce("partitions-1000", "P8", partitions=1000),
+    _latency(Kind.END_TO_END, "e2e-one", "P7", Batching.AT_ONCE, partitions=1),
+    _latency(Kind.END_TO_END, "e2e-1000", "P7", Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.PRODUCE, "latency-1000", "P5", Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.PRODUCE, "latency-10000", "P5", Batching.DEFAULT, rate=10000, share=1),
     _load(
         Kind.MANY_PARTITIONS, "partitions-10000", "P9", phase=Phase.ONCE, partitions=10000, systems=("funes",)
     ),

@@ -13,7 +13,7 @@ from .kafka import Kafka
 from .loads import Kind, Load, Phase, selected
 from .processes import jvm_flags
 from .results import Results, look_up
-from .runs import RUNS, records_to_read, warm_up
+from .runs import RUNS, records_to_read, rehearse, warm_up
 from .settings import Places, Settings
 
 CLUSTERS: dict[str, type[Cluster]] = {"kafka": Kafka, "funes": Funes}
@@ -28,6 +28,7 @@ SHOWN = (
 )
 
 SINGLE_SHARE = 3  # One node is warm in a third of the time.
+REHEARSAL_SHARE = 2  # Loads for latency run twice for half of the time before they count.
 
 # For the estimate only.
 OVERHEAD_S = 4  # of a client: its JVM, its topic, waiting for the disk
@@ -49,7 +50,7 @@ class Turn:
 
     def run(self) -> None:
         self._try(1, Phase.SINGLE_COLD, Phase.SINGLE)
-        self._try(3, Phase.COLD, Phase.WARM)
+        self._try(3, Phase.COLD, Phase.WARM, Phase.LATENCY)
         self._try(3, Phase.ONCE)
 
     def _try(self, nodes: int, *phases: Phase) -> None:
@@ -76,9 +77,13 @@ class Turn:
             warm = [load for load in pending if load not in cold]
             for load in cold:
                 self._measure(cluster, load)
+            latencies = [load for load in warm if load.phase is Phase.LATENCY]
             if warm:
+                self._rehearse(cluster, latencies)
                 self._warm_up(cluster, warm)
             for load in warm:
+                if load in latencies[:1]:
+                    self._rehearse(cluster, latencies)
                 self._measure(cluster, load)
             if nodes == 3 and warm:
                 self._add_memory()
@@ -103,6 +108,14 @@ class Turn:
         shown = f"; MiB/s, step by step: {', '.join(f'{rate:.0f}' for rate in rates)}" if rates else ""
         self._say(f"warmed up for {time.monotonic() - started:.0f} s{shown}")
 
+    def _rehearse(self, cluster: Cluster, loads: list[Load]) -> None:
+        """Before the full loads, and again after them: their topics take up to a minute to leave the disk."""
+        try:
+            cluster.revive()
+            rehearse(cluster, loads, self._settings.warm_up / REHEARSAL_SHARE)
+        except Failed as e:
+            self._say(f"warm-up for latency FAILED: {e}")
+
     def _measure(self, cluster: Cluster, load: Load) -> None:
         outcome: dict[str, Any] = {"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())}
         try:
@@ -116,7 +129,7 @@ class Turn:
         except Failed as e:
             outcome["error"] = str(e)
         outcome["memory"] = cluster.memory()
-        if load.phase is Phase.WARM:
+        if load.phase in (Phase.WARM, Phase.LATENCY):
             self._memory += outcome["memory"]
         self._results.add(self._pair, self._system, load.name, outcome)
         self._say(_line(load, outcome))
@@ -168,7 +181,8 @@ def _turn_s(settings: Settings, system: str, pair: int) -> float:
     fills = sum(
         load.consume_mib(settings.consume_mib) / FILL_MIB_PER_S for load in loads if load.kind is Kind.CONSUME
     )
-    warming = max(settings.warm_up, fills) if Phase.WARM in phases else fills
+    warming = max(settings.warm_up, fills) if phases & {Phase.WARM, Phase.LATENCY} else fills
+    warming += 2 * settings.warm_up / REHEARSAL_SHARE if Phase.LATENCY in phases else 0
     single = settings.warm_up / SINGLE_SHARE if Phase.SINGLE in phases else 0
     once = 2 * settings.warm_up + ONCE_S if Phase.ONCE in phases else 0
     return measured + warming + single + once + START_S * len({phase is Phase.SINGLE for phase in phases})

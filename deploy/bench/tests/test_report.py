@@ -68,6 +68,7 @@ class ReportTest(ResultsCase):
         self.assertEqual("yes", self.row(kafka=[100], funes=[100]).reached)
         self.assertEqual("aim", self.row(kafka=[100], funes=[120]).reached)
         self.assertEqual("", self.row(kafka=[100], funes=[]).reached)
+        self.assertEqual("", self.row(kafka=[], funes=[100]).reached)
 
     def test_what_is_reached_depends_on_the_median_of_the_pairs(self):
         row = self.row(kafka=[10, 20, 30], funes=[9, 21, 29])
