@@ -27,7 +27,7 @@ class OutOfMemoryTest {
   private static final String SETTINGS = "raft-groups: 1\ndirect-append-bytes: 1073741824\n";
 
   /** Enough to start, and not for the load. */
-  private static final Map<String, String> SMALL_HEAP = Map.of("FUNES_JAVA_OPTS", "-Xmx32m");
+  private static final Map<String, String> SMALL_HEAP = Map.of("FUNES_JAVA_OPTS", "-Xmx24m");
 
   @TempDir Path directory;
 
