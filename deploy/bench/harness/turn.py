@@ -82,8 +82,10 @@ class Turn:
                 self._rehearse(cluster, latencies)
                 self._warm_up(cluster, warm)
             for load in warm:
-                if load in latencies[:1]:
-                    self._rehearse(cluster, latencies)
+                if load not in latencies:
+                    self._measure(cluster, load)
+            self._rehearse(cluster, latencies)
+            for load in latencies:
                 self._measure(cluster, load)
             if nodes == 3 and warm:
                 self._add_memory()
@@ -111,7 +113,6 @@ class Turn:
     def _rehearse(self, cluster: Cluster, loads: list[Load]) -> None:
         """Before the full loads, and again after them: their topics take up to a minute to leave the disk."""
         try:
-            cluster.revive()
             rehearse(cluster, loads, self._settings.warm_up / REHEARSAL_SHARE)
         except Failed as e:
             self._say(f"warm-up for latency FAILED: {e}")
