@@ -31,7 +31,7 @@ final class PartitionSender {
   private static final Duration UNKNOWN_TOPIC_GRACE = Duration.ofSeconds(3);
   private static final int RENUMBERINGS_MAX = 3;
 
-  final RecordBuffer.Lane lane;
+  final Lane lane;
 
   // For the queues that it may be in.
   boolean queued;
@@ -59,9 +59,7 @@ final class PartitionSender {
   private long unknownTopicSinceNanos;
 
   PartitionSender(
-      RecordBuffer.Lane lane,
-      ClientConfig config,
-      BiConsumer<ProducerBatch, @Nullable FunesException> settle) {
+      Lane lane, ClientConfig config, BiConsumer<ProducerBatch, @Nullable FunesException> settle) {
     this.lane = lane;
     this.inFlightMax = config.inFlightPerPartition();
     this.deliveryTimeout = config.deliveryTimeout();

@@ -125,7 +125,7 @@ public final class Producer implements AutoCloseable {
                   callback,
                   sender.isOwnThread() ? 0 : config.maxBlock().toMillis());
       if (sealedBatch) {
-        route.sealed(partition.partition(), sender.buffer().grownBatchBytes());
+        route.sealed(partition.partition(), sender.buffer().stickyBytesMax());
       }
     } catch (FunesException e) {
       callback.done(null, e);

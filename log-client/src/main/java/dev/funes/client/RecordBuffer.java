@@ -35,23 +35,14 @@ final class RecordBuffer {
 
   private static final int GROWN_BATCH_BYTES_MAX = 1 << 20;
 
+  /** So many grown batches of the default size fill an entry of the Raft log. */
+  private static final int STICKY_BATCHES = 4;
+
   /**
    * How long a batch waits for the acknowledgement of others by the same node, by itself: the node
    * would keep it waiting, too, and what leaves together costs all nodes less.
    */
   private static final long SAME_NODE_LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  /** The batches of one partition that were not taken yet; the buffer's lock guards it. */
-  static final class Lane {
-    final TopicPartition partition;
-    private final ArrayDeque<ProducerBatch> sealed = new ArrayDeque<>();
-    private @Nullable ProducerBatch open;
-    private boolean signalled; // among those that the sender has to look at
-
-    Lane(TopicPartition partition) {
-      this.partition = partition;
-    }
-  }
 
   private final ClientConfig config;
   private final int batchBytes;
@@ -103,7 +94,7 @@ final class RecordBuffer {
       if (before == null
           || isLarge(recordBytes)
           || !before.append(timestampMillis, key, value, headers, reserved, callback)) {
-        seal(lane);
+        lane.seal();
         ProducerBatch next = open(lane, recordBytes);
         if (!next.append(timestampMillis, key, value, headers, reserved, callback)) {
           throw new IllegalStateException(
@@ -111,10 +102,8 @@ final class RecordBuffer {
         }
         wake = true;
       }
-      // Behind a sealed one it grows on, and is no news: the sender comes back for that one.
-      if (lane.open != null
-          && lane.open.isFull(lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes)) {
-        seal(lane);
+      if (lane.open != null && lane.open.isFull(sealedAtBytes(lane, recordBytes))) {
+        lane.seal();
         wake = true;
       }
       if (wake) {
@@ -130,14 +119,28 @@ final class RecordBuffer {
   }
 
   /**
+   * Behind a sealed batch the open one grows on, and is no news: the sender comes back for that
+   * one. But it ends as soon as another record like the last one would not fit: that would begin a
+   * batch, and stay alone in it when records without a key move on.
+   */
+  private int sealedAtBytes(Lane lane, long recordBytes) {
+    long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
+    return Math.clamp(
+        grownBatchBytes - next, 0, lane.sealed.isEmpty() ? fullBytes() : grownBatchBytes);
+  }
+
+  /**
    * When a batch is to be sent. With half of the buffer under way already it would only wait with
    * the others, so it grows on: many partitions have small batches otherwise, however much there is
    * to send. Not with a long linger: what waits for that may be the very half.
    */
   private int fullBytes() {
-    boolean grows =
-        freeBytes < config.bufferBytes() / 2 && config.linger().toNanos() <= SAME_NODE_LINGER_NANOS;
+    boolean grows = isHalfFull() && config.linger().toNanos() <= SAME_NODE_LINGER_NANOS;
     return grows ? grownBatchBytes : batchBytes;
+  }
+
+  private boolean isHalfFull() {
+    return freeBytes < config.bufferBytes() / 2;
   }
 
   /** So near to the limit of a record that its place in a batch could take it over. */
@@ -145,9 +148,18 @@ final class RecordBuffer {
     return recordBytes + RecordSize.DELTA_BYTES_MAX > config.recordBytesMax();
   }
 
-  /** How large a batch can become that has to wait for others. */
-  int grownBatchBytes() {
-    return grownBatchBytes;
+  /**
+   * After so many bytes records without a key go to another partition: those of a grown batch, or
+   * of several when the cluster takes less than there is, for nodes force each partition's file.
+   */
+  int stickyBytesMax() {
+    lock.lock();
+    try {
+      int slackBytes = grownBatchBytes / 4; // No batch is full to its last byte.
+      return isHalfFull() ? STICKY_BATCHES * grownBatchBytes - slackBytes : grownBatchBytes;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void reserve(long bytes, long blockMillisMax) {
@@ -190,13 +202,6 @@ final class RecordBuffer {
     return batch;
   }
 
-  private static void seal(Lane lane) {
-    if (lane.open != null) {
-      lane.sealed.add(lane.open);
-      lane.open = null;
-    }
-  }
-
   private void signal(Lane lane) {
     if (!lane.signalled) {
       lane.signalled = true;
@@ -227,7 +232,7 @@ final class RecordBuffer {
       if (lane.sealed.isEmpty()
           && lane.open != null
           && lingerLeft(lane.open, underWay, nowNanos) <= 0) {
-        seal(lane);
+        lane.seal();
       }
       return lane.sealed.poll();
     } finally {
@@ -271,7 +276,7 @@ final class RecordBuffer {
     lock.lock();
     try {
       if (lane.sealed.isEmpty() && lane.open != null && lane.open.createdNanos - nanos <= 0) {
-        seal(lane);
+        lane.seal();
       }
       ProducerBatch first = lane.sealed.peek();
       return first != null && first.createdNanos - nanos <= 0 ? lane.sealed.poll() : null;

@@ -151,7 +151,7 @@ final class Sender implements ProduceStream.Events {
    * at partitions about which there is news: there may be thousands that just linger.
    */
   private long step(long now) {
-    for (RecordBuffer.Lane lane : buffer.signalledLanes()) {
+    for (Lane lane : buffer.signalledLanes()) {
       PartitionSender partition =
           partitions.computeIfAbsent(
               lane.partition, added -> new PartitionSender(lane, config, this::settle));
@@ -271,7 +271,7 @@ final class Sender implements ProduceStream.Events {
   private @Nullable ProducerBatch take(PartitionSender partition, long now) {
     ProducerBatch batch = buffer.takeReady(partition.lane, underWay(partition), now);
     if (batch != null) {
-      routes.sealed(partition.partition(), buffer.grownBatchBytes());
+      routes.sealed(partition.partition(), buffer.stickyBytesMax());
       var builder = partition.add(batch);
       buffer.recycle(builder);
     }

@@ -47,7 +47,7 @@ final class TopicRoutes {
           && (stickyBytes.get() >= stickyBytesMax || now - stickySinceNanos >= STICKY_NANOS_MAX)) {
         stickyBytes.set(0);
         stickySinceNanos = now;
-        sticky = (partition + 1 + ThreadLocalRandom.current().nextInt(count - 1)) % count;
+        sticky = (partition + 1) % count; // In turn, so that all raft groups have work.
       }
     }
   }

@@ -26,7 +26,7 @@ class PartitionSenderTest {
   private final List<ProducerBatch> batches = new ArrayList<>();
   private final PartitionSender sender =
       new PartitionSender(
-          new RecordBuffer.Lane(PARTITION),
+          new Lane(PARTITION),
           ClientConfig.builder().deliveryTimeout(Duration.ofSeconds(10)).build(),
           (batch, failure) ->
               settled.add(

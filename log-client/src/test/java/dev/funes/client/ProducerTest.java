@@ -121,7 +121,9 @@ class ProducerTest {
     }
 
     for (int i = 2; i < partitions.size(); i++) { // the first move may come after the second one
-      assertThat(partitions.get(i)).isNotEqualTo(partitions.get(i - 1));
+      assertThat(partitions.get(i))
+          .isNotEqualTo(partitions.get(i - 1))
+          .isIn(partitions.get(i - 1) + 1, 0);
     }
   }
 

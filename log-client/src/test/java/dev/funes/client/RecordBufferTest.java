@@ -15,7 +15,7 @@ class RecordBufferTest {
   @Test
   void aBatchWaitsWhileOthersAreUnderWay() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, UnderWay.OTHER_NODE, 0)).isEqualTo(millis(5));
     assertThat(buffer.takeReady(lane, UnderWay.OTHER_NODE, 0)).isNull();
@@ -27,7 +27,7 @@ class RecordBufferTest {
   @Test
   void aBatchWaitsForTheOnesBeforeItOfItsNode() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, UnderWay.SAME_NODE, 0)).isEqualTo(millis(20));
     assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, millis(19))).isNull();
@@ -38,7 +38,7 @@ class RecordBufferTest {
   void aLingerThatWasGivenIsKept() {
     ClientConfig config = ClientConfig.builder().linger(Duration.ofMillis(100)).build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
 
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isEqualTo(millis(100));
     assertThat(buffer.readyInNanos(lane, UnderWay.SAME_NODE, 0)).isEqualTo(millis(100));
@@ -53,7 +53,7 @@ class RecordBufferTest {
             .bufferBytes(2 << 20)
             .build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
     fill(buffer, PARTITION, 64 << 10);
     ProducerBatch first = buffer.takeReady(lane, UnderWay.NONE, 0);
     assertThat(first).isNotNull();
@@ -70,7 +70,7 @@ class RecordBufferTest {
     AtomicInteger wakes = new AtomicInteger();
     RecordBuffer buffer =
         new RecordBuffer(ClientConfig.builder().build(), () -> 0, wakes::incrementAndGet);
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
     fill(buffer, PARTITION, 80 << 10);
     wakes.set(0);
 
@@ -86,11 +86,42 @@ class RecordBufferTest {
     ClientConfig config =
         ClientConfig.builder().linger(Duration.ofSeconds(10)).bufferBytes(2 << 20).build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
-    RecordBuffer.Lane lane = laneWithOneRecord(buffer);
+    Lane lane = laneWithOneRecord(buffer);
 
     fill(buffer, new TopicPartition("orders", 1), 1 << 20);
     fill(buffer, PARTITION, 64 << 10);
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
+  }
+
+  @Test
+  void aBatchEndsBeforeARecordHasNoRoomInIt() {
+    RecordBuffer buffer = halfFull();
+    byte[] value = new byte[1 << 10];
+    long bytes = RecordSize.bytes(null, value, List.of());
+
+    int records = 1;
+    while (!buffer.append(PARTITION, 1, null, value, List.of(), bytes, IGNORED, 0)) {
+      records++;
+    }
+
+    Lane lane = buffer.signalledLanes().getLast();
+    assertThat(buffer.takeReady(lane, UnderWay.NONE, 0))
+        .returns(records, ProducerBatch::recordCount);
+    assertThat(buffer.isEmpty(lane)).isTrue();
+    assertThat((long) buffer.stickyBytesMax()).isBetween(3 * bytes * records, 4 * bytes * records);
+  }
+
+  @Test
+  void recordsWithoutAKeyStayForOneGrownBatchWhileTheClusterKeepsUp() {
+    RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
+
+    assertThat(buffer.stickyBytesMax()).isEqualTo(512 << 10);
+  }
+
+  private static RecordBuffer halfFull() {
+    RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
+    fill(buffer, new TopicPartition("orders", 1), 8 << 20);
+    return buffer;
   }
 
   private static long millis(int millis) {
@@ -103,7 +134,7 @@ class RecordBufferTest {
     }
   }
 
-  private static RecordBuffer.Lane laneWithOneRecord(RecordBuffer buffer) {
+  private static Lane laneWithOneRecord(RecordBuffer buffer) {
     var _ = buffer.append(PARTITION, 1, null, new byte[10], List.of(), 20, IGNORED, 0);
     return buffer.signalledLanes().getFirst();
   }
