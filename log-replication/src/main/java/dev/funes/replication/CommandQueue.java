@@ -25,11 +25,18 @@ final class CommandQueue {
   /** An append of up to so many bytes is small. */
   static final int SMALL_BYTES_MAX = 8 << 10;
 
+  /** Who appends so many bytes at once has more to send than the raft group takes. */
+  static final int BULK_BYTES_MIN = 256 << 10;
+
   record Pending(Command command, int sizeBytes, CompletableFuture<Outcome> outcome) {}
 
   private record Source(PartitionId partition, long producerId) {}
 
-  private record Lane(Source source, Queue<Pending> appends) {}
+  private record Lane(Source source, Queue<Pending> appends) {
+    boolean isBulk() {
+      return appends.element().sizeBytes >= BULK_BYTES_MIN;
+    }
+  }
 
   private final Queue<Pending> first = new ArrayDeque<>();
   private final Map<Source, Lane> lanes = new HashMap<>();
@@ -76,6 +83,9 @@ final class CommandQueue {
 
   /** Takes what fits into so many bytes; one command at least, when there is any. */
   List<Pending> take(long bytesMax) {
+    if (!hasSmall() && large.stream().allMatch(Lane::isBulk)) {
+      return takeLaneByLane(bytesMax);
+    }
     List<Pending> taken = new ArrayList<>();
     long left = takeFirst(taken, bytesMax);
     left = take(large, 1, taken, left); // or it might wait for ever, with enough small ones
@@ -84,7 +94,21 @@ final class CommandQueue {
     return taken;
   }
 
-  /** The same without the large appends; nothing when there is nothing else. */
+  /** Nobody is in a hurry, and each partition of an entry is a file to force on every replica. */
+  private List<Pending> takeLaneByLane(long bytesMax) {
+    List<Pending> taken = new ArrayList<>();
+    long left = bytesMax;
+    while (!large.isEmpty() && fits(large.element().appends, taken, left)) {
+      Lane lane = large.remove();
+      while (fits(lane.appends, taken, left)) {
+        left -= count(lane.appends.remove(), taken);
+      }
+      endTurn(lane);
+    }
+    return taken;
+  }
+
+  /** As {@link #take}, without the large appends; nothing when there is nothing else. */
   List<Pending> takeSmall(long bytesMax) {
     List<Pending> taken = new ArrayList<>();
     take(small, Integer.MAX_VALUE, taken, takeFirst(taken, bytesMax));
@@ -93,7 +117,7 @@ final class CommandQueue {
 
   private long takeFirst(List<Pending> taken, long bytesMax) {
     long left = bytesMax;
-    while (!first.isEmpty() && (taken.isEmpty() || first.element().sizeBytes <= left)) {
+    while (fits(first, taken, left)) {
       left -= count(first.remove(), taken);
     }
     return left;
@@ -103,18 +127,26 @@ final class CommandQueue {
     long left = bytesMax;
     for (int i = 0; i < appendsMax && first.isEmpty() && !turns.isEmpty(); i++) {
       Lane lane = turns.element();
-      if (!taken.isEmpty() && lane.appends.element().sizeBytes > left) {
+      if (!fits(lane.appends, taken, left)) {
         break;
       }
       turns.remove();
       left -= count(lane.appends.remove(), taken);
-      if (lane.appends.isEmpty()) {
-        lanes.remove(lane.source);
-      } else {
-        awaitTurn(lane);
-      }
+      endTurn(lane);
     }
     return left;
+  }
+
+  private static boolean fits(Queue<Pending> waiting, List<Pending> taken, long bytesLeft) {
+    return !waiting.isEmpty() && (taken.isEmpty() || waiting.element().sizeBytes <= bytesLeft);
+  }
+
+  private void endTurn(Lane lane) {
+    if (lane.appends.isEmpty()) {
+      lanes.remove(lane.source);
+    } else {
+      awaitTurn(lane);
+    }
   }
 
   private int count(Pending pending, List<Pending> taken) {

@@ -48,7 +48,7 @@ public record ReplicaLimits(
   public static final ReplicaLimits DEFAULTS =
       new ReplicaLimits(
           64L << 20,
-          1 << 20,
+          2 << 20,
           8,
           10_000,
           256L << 20,

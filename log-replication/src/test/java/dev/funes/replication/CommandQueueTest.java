@@ -18,6 +18,7 @@ class CommandQueueTest {
   private static final PartitionId PARTITION = new PartitionId(1, 0);
   private static final PartitionId OTHER = new PartitionId(1, 1);
   private static final int LARGE = 60_000;
+  private static final int BULK = CommandQueue.BULK_BYTES_MIN;
 
   private final CommandQueue queue = new CommandQueue();
 
@@ -48,6 +49,30 @@ class CommandQueueTest {
 
     assertThat(queue.take(3 * LARGE)).containsExactly(one, otherProducer, otherPartition);
     assertThat(queue.take(3 * LARGE)).containsExactly(two, three);
+  }
+
+  @Test
+  void amongThoseWhoSendInBulkATurnFillsAnEntry() {
+    Pending one = add(PARTITION, 1, BULK);
+    Pending other = add(OTHER, 1, BULK);
+    Pending two = add(PARTITION, 1, BULK);
+    Pending three = add(PARTITION, 1, BULK);
+
+    assertThat(queue.take(2 * BULK)).containsExactly(one, two);
+    assertThat(queue.take(2 * BULK)).containsExactly(other, three);
+    assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  void whoSendsLessDoesNotWaitForSuchATurn() {
+    Pending one = add(PARTITION, 1, BULK);
+    Pending two = add(PARTITION, 1, BULK);
+    add(PARTITION, 1, BULK);
+
+    Pending less = add(OTHER, 2, LARGE);
+    assertThat(queue.take(2 * BULK)).containsExactly(one, less);
+    Pending small = add(OTHER, 2, 100);
+    assertThat(queue.take(2 * BULK)).containsExactly(two, small);
   }
 
   @Test
