@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,6 +31,10 @@ public final class DirectWriter implements AutoCloseable {
 
   /** By the partition's directory, the last of its segments whose name is durable. */
   private final Map<Path, Path> named = new HashMap<>();
+
+  private final List<Range> toEvict = new ArrayList<>();
+
+  private record Range(Path file, int position, int bytes) {}
 
   /**
    * Writes batches that lie back to back.
@@ -55,6 +61,17 @@ public final class DirectWriter implements AutoCloseable {
     }
   }
 
+  /**
+   * As {@link #write}, for batches that nobody is likely to read here: once forced they leave the
+   * page cache, on Linux. So they have to be checked before they are read.
+   */
+  public void writeUncached(Path partition, AppendPlace place, ByteBuffer batches)
+      throws IOException {
+    write(partition, place, batches);
+    Path file = SegmentFiles.log(partition, place.segment());
+    toEvict.add(new Range(file, place.position(), batches.remaining()));
+  }
+
   private static FileChannel open(Path partition, Path file) throws IOException {
     try {
       return FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
@@ -79,6 +96,11 @@ public final class DirectWriter implements AutoCloseable {
       forceName(each.getKey());
     }
     unforced.clear();
+    SystemCalls calls = SystemCalls.linked();
+    if (calls != null) {
+      toEvict.forEach(each -> calls.evict(each.file, each.position, each.bytes));
+    }
+    toEvict.clear();
   }
 
   /**

@@ -24,6 +24,7 @@ final class SystemCalls {
 
   private static final int OPEN_READ_CLOSE_ON_EXEC = 0x80000; // Linux, every architecture
   private static final int WRITE_AND_WAIT_AFTER = 2 | 4;
+  private static final int DONT_NEED = 4; // Not on s390, where it means nothing.
 
   /**
    * What the kernel says of pages that it gives up: an I/O error, no space, a file system that can
@@ -42,16 +43,19 @@ final class SystemCalls {
   private final MethodHandle close;
   private final MethodHandle syncFileSystem;
   private final MethodHandle syncFileRange;
+  private final MethodHandle advise;
 
   private SystemCalls(
       MethodHandle open,
       MethodHandle close,
       MethodHandle syncFileSystem,
-      MethodHandle syncFileRange) {
+      MethodHandle syncFileRange,
+      MethodHandle advise) {
     this.open = open;
     this.close = close;
     this.syncFileSystem = syncFileSystem;
     this.syncFileRange = syncFileRange;
+    this.advise = advise;
   }
 
   /** Null where they are not. */
@@ -110,6 +114,24 @@ final class SystemCalls {
     }
   }
 
+  /**
+   * Takes the pages that lie wholly in a part of a file out of the page cache: see
+   * posix_fadvise(2). A hint; those that are not on the disk stay.
+   */
+  void evict(Path file, long position, long bytes) {
+    int descriptor = open(file);
+    if (descriptor == NONE) {
+      return;
+    }
+    try {
+      var _ = (int) advise.invokeExact(descriptor, position, bytes, DONT_NEED);
+    } catch (Throwable e) {
+      throw unexpected(e);
+    } finally {
+      close(descriptor);
+    }
+  }
+
   private static RuntimeException unexpected(Throwable thrown) {
     if (thrown instanceof Error error) {
       throw error;
@@ -127,7 +149,8 @@ final class SystemCalls {
     var close = lookup.find("close");
     var syncfs = lookup.find("syncfs");
     var syncFileRange = lookup.find("sync_file_range");
-    for (Optional<?> each : new Optional<?>[] {open, close, syncfs, syncFileRange}) {
+    var advise = lookup.find("posix_fadvise");
+    for (Optional<?> each : new Optional<?>[] {open, close, syncfs, syncFileRange, advise}) {
       if (each.isEmpty()) {
         return null;
       }
@@ -143,6 +166,9 @@ final class SystemCalls {
         linker.downcallHandle(
             syncFileRange.get(),
             FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT),
-            Linker.Option.captureCallState("errno")));
+            Linker.Option.captureCallState("errno")),
+        linker.downcallHandle(
+            advise.get(),
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT)));
   }
 }

@@ -1,14 +1,20 @@
 package dev.funes.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +77,23 @@ class DirectWriterTest {
       other.append(Batches.of(3, "third"), EPOCH, 0);
       assertThat(log.digest()).isEqualTo(other.digest());
       assertThat(log.checkpoint()).isEqualTo(other.checkpoint());
+    }
+  }
+
+  @Test
+  void leavesThePageCacheWhenNobodyIsLikelyToReadIt() throws IOException {
+    assumeTrue(Set.of("ext4", "xfs").contains(Files.getFileStore(parent).type()), "needs a disk");
+    ByteBuffer bytes = ByteBuffer.allocate(4 * MIB).put(MIB, (byte) 7);
+
+    writer.write(directory, new AppendPlace(1, 0), bytes);
+    writer.writeUncached(directory, new AppendPlace(1, 4 * MIB), bytes);
+    writer.force();
+
+    try (Arena arena = Arena.ofConfined();
+        FileChannel file = FileChannel.open(SegmentFiles.log(directory, 1))) {
+      MemorySegment second = file.map(FileChannel.MapMode.READ_ONLY, 4 * MIB, 4 * MIB, arena);
+      assertThat(second.isLoaded()).isFalse();
+      assertThat(second.asByteBuffer()).isEqualTo(bytes);
     }
   }
 

@@ -73,7 +73,8 @@ final class DataGroupState implements RaftGroupState {
     this.listener = listener;
     this.copies = new CheckpointCopies(group, context.catchUp);
     this.data =
-        new DirectData(directory.resolve(PartitionFiles.DIRECTORY), id -> partitions().log(id));
+        new DirectData(
+            directory.resolve(PartitionFiles.DIRECTORY), id -> partitions().log(id), this::leads);
     this.open = open;
     this.applied = open.checkpointer().latest();
   }

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,19 +28,26 @@ final class DirectData implements EntryData {
 
   private final PartitionFiles files;
   private final Function<PartitionId, @Nullable PartitionLog> logs;
+  private final BooleanSupplier leads;
   private final DirectWriter writer = new DirectWriter();
   private final MissingBatches missing = new MissingBatches();
 
   /** From this Raft index on this process has written all batches, and they were whole. */
   private volatile long wholeFrom = Long.MAX_VALUE;
 
+  /** Batches before this Raft index may have left the page cache. */
+  private volatile long cachedFrom;
+
   /**
    * @param partitions the directory of all partitions of the raft group
    * @param logs the partitions that this replica has come to
+   * @param leads whether consumers come here; else the page cache is left to other raft groups
    */
-  DirectData(Path partitions, Function<PartitionId, @Nullable PartitionLog> logs) {
+  DirectData(
+      Path partitions, Function<PartitionId, @Nullable PartitionLog> logs, BooleanSupplier leads) {
     this.files = new PartitionFiles(partitions);
     this.logs = logs;
+    this.leads = leads;
   }
 
   /** Batches back to back in one segment. */
@@ -64,7 +72,7 @@ final class DirectData implements EntryData {
       throws IOException {
     RecordBatch header = append.batch();
     boolean whole = index >= wholeFrom || read(List.of(append)).whole();
-    if (!log.appendWritten(append.place(), header, timeMillis, whole)) {
+    if (!log.appendWritten(append.place(), header, timeMillis, whole && index >= cachedFrom)) {
       Found found = read(List.of(append));
       log.append(found.bytes(), header.leaderEpoch(), timeMillis);
       whole = found.whole();
@@ -81,7 +89,7 @@ final class DirectData implements EntryData {
     int at = data.position();
     for (Run run : runs(command)) {
       if (mayWrite(run.first, term)) {
-        writer.write(directory(run.first), run.first.place(), data.slice(at, run.bytes));
+        write(index, run.first, data.slice(at, run.bytes));
       }
       at += run.bytes;
     }
@@ -89,6 +97,15 @@ final class DirectData implements EntryData {
       wholeFrom = index + 1;
     } else if (wholeFrom > index) {
       wholeFrom = index;
+    }
+  }
+
+  private void write(long index, DirectAppend first, ByteBuffer batches) throws IOException {
+    if (leads.getAsBoolean()) {
+      writer.write(directory(first), first.place(), batches);
+    } else {
+      cachedFrom = index + 1;
+      writer.writeUncached(directory(first), first.place(), batches);
     }
   }
 

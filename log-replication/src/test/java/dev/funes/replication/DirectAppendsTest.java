@@ -176,6 +176,24 @@ class DirectAppendsTest {
   }
 
   @Test
+  void whatAFollowerHasJustWrittenComesFromTheDiskAndIsChecked() throws IOException {
+    putOnTheLeader();
+    submit(new Command.Append(id(0), TestCommands.batch("whole")));
+    applyAllOnTheLeader();
+    while (followerApplied < 2) {
+      followerGoesOn();
+    }
+    Path partitions = directory.resolve("follower").resolve(PartitionFiles.DIRECTORY);
+    Path file = SegmentPrefix.file(new PartitionFiles(partitions).directory(id(0), "orders"), 0);
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length - 2] ^= 1;
+    Files.write(file, bytes);
+
+    assertThat(follower.log(id(0)).fetch(0, 1 << 20))
+        .isInstanceOf(PartitionLog.Fetch.Damaged.class);
+  }
+
+  @Test
   void aStandInIsNotServedAndIsLeftForRepair() throws IOException {
     putOnTheLeader();
     submit(new Command.Append(id(0), TestCommands.batch("whole")));
