@@ -67,8 +67,8 @@ final class RatisSettings {
     Log.setCorruptionPolicy(properties, CorruptionPolicy.EXCEPTION);
     // What may be purged is decided by RaftGroupState.takeCheckpoint and asked for by us.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
-    // We ask for whole files, one after the other; the default of 1,024 entries of up to 1 MiB
-    // would keep 1 GiB too much.
+    // We ask for whole files, one after the other; the default of 1,024 entries of up to 2 MiB
+    // would keep 2 GiB too much.
     Log.setPurgeGap(properties, 1);
     // Ratis would copy all files of a checkpoint; we are told instead and decide ourselves.
     Log.Appender.setInstallSnapshotEnabled(properties, false);
@@ -132,7 +132,7 @@ final class RatisSettings {
 
   private static void membership(RaftProperties properties) {
     // A new voter counts in every commit from the moment it is one, so it should be nearly there:
-    // an entry may have a mebibyte, and the default of 1,000 of them would be a pause of seconds.
+    // an entry may have 2 MiB, and the default of 1,000 of them would be a pause of seconds.
     RaftServerConfigKeys.setStagingCatchupGap(properties, 64);
     // How long a new voter may be silent before it is given up. While it is waited for, no other
     // change is possible; but a node that takes over a checkpoint answers slowly.
