@@ -27,7 +27,8 @@ class OutOfMemoryTest {
   private static final String SETTINGS = "raft-groups: 1\ndirect-append-bytes: 1073741824\n";
 
   /** Enough to start, and not for the load. */
-  private static final Map<String, String> SMALL_HEAP = Map.of("FUNES_JAVA_OPTS", "-Xmx24m");
+  private static final Map<String, String> SMALL_HEAP =
+      Map.of("FUNES_JAVA_OPTS", "-Xmx24m -XX:G1HeapRegionSize=4m");
 
   @TempDir Path directory;
 
