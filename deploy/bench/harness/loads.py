@@ -68,7 +68,7 @@ class Load:
     share: float = 1 / 3
     consume_share: float = 1.0  # of --consume-mib
     fixed_s: float | None = None
-    client_warm: bool = True
+    warm_up_share: float = 1.0  # of --client-warm-up
     systems: tuple[str, ...] = SYSTEMS
 
     @property
@@ -109,7 +109,7 @@ LOADS: tuple[Load, ...] = (
     _load(Kind.CONSUME, "rf1-consume", "RF1", phase=Phase.SINGLE, fixed_s=4, consume_share=0.25),
     _produce("rf1-produce", "RF1", phase=Phase.SINGLE),
     _produce("rf1-latency", "RF1", phase=Phase.SINGLE, rate=1000, batching=Batching.DEFAULT),
-    _produce("first-30s", "P13", phase=Phase.COLD, fixed_s=30, client_warm=False),
+    _produce("first-30s", "P13", phase=Phase.COLD, fixed_s=30, warm_up_share=0),
     _load(
         Kind.LEADER_LOSS,
         "leader-loss",
@@ -129,9 +129,8 @@ LOADS: tuple[Load, ...] = (
     _produce("produce-10k", "P3", record_bytes=10240),
     _produce("one-partition", "P4", "P8", partitions=1),
     _produce("one-partition-default", "P4", partitions=1, batching=Batching.DEFAULT),
-    _produce("partitions-10", "P8", partitions=10),
-    _produce("partitions-100", "P8", partitions=100),
-    _produce("partitions-1000", "P8", partitions=1000),
+    # Long enough for many partitions to have been written to before it counts.
+    *(_produce(f"partitions-{n}", "P8", partitions=n, share=1, warm_up_share=3) for n in (10, 100, 1000)),
     _latency(Kind.END_TO_END, "e2e-one", "P7", Batching.AT_ONCE, partitions=1),
     _latency(Kind.END_TO_END, "e2e-1000", "P7", Batching.DEFAULT, rate=1000, share=1),
     _latency(Kind.PRODUCE, "latency-1000", "P5", Batching.DEFAULT, rate=1000, share=1),

@@ -21,7 +21,7 @@ KILL_AFTER_S = 5
 
 
 def _times(load: Load, settings: Settings) -> list[str]:
-    warm_up = settings.client_warm_up if load.client_warm else 0
+    warm_up = settings.client_warm_up * load.warm_up_share
     return ["--duration", str(load.seconds(settings.seconds)), "--warm-up", str(warm_up)]
 
 

@@ -177,7 +177,8 @@ def estimate_s(settings: Settings, systems: tuple[str, ...]) -> float:
 def _turn_s(settings: Settings, system: str, pair: int) -> float:
     loads = selected(settings.scenarios, system, pair)
     phases = {load.phase for load in loads}
-    measured = sum(load.seconds(settings.seconds) + settings.client_warm_up + OVERHEAD_S for load in loads)
+    measured = sum(load.seconds(settings.seconds) + OVERHEAD_S for load in loads)
+    measured += settings.client_warm_up * sum(load.warm_up_share for load in loads)
     measured += machine.DISK_EVEN_S * sum(load.measures_latency for load in loads)
     fills = sum(
         load.consume_mib(settings.consume_mib) / FILL_MIB_PER_S for load in loads if load.kind is Kind.CONSUME

@@ -1,3 +1,4 @@
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -5,7 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Creating, deleting and describing topics. */
@@ -31,9 +34,22 @@ final class Topics {
     try (Admin admin = options.admin()) {
       if (!admin.listTopics().names().get().contains(name)) {
         createAll(admin, List.of(name), options);
+        awaitLeaders(admin, name, options.partitions());
       }
     }
     return new Lease(options, name, !options.has("topic"));
+  }
+
+  /**
+   * Brokers name a leader before it has made its logs. A producer that begins then is refused, and
+   * may stand still until its delivery timeout; the admin client asks again until all answer.
+   */
+  private static void awaitLeaders(Admin admin, String name, int partitions) throws Exception {
+    Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+    for (int partition = 0; partition < partitions; partition++) {
+      ends.put(new TopicPartition(name, partition), OffsetSpec.latest());
+    }
+    admin.listOffsets(ends).all().get();
   }
 
   /** Returns when every partition has a leader and all of its replicas in sync. */
