@@ -109,7 +109,7 @@ final class RecordBuffer {
       if (wake) {
         signal(lane);
       }
-      return before != null && before != lane.open;
+      return lane.open == null || (before != null && before != lane.open);
     } finally {
       lock.unlock();
       if (wake) {

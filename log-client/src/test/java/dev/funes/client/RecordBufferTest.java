@@ -112,6 +112,15 @@ class RecordBufferTest {
   }
 
   @Test
+  void saysOfARecordThatFillsABatchByItselfThatOneWasSealed() {
+    RecordBuffer buffer = halfFull();
+    byte[] value = new byte[300 << 10];
+    long bytes = RecordSize.bytes(null, value, List.of());
+
+    assertThat(buffer.append(PARTITION, 1, null, value, List.of(), bytes, IGNORED, 0)).isTrue();
+  }
+
+  @Test
   void recordsWithoutAKeyStayForOneGrownBatchWhileTheClusterKeepsUp() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
 
