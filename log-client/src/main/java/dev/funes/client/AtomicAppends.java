@@ -30,11 +30,11 @@ final class AtomicAppends {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("funes-append-", 0).factory());
   private final Set<AtomicAppend> open = ConcurrentHashMap.newKeySet();
-  private final Map<TopicPartition, Lane> lanes = new HashMap<>(); // guarded by itself
+  private final Map<TopicPartition, AppendLane> lanes = new HashMap<>(); // guarded by itself
   private volatile boolean closed;
 
   /** The appends of one partition, in the order of their calls. Guarded by the map of lanes. */
-  private static final class Lane {
+  private static final class AppendLane {
     final ArrayDeque<AtomicAppend> waiting = new ArrayDeque<>();
     final AppendSequence sequence = new AppendSequence(); // the thread's own
     boolean running;
@@ -58,7 +58,7 @@ final class AtomicAppends {
     open.add(append);
     synchronized (lanes) {
       if (!closed) {
-        Lane lane = lanes.computeIfAbsent(append.partition, added -> new Lane());
+        AppendLane lane = lanes.computeIfAbsent(append.partition, added -> new AppendLane());
         lane.waiting.add(append);
         if (!lane.running) {
           lane.running = true;
@@ -96,7 +96,7 @@ final class AtomicAppends {
             .formatted(config.bufferBytes(), config.maxBlock().toMillis()));
   }
 
-  private void run(Lane lane) {
+  private void run(AppendLane lane) {
     while (true) {
       AtomicAppend next;
       synchronized (lanes) {
