@@ -18,7 +18,7 @@ import java.util.List;
  *     that a lone record is sent at once; and for 20 ms at most while another one of its partition
  *     is. True, unless a linger was given
  * @param batchBytes when a batch is full, 1 KiB to 4 MiB; 64 KiB. One that has to wait for others
- *     of its partition, or while half of the buffer is under way, grows on, to eight times as much
+ *     of its partition, or while half of the buffer is under way, grows on, to 16 times as much
  *     but not above 1 MiB; the latter only with a linger of up to 20 ms
  * @param recordBytesMax the largest record that is sent, as it is encoded; 1 MiB like the nodes'
  * @param compression of the batches that a producer builds; LZ4. A batch that it does not make

@@ -31,12 +31,13 @@ final class RecordBuffer {
    * How far a batch grows that has to wait for others of its partition: when acknowledgements are
    * slow, larger batches keep the few that may be under way worth their while.
    */
-  private static final int GROWTH = 8;
+  private static final int GROWTH = 16;
 
-  private static final int GROWN_BATCH_BYTES_MAX = 1 << 20;
+  /** Just under a mebibyte: a region of a small heap, and half an entry, with their headers. */
+  private static final int GROWN_BATCH_BYTES_MAX = (1 << 20) - 256;
 
   /** So many grown batches of the default size fill an entry of the Raft log. */
-  private static final int STICKY_BATCHES = 4;
+  private static final int STICKY_BATCHES = 2;
 
   /**
    * How long a batch waits for the acknowledgement of others by the same node, by itself: the node

@@ -97,7 +97,7 @@ class ProducerTest {
   void gathersRecordsWithoutAKeyIntoFewBatchesAndStillUsesManyPartitions() {
     try (Producer producer =
         Producer.open(cluster.config().linger(Duration.ofMillis(50)).batchBytes(2048).build())) {
-      for (int i = 0; i < 2_000; i++) {
+      for (int i = 0; i < 6_000; i++) {
         var _ = producer.send(ProducerRecord.of("orders", null, bytes("value-" + i)));
       }
     }
@@ -106,7 +106,7 @@ class ProducerTest {
     assertThat(requests).isLessThan(200);
     long used =
         cluster.partitions.values().stream().filter(partition -> partition.endOffset() > 0).count();
-    assertThat(used).isGreaterThanOrEqualTo(2); // some 20 batches, each to another than the last
+    assertThat(used).isGreaterThanOrEqualTo(2); // three runs of 16 batches
   }
 
   @Test

@@ -50,7 +50,7 @@ class RecordBufferTest {
         ClientConfig.builder()
             .linger(Duration.ofMillis(5))
             .batchBytes(64 << 10)
-            .bufferBytes(2 << 20)
+            .bufferBytes(4 << 20)
             .build();
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
     Lane lane = laneWithOneRecord(buffer);
@@ -58,10 +58,10 @@ class RecordBufferTest {
     ProducerBatch first = buffer.takeReady(lane, UnderWay.NONE, 0);
     assertThat(first).isNotNull();
 
-    fill(buffer, new TopicPartition("orders", 1), 1 << 20);
+    fill(buffer, new TopicPartition("orders", 1), 2 << 20);
     fill(buffer, PARTITION, 256 << 10);
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isPositive();
-    fill(buffer, PARTITION, 256 << 10);
+    fill(buffer, PARTITION, 768 << 10);
     assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
   }
 
@@ -108,13 +108,13 @@ class RecordBufferTest {
     assertThat(buffer.takeReady(lane, UnderWay.NONE, 0))
         .returns(records, ProducerBatch::recordCount);
     assertThat(buffer.isEmpty(lane)).isTrue();
-    assertThat((long) buffer.stickyBytesMax()).isBetween(3 * bytes * records, 4 * bytes * records);
+    assertThat((long) buffer.stickyBytesMax()).isBetween(bytes * records, 2 * bytes * records);
   }
 
   @Test
   void saysOfARecordThatFillsABatchByItselfThatOneWasSealed() {
     RecordBuffer buffer = halfFull();
-    byte[] value = new byte[300 << 10];
+    byte[] value = new byte[600 << 10];
     long bytes = RecordSize.bytes(null, value, List.of());
 
     assertThat(buffer.append(PARTITION, 1, null, value, List.of(), bytes, IGNORED, 0)).isTrue();
@@ -124,7 +124,7 @@ class RecordBufferTest {
   void recordsWithoutAKeyStayForOneGrownBatchWhileTheClusterKeepsUp() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
 
-    assertThat(buffer.stickyBytesMax()).isEqualTo(512 << 10);
+    assertThat(buffer.stickyBytesMax()).isBetween(1023 << 10, 1024 << 10);
   }
 
   private static RecordBuffer halfFull() {
