@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,15 +22,10 @@ import java.util.Map;
  * or to the partition. One thread.
  */
 public final class DirectWriter implements AutoCloseable {
-  /** Then all is forgotten, and with it the partitions that are gone. */
-  private static final int NAMED_MAX = 16_384;
-
   /** Opened for each write, for a repair may put another file in the place of a segment's. */
   private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
 
-  /** By the partition's directory, the last of its segments whose name is durable. */
-  private final Map<Path, Path> named = new HashMap<>();
-
+  private final SegmentNames names = new SegmentNames(SegmentFiles::syncDirectory);
   private final List<Range> toEvict = new ArrayList<>();
 
   private record Range(Path file, int position, int bytes) {}
@@ -45,15 +39,13 @@ public final class DirectWriter implements AutoCloseable {
    */
   public void write(Path partition, AppendPlace place, ByteBuffer batches) throws IOException {
     Path file = SegmentFiles.log(partition, place.segment());
-    if (place.position() == 0) {
-      named.remove(partition.toAbsolutePath()); // It may be a new file under a known name.
-    }
     synchronized (SegmentFiles.lengthLock(file)) {
       FileChannel channel = open(partition, file);
       FileChannel before = unforced.put(file, channel);
       if (before != null) {
         before.close();
       }
+      names.add(partition, place);
       ByteBuffer left = batches.slice();
       while (left.hasRemaining()) {
         channel.write(left, (long) place.position() + left.position());
@@ -93,8 +85,8 @@ public final class DirectWriter implements AutoCloseable {
         channel.force(false);
       }
       WriteBack.requireWritten(each.getKey());
-      forceName(each.getKey());
     }
+    names.await();
     unforced.clear();
     SystemCalls calls = SystemCalls.linked();
     if (calls != null) {
@@ -133,20 +125,6 @@ public final class DirectWriter implements AutoCloseable {
     }
     into.position(start + header.sizeBytes());
     return true;
-  }
-
-  private void forceName(Path file) throws IOException {
-    if (named.size() >= NAMED_MAX) {
-      named.clear();
-    }
-    Path partition = file.toAbsolutePath().getParent();
-    if (partition != null && !file.equals(named.put(partition, file))) {
-      SegmentFiles.syncDirectory(partition);
-      Path all = partition.getParent();
-      if (all != null) {
-        SegmentFiles.syncDirectory(all);
-      }
-    }
   }
 
   /** Closes files; what was not forced may be lost. */
