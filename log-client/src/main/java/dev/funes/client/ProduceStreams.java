@@ -61,15 +61,21 @@ final class ProduceStreams {
         wanted, address -> ProduceStream.open(address, channels.apply(address), events));
   }
 
-  /**
-   * What the next batch of a partition waits for.
-   *
-   * @param ownUnderWay whether a batch of it is under way
-   */
-  UnderWay underWay(PartitionSender partition, boolean ownUnderWay) {
+  private @Nullable ProduceStream toLeader(PartitionSender partition) {
     ServerAddress leader = routes.leader(partition.partition());
-    ProduceStream stream = leader == null ? null : streams.get(leader);
-    if (ownUnderWay) {
+    return leader == null ? null : streams.get(leader);
+  }
+
+  /** See {@link ProduceStream#pauseNanos}. */
+  long pauseNanos(PartitionSender partition, long nowNanos) {
+    ProduceStream stream = toLeader(partition);
+    return stream == null ? 0 : stream.pauseNanos(nowNanos);
+  }
+
+  /** What the next batch of a partition waits for. */
+  UnderWay underWay(PartitionSender partition) {
+    ProduceStream stream = toLeader(partition);
+    if (!partition.isEmpty()) {
       return UnderWay.SAME_NODE;
     }
     if (stream != null && stream.isDeparting()) {

@@ -261,15 +261,14 @@ final class Sender implements ProduceStream.Events {
   }
 
   private long readyInNanos(PartitionSender partition, long now) {
-    return buffer.readyInNanos(partition.lane, underWay(partition), now);
-  }
-
-  private UnderWay underWay(PartitionSender partition) {
-    return streams.underWay(partition, !partition.isEmpty());
+    long pause = streams.pauseNanos(partition, now);
+    return pause > 0
+        ? Math.min(pause, buffer.readyInNanos(partition.lane, UnderWay.SAME_NODE, now))
+        : buffer.readyInNanos(partition.lane, streams.underWay(partition), now);
   }
 
   private @Nullable ProducerBatch take(PartitionSender partition, long now) {
-    ProducerBatch batch = buffer.takeReady(partition.lane, underWay(partition), now);
+    ProducerBatch batch = buffer.takeReady(partition.lane, streams.underWay(partition), now);
     if (batch != null) {
       routes.sealed(partition.partition(), buffer.stickyBytesMax());
       var builder = partition.add(batch);

@@ -6,7 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The partitions that the sender has to look at, now or at some time. Not thread-safe. */
 final class SenderQueue {
-  private record Timer(long dueNanos, PartitionSender partition) {}
+  private record Timer(long dueNanos, PartitionSender partition) {
+
+    /** An earlier time was set later. */
+    boolean isVoid() {
+      return !partition.timed || partition.timerNanos != dueNanos;
+    }
+  }
 
   private final ArrayDeque<PartitionSender> now = new ArrayDeque<>();
   private final PriorityQueue<Timer> later =
@@ -36,15 +42,15 @@ final class SenderQueue {
       next.queued = false;
       return next;
     }
-    while (!later.isEmpty() && later.element().dueNanos - nowNanos <= 0) {
-      Timer timer = later.remove();
-      PartitionSender partition = timer.partition;
-      if (partition.timed && partition.timerNanos == timer.dueNanos) {
-        partition.timed = false;
-        return partition;
-      } // Else it was looked at before, at an earlier time that was set later.
+    while (!later.isEmpty() && later.element().isVoid()) {
+      later.remove(); // Or the sender would wake up for it.
     }
-    return null;
+    if (later.isEmpty() || later.element().dueNanos - nowNanos > 0) {
+      return null;
+    }
+    PartitionSender due = later.remove().partition;
+    due.timed = false;
+    return due;
   }
 
   /** How long {@link #poll} will find nothing; {@code Long.MAX_VALUE} when nothing is to come. */
