@@ -105,7 +105,7 @@ class Turn:
             if rest > 1:
                 rates = warm_up(cluster, rest)
         except Failed as e:
-            self._say(f"warm-up FAILED: {e}")
+            raise Failed(f"warm-up: {e}") from e
         machine.settle()
         shown = f"; MiB/s, step by step: {', '.join(f'{rate:.0f}' for rate in rates)}" if rates else ""
         self._say(f"warmed up for {time.monotonic() - started:.0f} s{shown}")
@@ -115,7 +115,7 @@ class Turn:
         try:
             rehearse(cluster, loads, self._settings.warm_up / REHEARSAL_SHARE)
         except Failed as e:
-            self._say(f"warm-up for latency FAILED: {e}")
+            raise Failed(f"warm-up for latency: {e}") from e
 
     def _measure(self, cluster: Cluster, load: Load) -> None:
         outcome: dict[str, Any] = {"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())}

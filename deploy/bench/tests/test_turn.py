@@ -11,7 +11,7 @@ from harness.settings import SYSTEMS, Settings
 
 
 class TurnTest(unittest.TestCase):
-    def loads_of(self, system, *scenarios):
+    def loads_of(self, system, *scenarios, warm_up=lambda *_: []):
         """Name and seconds of each load that a cluster is given, but for its full warm-up."""
         cluster = mock.MagicMock(size=3)
         cluster.__enter__.return_value = cluster
@@ -22,7 +22,7 @@ class TurnTest(unittest.TestCase):
         with (
             tempfile.TemporaryDirectory() as folder,
             mock.patch.dict(turn.CLUSTERS, {system: lambda *_: cluster}),
-            mock.patch.multiple(turn, warm_up=lambda *_: [], jvm_flags=lambda _: []),
+            mock.patch.multiple(turn, warm_up=warm_up, jvm_flags=lambda _: []),
             mock.patch.multiple(turn.machine, settle=mock.DEFAULT, settle_disk=mock.DEFAULT),
             contextlib.redirect_stderr(io.StringIO()),
         ):
@@ -40,3 +40,7 @@ class TurnTest(unittest.TestCase):
 
     def test_throughput_has_no_rehearsal(self):
         self.assertEqual([("produce", 9)], self.loads_of("funes", "P1"))
+
+    def test_a_cluster_whose_warm_up_has_failed_is_not_measured(self):
+        failing = mock.Mock(side_effect=turn.Failed("no topic"))
+        self.assertEqual([], self.loads_of("kafka", "P1", warm_up=failing))
