@@ -124,7 +124,7 @@ class RecordBufferTest {
   void recordsWithoutAKeyStayForOneGrownBatchWhileTheClusterKeepsUp() {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
 
-    assertThat(buffer.stickyBytesMax()).isBetween(1023 << 10, 1024 << 10);
+    assertThat(buffer.stickyBytesMax()).isEqualTo((1 << 20) - 256);
   }
 
   private static RecordBuffer halfFull() {
