@@ -175,6 +175,7 @@ final class Segment {
       headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
       position += header.sizeBytes();
       askedBytes = position;
+      mapping.cover(position); // The place is committed, whatever the limits say.
     }
     if (isWhole) {
       marks.written(growing.count());

@@ -146,6 +146,13 @@ final class SegmentMapping {
     }
   }
 
+  /** Makes room for what lies beyond the capacity; by doubling, for each time disturbs readers. */
+  synchronized void cover(int end) {
+    if (end > capacityBytes) {
+      grow(Math.clamp(2L * capacityBytes, end, Integer.MAX_VALUE));
+    }
+  }
+
   /** Whether {@link #release} has something to do. */
   boolean isReleasable() {
     return mapped != null || former != null;

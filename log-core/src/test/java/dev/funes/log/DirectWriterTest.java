@@ -140,6 +140,16 @@ class DirectWriterTest {
   }
 
   @Test
+  void isReadWhereALeaderHasPutItBeyondTheSizeOfTheSegment() throws IOException {
+    for (int offset = 1; offset <= 8; offset++) {
+      Written next = write("x".repeat(MIB / 3));
+      assertThat(append(next, true)).isTrue();
+
+      assertThat(((Fetch.Batches) log.fetch(offset, MIB)).bytes()).isEqualTo(next.batch.bytes());
+    }
+  }
+
+  @Test
   void canBeReadBehindASegmentThatWasSealedBeforeIt() throws IOException {
     Written second = write("second");
     log.append(Batches.of(2, "another"), EPOCH, SETTINGS.segmentMillis());

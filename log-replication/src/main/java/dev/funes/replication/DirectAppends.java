@@ -245,6 +245,9 @@ final class DirectAppends implements Proposals {
       return append;
     }
     ByteBuffer batch = append.batch();
+    if (end.place.position() + batch.remaining() > end.partition.log().settings().segmentBytes()) {
+      end.place = new AppendPlace(end.offset, 0); // An entry may hold more than a segment does.
+    }
     int at = data.position();
     data.put(RecordBatch.headerAt(batch, batch.position()).stampedHeader(end.offset, term));
     int headerBytes = data.position() - at;

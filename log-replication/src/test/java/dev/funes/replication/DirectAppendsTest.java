@@ -7,6 +7,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.raft.EntryData;
 import dev.funes.raft.Submission;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -235,6 +237,29 @@ class DirectAppendsTest {
     assertThat(StateHarness.values(leader.log(id(0)))).containsExactly("once", "a", "b", "c");
   }
 
+  @Test
+  void theBatchesOfOneEntryTakeAsManySegmentsAsTheyNeed() throws IOException {
+    putOnTheLeader();
+    String value = "x".repeat(2 * LogSettings.SEGMENT_BYTES_MIN / 5);
+    Command[] five = new Command[5];
+    Arrays.setAll(five, _ -> new Command.Append(id(0), TestCommands.batch(value)));
+    submit(five);
+    submit(new Command.Append(id(0), TestCommands.batch(value)));
+    applyAllOnTheLeader();
+    while (followerApplied < leaderApplied) {
+      followerGoesOn();
+    }
+
+    assertThat(directEntries).isEqualTo(2);
+    for (StateHarness replica : List.of(leader, follower)) {
+      PartitionLog log = replica.log(id(0));
+      assertThat(log.checkpoint().segments())
+          .map(SegmentPosition::baseOffset)
+          .containsExactly(0L, 2L, 4L);
+      assertThat(StateHarness.values(log)).hasSize(6).allMatch(value::equals);
+    }
+  }
+
   private void putOnTheLeader() throws IOException {
     expected.put(id(0), new ArrayList<>());
     submit(new Command.PutPartition(id(0), "orders", TestCommands.SMALL));
@@ -258,7 +283,7 @@ class DirectAppendsTest {
       for (int i = 0; i < commands.length; i++) {
         commands[i] = command();
       }
-      submit(commands);
+      submit(random.nextInt(50) == 0 ? aboutASegmentful() : commands);
     } else if (next == 1 && leaderApplied < raftLog.size()) {
       applyOnTheLeader();
     } else {
@@ -270,6 +295,15 @@ class DirectAppendsTest {
     Entry entry = new Entry(nowMillis, List.of(commands));
     submitting.add(entry);
     var _ = direct.submit(entry);
+  }
+
+  private Command[] aboutASegmentful() {
+    PartitionId id = id(random.nextInt(PARTITIONS));
+    Command[] commands = new Command[4];
+    Arrays.setAll(
+        commands,
+        _ -> new Command.Append(id, TestCommands.batch(TestCommands.values(random, 1, 700_000))));
+    return commands;
   }
 
   private Command command() {
