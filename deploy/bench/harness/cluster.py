@@ -10,11 +10,14 @@ from abc import ABC, abstractmethod
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
+from . import machine
 from .loads import Load
 from .processes import Client, Finished, Node, connections_to, cpu_seconds, memory_mib
 from .settings import Places, Settings
 
 CLIENT_TIMEOUT_S = 300
+DELETED_BYTES_MAX = 256 << 20
+DELETION_TIMEOUT_S = 180
 WORDS_MAX = 500
 
 
@@ -174,7 +177,7 @@ class Cluster(ABC):
 
     def result(self, client: Client, load: Load) -> dict[str, Any]:
         """What a load has measured; records that failed are in it, and no reason to have nothing."""
-        finished = self._wait(client, CLIENT_TIMEOUT_S)
+        finished = self._wait(client, CLIENT_TIMEOUT_S + self.settings.warm_up)
         result = last_json(finished.out)
         if result is None:
             raise self._failed(load.name, finished)
@@ -185,6 +188,14 @@ class Cluster(ABC):
 
     def fill(self, topic: str, partitions: int, records: int) -> None:
         self.run(self.fill_command(topic, partitions, records), f"filling {topic}")
+
+    def await_deleted(self) -> None:
+        """Waits until the topics of earlier loads have left the disk, so that no load pays for another."""
+        deadline = time.monotonic() + DELETION_TIMEOUT_S
+        while machine.leftover_bytes(self.home / "data", self.pids()) > DELETED_BYTES_MAX:
+            if time.monotonic() > deadline:
+                raise Failed(f"deleted topics are still on the disk after {DELETION_TIMEOUT_S} s")
+            time.sleep(0.5)
 
     def await_logged(self, text: str, timeout_s: float = 120) -> None:
         """Waits until every node has logged this since it started."""

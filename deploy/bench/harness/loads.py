@@ -131,11 +131,10 @@ LOADS: tuple[Load, ...] = (
     _produce("one-partition-default", "P4", partitions=1, batching=Batching.DEFAULT),
     # Long enough for many partitions to have been written to before it counts.
     *(_produce(f"partitions-{n}", "P8", partitions=n, share=1, warm_up_share=3) for n in (10, 100, 1000)),
-    _latency(Kind.END_TO_END, "e2e-one", "P7", Batching.AT_ONCE, partitions=1),
-    _latency(Kind.END_TO_END, "e2e-1000", "P7", Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.PRODUCE, "latency-10000", "P5", Batching.DEFAULT, rate=10000, share=1),
     _latency(Kind.PRODUCE, "latency-1000", "P5", Batching.DEFAULT, rate=1000, share=1),
-    # Longer, for clients compile most in their first seconds.
-    _latency(Kind.PRODUCE, "latency-10000", "P5", Batching.DEFAULT, rate=10000, share=1, warm_up_share=3),
+    _latency(Kind.END_TO_END, "e2e-1000", "P7", Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.END_TO_END, "e2e-one", "P7", Batching.AT_ONCE, partitions=1),
     _load(
         Kind.MANY_PARTITIONS, "partitions-10000", "P9", phase=Phase.ONCE, partitions=10000, systems=("funes",)
     ),

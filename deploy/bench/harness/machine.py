@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import glob
 import os
 import platform
 import re
 import shutil
 import subprocess
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryFile
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from .processes import TICKS_PER_SECOND, cpu_seconds, stat_fields
 
@@ -81,6 +83,19 @@ def settle() -> None:
     """Waits until nothing that was written before is still on its way to the disk."""
     time.sleep(1.5)  # deleted files go after a second
     os.sync()
+
+
+def leftover_bytes(data: Path, pids: list[int]) -> int:
+    """What is on the disk of topics that loads made for themselves, and of open files that have lost their names."""
+    named = _stats(glob.glob(f"{glob.escape(str(data))}/**/perf-*/*.log", recursive=True))
+    opened = _stats([file for pid in pids for file in glob.glob(f"/proc/{pid}/fd/*")])
+    return sum(each.st_size for each in named) + sum(each.st_size for each in opened if not each.st_nlink)
+
+
+def _stats(files: list[str]) -> Iterator[os.stat_result]:
+    for file in files:
+        with suppress(OSError):  # It has gone meanwhile.
+            yield os.stat(file)
 
 
 def settle_disk(folder: Path, even_s: float = DISK_EVEN_S, patience_s: float = DISK_PATIENCE_S) -> bool:

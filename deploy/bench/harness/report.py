@@ -141,7 +141,7 @@ def _said_after(results: Results) -> list[str]:
         f"| disk | {machine['disk']} |",
         f"| JDK | Kafka {header['java']['kafka']}, Funes {header['java']['funes']} |",
         f"| heap of a node | Kafka {settings['kafka_heap']}, Funes {settings['funes_heap']} |",
-        f"| warm-up | {settings['warm_up']:g} s of full load after the start of a cluster, as long of the loads of P5 and P7 (half before it, half before they count), {settings['client_warm_up']:g} s of each client (three times as long from 10 partitions on in P8, and at 10,000/s) |",
+        f"| warm-up | {settings['warm_up']:g} s of full load after the start of a cluster, as long of the first client of P5 and P7 and a fifth of it of their others, {settings['client_warm_up']:g} s of any other client (three times as long from 10 partitions on in P8) |",
         f"| measured | {settings['seconds']:g} s (P1, P8 from 10 partitions on, and P5 and P7 at their rates), a third of it (the others); {settings['consume_mib']} MiB consumed (P6), a quarter of it (RF1) |",
         f"| events of P2 | {header['events']} |",
         "",

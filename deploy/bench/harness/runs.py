@@ -38,12 +38,6 @@ def warm_up(cluster: Cluster, seconds: float) -> list[float]:
     return rates
 
 
-def rehearse(cluster: Cluster, loads: list[Load], seconds: float) -> None:
-    """Runs each of the loads without counting, for so long together."""
-    for load in loads:
-        cluster.load(load, ["--duration", f"{seconds / len(loads):g}", "--warm-up", "0"])
-
-
 def records_to_read(load: Load, settings: Settings) -> int:
     """How many of 1 KiB a load reads."""
     return records_of(load.consume_mib(settings.consume_mib))

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import sys
 import time
-from typing import Any
+from dataclasses import replace
+from typing import Any, Iterator
 
 from . import machine
 from .cluster import Cluster, Failed
@@ -13,7 +14,7 @@ from .kafka import Kafka
 from .loads import Kind, Load, Phase, selected
 from .processes import jvm_flags
 from .results import Results, look_up
-from .runs import RUNS, records_to_read, rehearse, warm_up
+from .runs import RUNS, records_to_read, warm_up
 from .settings import Places, Settings
 
 CLUSTERS: dict[str, type[Cluster]] = {"kafka": Kafka, "funes": Funes}
@@ -28,10 +29,10 @@ SHOWN = (
 )
 
 SINGLE_SHARE = 3  # One node is warm in a third of the time.
-REHEARSAL_SHARE = 2  # Loads for latency run twice for half of the time before they count.
+LATER_SHARE = 5  # The first load for latency has warmed up the nodes for the others.
 
 # For the estimate only.
-OVERHEAD_S = 4  # of a client: its JVM, its topic, waiting for the disk
+OVERHEAD_S = 8  # of a client: its JVM, its topic, waiting for the disk
 START_S = 10  # of a cluster
 ONCE_S = 90
 FILL_MIB_PER_S = 40
@@ -76,17 +77,11 @@ class Turn:
             cold = [load for load in pending if load.phase in (Phase.SINGLE_COLD, Phase.COLD, Phase.ONCE)]
             warm = [load for load in pending if load not in cold]
             for load in cold:
-                self._measure(cluster, load)
-            latencies = [load for load in warm if load.phase is Phase.LATENCY]
+                self._measure(cluster, load, self._settings)
             if warm:
-                self._rehearse(cluster, latencies)
                 self._warm_up(cluster, warm)
-            for load in warm:
-                if load not in latencies:
-                    self._measure(cluster, load)
-            self._rehearse(cluster, latencies)
-            for load in latencies:
-                self._measure(cluster, load)
+            for load, settings in _with_warm_ups(warm, self._settings):
+                self._measure(cluster, load, settings)
             if nodes == 3 and warm:
                 self._add_memory()
         machine.settle()
@@ -110,22 +105,16 @@ class Turn:
         shown = f"; MiB/s, step by step: {', '.join(f'{rate:.0f}' for rate in rates)}" if rates else ""
         self._say(f"warmed up for {time.monotonic() - started:.0f} s{shown}")
 
-    def _rehearse(self, cluster: Cluster, loads: list[Load]) -> None:
-        """Before the full loads, and again after them: their topics take up to a minute to leave the disk."""
-        try:
-            rehearse(cluster, loads, self._settings.warm_up / REHEARSAL_SHARE)
-        except Failed as e:
-            raise Failed(f"warm-up for latency: {e}") from e
-
-    def _measure(self, cluster: Cluster, load: Load) -> None:
+    def _measure(self, cluster: Cluster, load: Load, settings: Settings) -> None:
         outcome: dict[str, Any] = {"at": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())}
         try:
             if cluster.revive():
                 outcome["revived"] = True
+            cluster.await_deleted()
             if load.measures_latency and not machine.settle_disk(self._places.work):
                 outcome["disk_uneven"] = True
             watch = machine.Watch(cluster.cpu_s)
-            outcome["result"] = RUNS[load.kind](cluster, load, self._settings)
+            outcome["result"] = RUNS[load.kind](cluster, load, settings)
             outcome["watch"] = watch.result()
         except Failed as e:
             outcome["error"] = str(e)
@@ -158,6 +147,17 @@ class Turn:
         )
 
 
+def _with_warm_ups(loads: list[Load], settings: Settings) -> Iterator[tuple[Load, Settings]]:
+    """Small batches run other code than full load, in nodes and client: the client that counts warms both up."""
+    seconds = settings.warm_up
+    for load in loads:
+        if load.phase is Phase.LATENCY:
+            yield load, replace(settings, client_warm_up=max(seconds, settings.client_warm_up))
+            seconds = settings.warm_up / LATER_SHARE
+        else:
+            yield load, settings
+
+
 def _line(load: Load, outcome: dict[str, Any]) -> str:
     """What a person wants to see of a result as it comes."""
     if "error" in outcome:
@@ -178,13 +178,12 @@ def _turn_s(settings: Settings, system: str, pair: int) -> float:
     loads = selected(settings.scenarios, system, pair)
     phases = {load.phase for load in loads}
     measured = sum(load.seconds(settings.seconds) + OVERHEAD_S for load in loads)
-    measured += settings.client_warm_up * sum(load.warm_up_share for load in loads)
+    measured += sum(own.client_warm_up * load.warm_up_share for load, own in _with_warm_ups(loads, settings))
     measured += machine.DISK_EVEN_S * sum(load.measures_latency for load in loads)
     fills = sum(
         load.consume_mib(settings.consume_mib) / FILL_MIB_PER_S for load in loads if load.kind is Kind.CONSUME
     )
     warming = max(settings.warm_up, fills) if phases & {Phase.WARM, Phase.LATENCY} else fills
-    warming += 2 * settings.warm_up / REHEARSAL_SHARE if Phase.LATENCY in phases else 0
     single = settings.warm_up / SINGLE_SHARE if Phase.SINGLE in phases else 0
     once = 2 * settings.warm_up + ONCE_S if Phase.ONCE in phases else 0
     return measured + warming + single + once + START_S * len({phase is Phase.SINGLE for phase in phases})

@@ -1,5 +1,6 @@
 import contextlib
 import io
+import os
 import tempfile
 import unittest
 from pathlib import Path
@@ -12,7 +13,7 @@ from harness.settings import SYSTEMS, Settings
 
 class TurnTest(unittest.TestCase):
     def loads_of(self, system, *scenarios, warm_up=lambda *_: []):
-        """Name and seconds of each load that a cluster is given, but for its full warm-up."""
+        """Name, seconds and warm-up of each load that a cluster is given, but for its full warm-up."""
         cluster = mock.MagicMock(size=3)
         cluster.__enter__.return_value = cluster
         cluster.cpu_s.return_value = 0
@@ -28,18 +29,29 @@ class TurnTest(unittest.TestCase):
         ):
             results = Results.create(Path(folder) / "results.jsonl", {})
             turn.Turn(mock.Mock(), settings, results, system, 1).run()
-        return [(call.args[0].name, float(call.args[1][1])) for call in cluster.load.call_args_list]
+        self.assertEqual(cluster.load.call_count, cluster.await_deleted.call_count)
+        return [(call.args[0].name, *map(float, call.args[1][1::2])) for call in cluster.load.call_args_list]
 
-    def test_latency_is_measured_last_and_after_a_rehearsal_by_both_systems(self):
-        rehearsal = [("latency-1000", 30), ("latency-10000", 30)]
+    def test_latency_is_measured_last_and_by_warm_clients_of_both_systems(self):
         for system in SYSTEMS:
             self.assertEqual(
-                [*rehearsal, ("events", 3), *rehearsal, ("latency-1000", 9), ("latency-10000", 9)],
+                [("events", 3, 5), ("latency-10000", 9, 120), ("latency-1000", 9, 24)],
                 self.loads_of(system, "P2", "P5"),
             )
 
-    def test_throughput_has_no_rehearsal(self):
-        self.assertEqual([("produce", 9)], self.loads_of("funes", "P1"))
+    def test_a_topic_of_a_load_is_left_over_until_its_files_are_closed(self):
+        with tempfile.TemporaryDirectory() as folder:
+            before = turn.machine.leftover_bytes(Path(folder), [os.getpid()])
+            left = lambda: turn.machine.leftover_bytes(Path(folder), [os.getpid()]) - before
+            for topic in ("consume-6-0", "perf-1-0"):
+                segment = Path(folder, "node-1", topic, "0.log")
+                segment.parent.mkdir(parents=True)
+                segment.write_bytes(bytes(100))
+            with segment.open():
+                self.assertEqual(100, left())
+                segment.unlink()
+                self.assertEqual(100, left())
+            self.assertEqual(0, left())
 
     def test_a_cluster_whose_warm_up_has_failed_is_not_measured(self):
         failing = mock.Mock(side_effect=turn.Failed("no topic"))
