@@ -30,6 +30,9 @@ final class Checkpointer {
   private static final long SHORT_CHECKPOINT_MILLIS = 3_000;
   static final long DROPPED_CHECKPOINT_MILLIS = 30_000;
 
+  /** To free so much of the disk is worth a checkpoint at once. */
+  static final int DROPPED_BYTES = 16 << 20;
+
   private final String name;
   private final CheckpointStore store;
   private final Partitions partitions;
@@ -105,6 +108,7 @@ final class Checkpointer {
     }
     boolean due =
         appliedBytes - capturedBytes >= limits.checkpointBytes()
+            || partitions.droppedBytes() >= DROPPED_BYTES
             || clock.millis() - capturedMillis >= checkpointMillis();
     if (due) {
       Job job = capture(applied, appliedBytes);

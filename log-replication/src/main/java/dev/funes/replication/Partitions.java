@@ -66,6 +66,7 @@ final class Partitions implements AutoCloseable {
   private final Set<Path> unclaimed = ConcurrentHashMap.newKeySet();
 
   private volatile long foundUpTo = Long.MAX_VALUE;
+  private long droppedBytes; // apply thread only
   // Held by whoever forces, moves or deletes files, so that none does it to a closed log.
   private final ReentrantLock filesLock = new ReentrantLock();
 
@@ -153,6 +154,7 @@ final class Partitions implements AutoCloseable {
       return false;
     }
     dropped.add(new Dropped(partition, index)); // first: the checkpoint thread must find it
+    droppedBytes += partition.log.sizeBytes();
     live.remove(id);
     listener.accept(id);
     return true;
@@ -166,6 +168,11 @@ final class Partitions implements AutoCloseable {
   /** Whether files of dropped partitions wait for a checkpoint that does not list them. */
   boolean hasDropped() {
     return !dropped.isEmpty();
+  }
+
+  /** Apply thread: the size of what was dropped since the last {@link #capture}. */
+  long droppedBytes() {
+    return droppedBytes;
   }
 
   /** Makes room for a partition that comes back before the files of its former life are gone. */
@@ -191,6 +198,7 @@ final class Partitions implements AutoCloseable {
 
   /** Apply thread: what is there now. */
   List<Captured> capture() {
+    droppedBytes = 0;
     List<Captured> captured = new ArrayList<>(live.size());
     for (Partition partition : live.values()) {
       captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));

@@ -108,6 +108,24 @@ class CheckpointTest {
   }
 
   @Test
+  void aCheckpointComesAtOnceAndOnceWhenMuchWasDropped() throws IOException {
+    StateHarness replica = new StateHarness(directory, Long.MAX_VALUE / 2);
+    apply(replica, PUT);
+    while (replica.log(PARTITION).sizeBytes() < Checkpointer.DROPPED_BYTES) {
+      apply(replica, append("x".repeat(500_000)));
+    }
+
+    apply(replica, new Command.DropPartition(PARTITION));
+    replica.finishCheckpoints();
+
+    assertThat(partitionDirectories()).isEmpty();
+    apply(replica, PUT);
+    apply(replica, new Command.DropPartition(PARTITION));
+    assertThat(replica.background).as("this one was small").isEmpty();
+    replica.state.close();
+  }
+
+  @Test
   void aPartitionThatComesBackTooSoonDoesNotTouchTheFilesOfItsFormerLife() throws IOException {
     StateHarness replica = new StateHarness(directory, 1);
     apply(replica, PUT);
