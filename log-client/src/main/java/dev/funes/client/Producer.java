@@ -60,6 +60,7 @@ public final class Producer implements AutoCloseable {
             () -> allocateIdentity(calls),
             connections::channel,
             System::nanoTime);
+    sender.buffer().growUpTo(config.batchBytes()); // Until the cluster has said what it takes.
     this.appends =
         new AtomicAppends(
             config, new AppendCalls(config, connections, routes, () -> allocateIdentity(calls)));
@@ -72,11 +73,13 @@ public final class Producer implements AutoCloseable {
     return producer;
   }
 
-  private static ProducerIdentity allocateIdentity(UnaryCalls calls) {
+  private ProducerIdentity allocateIdentity(UnaryCalls calls) {
     AllocateProducerIdResponse given =
         calls.call(
             LogServiceGrpc.getAllocateProducerIdMethod(),
             AllocateProducerIdRequest.getDefaultInstance());
+    int limit = given.getBatchBytesMax();
+    sender.buffer().growUpTo(limit > 0 ? limit : Integer.MAX_VALUE);
     return new ProducerIdentity(given.getProducerId(), (short) given.getProducerEpoch());
   }
 

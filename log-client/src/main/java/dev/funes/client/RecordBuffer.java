@@ -47,7 +47,6 @@ final class RecordBuffer {
 
   private final ClientConfig config;
   private final int batchBytes;
-  private final int grownBatchBytes;
   private final LongSupplier nanoClock;
   private final Runnable wakeSender;
   private final ReentrantLock lock = new ReentrantLock();
@@ -56,17 +55,29 @@ final class RecordBuffer {
   private final ArrayDeque<RecordBatchBuilder> spareBuilders = new ArrayDeque<>();
   private final Set<ProducerBatch> unsettled = new LinkedHashSet<>();
   private List<Lane> signalled = new ArrayList<>();
+  private int grownBatchBytes;
   private long freeBytes;
   private boolean closed;
 
   RecordBuffer(ClientConfig config, LongSupplier nanoClock, Runnable wakeSender) {
     this.config = config;
     this.batchBytes = config.batchBytes();
-    this.grownBatchBytes =
-        Math.max(batchBytes, Math.min(GROWTH * batchBytes, GROWN_BATCH_BYTES_MAX));
     this.nanoClock = nanoClock;
     this.wakeSender = wakeSender;
     this.freeBytes = config.bufferBytes();
+    growUpTo(Integer.MAX_VALUE);
+  }
+
+  /** Batches that are begun from now on do not grow beyond this size, header included. */
+  void growUpTo(int bytes) {
+    lock.lock();
+    try {
+      int most = Math.min(bytes, GROWN_BATCH_BYTES_MAX);
+      grownBatchBytes = Math.max(batchBytes, Math.min(GROWTH * batchBytes, most));
+      spareBuilders.clear();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /**
@@ -297,12 +308,11 @@ final class RecordBuffer {
   }
 
   void recycle(@Nullable RecordBatchBuilder builder) {
-    if (builder == null || builder.batchBytesMax() > grownBatchBytes) {
-      return; // Made for one large record.
-    }
     lock.lock();
     try {
-      if (spareBuilders.size() < SPARE_BUILDERS_MAX) {
+      if (builder != null
+          && builder.batchBytesMax() == grownBatchBytes
+          && spareBuilders.size() < SPARE_BUILDERS_MAX) {
         spareBuilders.add(builder);
       }
     } finally {

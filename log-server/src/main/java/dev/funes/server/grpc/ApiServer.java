@@ -195,7 +195,7 @@ public final class ApiServer implements AutoCloseable {
     OffsetCommits commits = new OffsetCommits(replica, topics, routing, lookup);
     List<BindableService> services =
         List.of(
-            new LogService(log, new ProducerIds(replica), fetches, unary),
+            new LogService(log, new ProducerIds(replica, limits), fetches, unary),
             new TopicService(replica, topics, leaders, barriers, unary),
             new OffsetService(
                 commits,

@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** Hands out producer ids: here when this node leads the metadata, otherwise by its leader. */
 final class ProducerIds {
   private final Replica replica;
+  private final ApiLimits limits;
 
-  ProducerIds(Replica replica) {
+  ProducerIds(Replica replica, ApiLimits limits) {
     this.replica = replica;
+    this.limits = limits;
   }
 
   CompletableFuture<AllocateProducerIdResponse> allocate(
@@ -28,6 +30,7 @@ final class ProducerIds {
                       CompletableFuture.completedFuture(
                           AllocateProducerIdResponse.newBuilder()
                               .setProducerId(producerId)
+                              .setBatchBytesMax(limits.batchBytesMax())
                               .build());
                   case ProducerIdOutcome.NotLeader(var leader) -> forward(request, leader, peers);
                   case ProducerIdOutcome.Busy(long retryAfterMillis) ->

@@ -1,0 +1,47 @@
+package dev.funes.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.Admin;
+import dev.funes.client.TopicPartition;
+import dev.funes.client.TopicSettings;
+import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.testing.FunesCluster;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A node that takes less than the batches of a busy producer would grow to. */
+class LowBatchLimitTest {
+
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .with(new ApiLimits(100_000, 100_000, 8 << 20, 100, 2_000, 16L << 20, 64L << 20));
+
+  private final Random random = new Random(1);
+
+  @Test
+  void takesAllOfAProducerWithDefaultSettings() {
+    try (Admin admin = Admin.open(TestClients.config(CLUSTER.addresses()))) {
+      admin.createTopic("low", 1, TopicSettings.DEFAULTS);
+    }
+    List<String> values = Stream.generate(this::noise).limit(6_000).toList(); // Above its buffer.
+
+    TestClients.produce(CLUSTER.addresses(), "low", 0, values);
+
+    assertThat(TestClients.consume(CLUSTER.addresses(), Set.of(new TopicPartition("low", 0))))
+        .map(TestClients::value)
+        .isEqualTo(values);
+  }
+
+  private String noise() {
+    byte[] bytes = new byte[2_000];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+}
