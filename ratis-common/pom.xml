@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ratis-common</artifactId>
   <name>Funes ratis-common</name>
-  <description>Apache Ratis' ratis-common with four classes replaced (docs/adr/0011).</description>
+  <description>Apache Ratis' ratis-common with five classes replaced (docs/adr/0011).</description>
 
   <dependencies>
     <dependency>
@@ -64,7 +64,7 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <excludes>org/apache/ratis/util/PureJavaCrc32C*.class,org/apache/ratis/util/AtomicFileOutputStream*.class,org/apache/ratis/util/AwaitForSignal*.class,org/apache/ratis/util/AwaitToRun*.class,META-INF/MANIFEST.MF</excludes>
+              <excludes>org/apache/ratis/util/PureJavaCrc32C*.class,org/apache/ratis/util/AtomicFileOutputStream*.class,org/apache/ratis/util/AwaitForSignal*.class,org/apache/ratis/util/AwaitToRun*.class,org/apache/ratis/util/BiWeakValueCache*.class,META-INF/MANIFEST.MF</excludes>
             </configuration>
           </execution>
           <!-- The originals, on no class path: a test compares ours with them. -->
@@ -83,7 +83,7 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/replaced-classes</outputDirectory>
-              <includes>org/apache/ratis/util/PureJavaCrc32C*.class,org/apache/ratis/util/AtomicFileOutputStream*.class,org/apache/ratis/util/AwaitForSignal*.class,org/apache/ratis/util/AwaitToRun*.class</includes>
+              <includes>org/apache/ratis/util/PureJavaCrc32C*.class,org/apache/ratis/util/AtomicFileOutputStream*.class,org/apache/ratis/util/AwaitForSignal*.class,org/apache/ratis/util/AwaitToRun*.class,org/apache/ratis/util/BiWeakValueCache*.class</includes>
               <!-- Else the first execution's marker makes this one do nothing. -->
               <markersDirectory>${project.build.directory}/replaced-classes-markers</markersDirectory>
             </configuration>

@@ -25,6 +25,7 @@ final class GatheringAppender extends LastingAppender {
   private final Gathering entries;
   private final Gathering commits;
   private final CommitWait commitWait = new CommitWait(System::nanoTime);
+  private final AppendTimeouts timeouts = AppendTimeouts.of(this);
   private final boolean data;
   private long votersIndex = Long.MIN_VALUE; // of the entry with the voters that spare is about
   private boolean spare;
@@ -112,6 +113,15 @@ final class GatheringAppender extends LastingAppender {
 
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    AppendEntriesRequestProto request = next(callId, heartbeat);
+    if (request != null) {
+      timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());
+    }
+    return request;
+  }
+
+  private @Nullable AppendEntriesRequestProto next(long callId, boolean heartbeat)
       throws RaftLogIOException {
     if (!heartbeat
         && getHeartbeatWaitTimeMs() > 0

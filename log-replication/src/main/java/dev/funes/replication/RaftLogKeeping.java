@@ -19,8 +19,8 @@ final class RaftLogKeeping {
   static final long ENTRY_BYTES = 8 << 10;
 
   /**
-   * As long as the Raft log has an entry, Ratis has its term, its index and its place on the heap:
-   * 260 bytes, so 8 MiB for a raft group. The next checkpoint comes after as many at the latest.
+   * As long as the Raft log has an entry, a start reads it, and its term and its place are on the
+   * heap. The next checkpoint comes after as many at the latest.
    */
   static final long ENTRIES_MAX = 32_768;
 

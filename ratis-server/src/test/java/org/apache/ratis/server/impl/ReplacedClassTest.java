@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +36,8 @@ class ReplacedClassTest {
 
   private static final String FILE =
       "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel.class";
+  private static final String SEGMENT =
+      "org/apache/ratis/server/raftlog/segmented/LogSegment.class";
   private static final String READS = "org/apache/ratis/server/impl/ReadIndexHeartbeats.class";
 
   /** The build unpacks the originals here, outside of every class path. */
@@ -48,6 +57,7 @@ class ReplacedClassTest {
   @ParameterizedTest
   @CsvSource({
     FILE + ",d98b1f3910ab3d73f694e0a05c0c006d8721f053f357b48a7d09af0b173b9501",
+    SEGMENT + ",155536c6b0ad745b2332541374cab7207ccc2ab72ed3ad7b8e00bb6f002f009f",
     READS + ",5e6109f7e328eb48bc1c70b37d69777c2b77495f2cf1604f6397f7e372426d45"
   })
   void replaceTheVeryClassesThatWereLookedAt(String original, String sha256) throws Exception {
@@ -57,8 +67,33 @@ class ReplacedClassTest {
         .isEqualTo(sha256);
   }
 
+  /** No compiler says so, and some of it is called only when a Raft log is cut off. */
+  @Test
+  void haveAllThatRatisAsksOfThem() throws IOException {
+    Path classes = Path.of("target", "classes");
+    Set<String> asked = new HashSet<>();
+    Set<String> there = new HashSet<>();
+    try (Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+        ClassModel model = ClassFile.of().parse(file);
+        String owner = model.thisClass().asInternalName();
+        model.methods().forEach(each -> there.add(owner + each.methodName() + each.methodType()));
+        model.fields().forEach(each -> there.add(owner + each.fieldName() + each.fieldType()));
+        for (PoolEntry each : model.constantPool()) {
+          if (each instanceof MemberRefEntry member
+              && model.majorVersion() == ClassFile.JAVA_8_VERSION
+              && Files.exists(ORIGINALS.resolve(member.owner().asInternalName() + ".class"))) {
+            asked.add(member.owner().asInternalName() + member.name() + member.type());
+          }
+        }
+      }
+    }
+
+    assertThat(asked).hasSizeGreaterThan(30).allMatch(there::contains);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {FILE, READS})
+  @ValueSource(strings = {FILE, SEGMENT, READS})
   void areWhatGetsLoadedBesideAllOthersOfTheirJar(String replaced) throws IOException {
     ClassLoader loader = ReadIndexHeartbeats.class.getClassLoader();
     List<URL> found = Collections.list(loader.getResources(replaced));

@@ -64,7 +64,7 @@ public final class CachedEntries {
       LogSegment file = fileOf(files, index);
       LogSegment.LogRecord entry = file == null ? null : file.getLogRecord(index);
       if (entry != null) {
-        file.removeEntryCache(entry.getTermIndex(), LogSegment.Op.REMOVE_CACHE);
+        file.uncache(entry.getTermIndex());
       }
     }
   }

@@ -1,0 +1,37 @@
+package org.apache.ratis.util;
+
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiFunction;
+import org.apache.ratis.thirdparty.com.google.common.collect.MapMaker;
+
+/**
+ * Makes a value of two keys each time it is asked, in the place of Ratis' class, which remembers
+ * it. The one user is {@code TermIndex}, which is compared by its numbers; to remember one takes
+ * three objects that outlive it (docs/adr/0050). Thread-safe.
+ */
+public final class BiWeakValueCache<A, B, V> {
+
+  private final String name;
+  private final BiFunction<A, B, V> make;
+
+  /** The names are those of the keys. */
+  public BiWeakValueCache(String firstName, String secondName, BiFunction<A, B, V> make) {
+    this.name = firstName + " and " + secondName;
+    this.make = make;
+  }
+
+  /** For {@link WeakValueCache}, which goes on remembering. */
+  static <K, T> ConcurrentMap<K, T> newMap() {
+    return new MapMaker().weakValues().makeMap();
+  }
+
+  /** A new value. */
+  public V getOrCreate(A first, B second) {
+    return make.apply(first, second);
+  }
+
+  @Override
+  public String toString() {
+    return "values of " + name;
+  }
+}
