@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>ratis-common</module>
     <module>ratis-server</module>
+    <module>log-record</module>
     <module>log-core</module>
     <module>log-replication</module>
     <module>log-filter</module>
@@ -34,6 +35,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- The modules that applications depend on: proto, log-record and log-client. -->
+    <funes.client.release>21</funes.client.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- More where tests wait for elections and timers most of the time. -->
     <funes.test.forks>1</funes.test.forks>
     <!-- How often a failed test runs again before it counts as failed; .ci/run names those that pass then. -->
@@ -116,6 +120,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>ratis-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>log-record</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

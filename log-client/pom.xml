@@ -13,6 +13,7 @@
   <description>The Java client: Producer, Consumer and Admin.</description>
 
   <properties>
+    <maven.compiler.release>${funes.client.release}</maven.compiler.release>
     <funes.test.forks>2</funes.test.forks>
   </properties>
 
@@ -31,11 +32,7 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
-      <artifactId>log-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.funes</groupId>
-      <artifactId>log-filter</artifactId>
+      <artifactId>log-record</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

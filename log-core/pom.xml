@@ -10,7 +10,7 @@
   </parent>
   <artifactId>log-core</artifactId>
   <name>Funes log-core</name>
-  <description>Record batches, the partition log and the keyed state: storage without any network.</description>
+  <description>The partition log and the keyed state: storage without any network.</description>
 
   <dependencies>
     <dependency>
@@ -26,21 +26,8 @@
       <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.luben</groupId>
-      <artifactId>zstd-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>at.yawk.lz4</groupId>
-      <artifactId>lz4-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <scope>test</scope>
+      <groupId>dev.funes</groupId>
+      <artifactId>log-record</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

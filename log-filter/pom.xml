@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
-      <artifactId>log-core</artifactId>
+      <artifactId>log-record</artifactId>
     </dependency>
     <!-- Not dev.cel:cel, which brings a policy compiler, extensions and YAML along. -->
     <dependency>

@@ -12,6 +12,10 @@
   <name>Funes proto</name>
   <description>The gRPC API of Funes and the code that is generated from it.</description>
 
+  <properties>
+    <maven.compiler.release>${funes.client.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -154,7 +154,7 @@ final class AtomicAppends {
     }
     threads.shutdownNow();
     try {
-      var _ = threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -225,6 +225,6 @@ final class Connections implements AutoCloseable {
     }
     open.forEach(ManagedChannel::shutdownNow);
     // Daemon threads: nobody has to wait for them.
-    var _ = eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var unused = eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

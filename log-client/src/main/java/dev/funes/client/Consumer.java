@@ -310,7 +310,7 @@ public final class Consumer implements AutoCloseable {
    * @throws FunesException NOT_OWNER after {@link #assign}, when a member of the group holds one
    */
   public void commit() {
-    var _ = offsets.groupName();
+    var unused = offsets.groupName();
     if (membership != null) {
       membership.commits().commitEverythingReturned();
     } else {
@@ -326,7 +326,7 @@ public final class Consumer implements AutoCloseable {
    * @throws FunesException NOT_OWNER after {@link #assign}, when a member of the group holds one
    */
   public void commit(Map<TopicPartition, Long> nextOffsets) {
-    var _ = offsets.groupName();
+    var unused = offsets.groupName();
     if (membership != null) {
       membership.commits().commit(nextOffsets);
     } else {

@@ -55,7 +55,7 @@ final class FetchStreams {
 
   /** Nothing more is taken from the stream. */
   void cancel(FetchStream stream) {
-    var _ = remove(stream);
+    var unused = remove(stream);
     stream.cancel();
   }
 

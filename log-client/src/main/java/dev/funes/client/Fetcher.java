@@ -135,7 +135,7 @@ final class Fetcher implements FetchStream.Events {
   /** Waits for {@link #wake()} and reads nothing. */
   void pause(long waitNanosMax) {
     restart();
-    var _ = await(waitNanosMax);
+    var unused = await(waitNanosMax);
   }
 
   private @Nullable Event await(long waitNanosMax) {
@@ -213,9 +213,8 @@ final class Fetcher implements FetchStream.Events {
         lost(from, failure);
         yield List.of();
       }
-      // Of a stream that was left behind.
-      case Event.Responded _, Event.Rest _, Event.Completed _, Event.Failed _, Event.Woken _ ->
-          List.of();
+      // A wake-up, or an event of a stream that is already closed.
+      default -> List.of();
     };
   }
 
@@ -231,8 +230,7 @@ final class Fetcher implements FetchStream.Events {
 
   /** Whether a part of the response at hand is still to be decoded. */
   private boolean hasRest(FetchStream from) {
-    return events.peekFirst() instanceof Event.Rest(FetchStream of, FetchResponse _)
-        && of.equals(from);
+    return events.peekFirst() instanceof Event.Rest rest && rest.stream().equals(from);
   }
 
   private List<ConsumedRecord> read(FetchStream from, FetchResponse response) {

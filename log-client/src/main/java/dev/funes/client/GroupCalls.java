@@ -42,7 +42,7 @@ record GroupCalls(UnaryCalls calls) {
   }
 
   void pause(String group, boolean paused) {
-    var _ =
+    var unused =
         calls.call(
             GroupServiceGrpc.getPauseGroupMethod(),
             PauseGroupRequest.newBuilder().setGroup(group).setPaused(paused).build());

@@ -141,7 +141,7 @@ final class GroupCommits {
     }
     CompletableFuture<Void> done = session.commit(generation, offsets);
     underWay = new UnderWay(done, stored);
-    var _ = done.whenComplete((_, _) -> onAnswer.run());
+    var unused = done.whenComplete((response, thrown) -> onAnswer.run());
   }
 
   /** Takes note of a commit that has been answered; a failure is left to the next one. */
@@ -241,7 +241,11 @@ final class GroupCommits {
 
   private void awaitUnderWay() {
     if (underWay != null) {
-      var _ = underWay.done.handle((_, _) -> true).join(); // Bounded by the request timeout.
+      var unused =
+          underWay
+              .done
+              .handle((response, thrown) -> true)
+              .join(); // Bounded by the request timeout.
       takeAnswer();
     }
   }

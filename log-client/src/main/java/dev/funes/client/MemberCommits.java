@@ -81,7 +81,7 @@ final class MemberCommits {
     Failure failure = Failure.of(answer.getError());
     if (failure.isTransient()) {
       long pauseMillis = Math.max(PAUSE_MILLIS_MIN, failure.retryAfterMillis());
-      var _ =
+      var unused =
           timer.schedule(
               () -> sendAgain(answer.getCorrelationId()), pauseMillis, TimeUnit.MILLISECONDS);
       return;

@@ -240,7 +240,7 @@ final class MemberSession implements MemberStream.Events {
       }
     }
     try {
-      var _ = left.await(LEAVE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      var unused = left.await(LEAVE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -271,7 +271,7 @@ final class MemberSession implements MemberStream.Events {
   // What the timer and the network say.
 
   private void tickIn(long millis) {
-    var _ = timer.schedule(this::tick, millis, TimeUnit.MILLISECONDS);
+    var unused = timer.schedule(this::tick, millis, TimeUnit.MILLISECONDS);
   }
 
   private synchronized void tick() {
@@ -280,7 +280,7 @@ final class MemberSession implements MemberStream.Events {
     }
     MemberStream current = stream;
     if (current != null && !pulse.isStuck()) {
-      var _ = pulse.doubt(joined);
+      var unused = pulse.doubt(joined);
       if (pulse.isSilent(joined, heartbeatMillis)) {
         current.cancel();
         trouble(current, Failure.lost(current.address + " is silent"));
@@ -402,6 +402,6 @@ final class MemberSession implements MemberStream.Events {
       return;
     }
     long pauseMillis = route.failed(from.address, failure);
-    var _ = timer.schedule(this::open, pauseMillis, TimeUnit.MILLISECONDS);
+    var unused = timer.schedule(this::open, pauseMillis, TimeUnit.MILLISECONDS);
   }
 }

@@ -37,7 +37,8 @@ final class OffsetCalls {
   }
 
   void commit(String group, Collection<CommittedOffset> offsets) {
-    var _ = calls.call(OffsetServiceGrpc.getCommitOffsetsMethod(), ToProto.commit(group, offsets));
+    var unused =
+        calls.call(OffsetServiceGrpc.getCommitOffsetsMethod(), ToProto.commit(group, offsets));
   }
 
   int delete(String group, Collection<String> topics) {

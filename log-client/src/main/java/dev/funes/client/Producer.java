@@ -269,7 +269,7 @@ public final class Producer implements AutoCloseable {
     settled.add(appends.settled());
     sender.buffer().hurry().forEach(batch -> settled.add(batch.settled()));
     try {
-      var _ =
+      var unused =
           CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

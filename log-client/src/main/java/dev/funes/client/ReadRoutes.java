@@ -44,7 +44,7 @@ final class ReadRoutes {
         anyNode = anyNode == null ? connections.next() : anyNode;
         node = anyNode;
       }
-      byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(partition);
+      byNode.computeIfAbsent(node, absent -> new ArrayList<>()).add(partition);
     }
     standIn = anyNode;
     if (anyNode != null) {

@@ -63,7 +63,7 @@ final class ReplayReader {
 
   /** Goes on to what comes after the head. */
   void pass() {
-    var _ = records.remove();
+    var unused = records.remove();
   }
 
   boolean isAtEnd() {

@@ -100,14 +100,15 @@ public final class Replier implements AutoCloseable {
    *     good; what was not answered is answered by whoever runs next
    */
   public void run() {
-    var _ = run(Long.MAX_VALUE);
+    var unused = run(Long.MAX_VALUE);
   }
 
   /**
    * Answers until {@link #stop} or until it has answered so many; returns how many it has answered.
    */
   public long run(long countMax) {
-    var _ = consumer.partitions(topic); // A member of a group would wait for a topic to appear.
+    var unused =
+        consumer.partitions(topic); // A member of a group would wait for a topic to appear.
     consumer.subscribe(
         Subscription.to(topic),
         new RebalanceListener() {

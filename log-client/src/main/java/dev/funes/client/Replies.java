@@ -98,7 +98,7 @@ final class Replies {
 
   private static @Nullable FunesException failure(CompletableFuture<RecordPosition> future) {
     try {
-      var _ = future.join();
+      var unused = future.join();
       return null;
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException failure) {

@@ -62,14 +62,14 @@ final class ReplyReader implements AutoCloseable {
     CompletableFuture<Reply> other =
         waiting.compute(
             correlationId,
-            (_, known) -> {
+            (id, known) -> {
               waits[0] = known == null || known.isDone(); // One that is over is of no use.
               return waits[0] ? future : known;
             });
     if (!waits[0]) {
       return other; // The same request twice: one reply is for both.
     }
-    var _ = future.whenComplete((reply, failure) -> waiting.remove(correlationId, future));
+    var unused = future.whenComplete((reply, failure) -> waiting.remove(correlationId, future));
     if (closed) {
       failAll(closedFailure());
     }

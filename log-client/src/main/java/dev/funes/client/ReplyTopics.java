@@ -20,7 +20,7 @@ final class ReplyTopics {
       return;
     }
     try {
-      var _ = admin.createTopic(replyTopic, partitionCount, TopicSettings.DEFAULTS);
+      var unused = admin.createTopic(replyTopic, partitionCount, TopicSettings.DEFAULTS);
     } catch (FunesException e) {
       if (e.code() != ErrorCode.TOPIC_EXISTS) {
         throw e;
@@ -31,7 +31,7 @@ final class ReplyTopics {
 
   boolean exists(String topic) {
     try {
-      var _ = admin.topic(topic);
+      var unused = admin.topic(topic);
       return true;
     } catch (FunesException e) {
       if (e.code() == ErrorCode.UNKNOWN_TOPIC) {

@@ -120,7 +120,7 @@ public final class Requester implements AutoCloseable {
 
   private Optional<Reply> find(String topic, String correlationId, CompletableFuture<Reply> found) {
     String replyTopic = RequestHeaders.defaultReplyTopic(topic);
-    var _ = admin.topic(topic);
+    var unused = admin.topic(topic);
     return replyTopics.exists(replyTopic)
         ? new ReplySearch(config).find(replyTopic, correlationId, () -> closed || found.isDone())
         : Optional.empty();
@@ -202,7 +202,7 @@ public final class Requester implements AutoCloseable {
 
     void follow(CompletableFuture<RecordPosition> written) {
       sent = true;
-      var _ =
+      var unused =
           written.whenComplete(
               (position, failure) -> {
                 if (failure == null) {
@@ -228,7 +228,7 @@ public final class Requester implements AutoCloseable {
       } catch (RejectedExecutionException e) {
         throw new FunesException(ErrorCode.CLOSED, "the requester was closed", e);
       }
-      var _ = reply.whenComplete((answer, failure) -> timer.cancel(false));
+      var unused = reply.whenComplete((answer, failure) -> timer.cancel(false));
     }
 
     private String describe() {
