@@ -1,8 +1,10 @@
 package dev.funes.cli;
 
+import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -22,11 +24,17 @@ import picocli.CommandLine.Spec;
       "  funes topic create greetings --partitions 3",
       "  echo hello | funes produce greetings",
       "  funes consume greetings -e",
+      "  funes -s node-1:7070 topic ls",
+      "  funes help topic create",
       "  funes offsets reset readers --to @-1h --dry-run"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class FunesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // the subcommand's Connection reads these options
+  private Connection connection;
 
   @Option(
       names = {"-h", "--help"},

@@ -24,6 +24,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 
 /** Puts the command line together: only the command that was typed, or all when help is due. */
 public final class FunesCommandLine {
@@ -43,6 +46,7 @@ public final class FunesCommandLine {
         // A value such as -100 is no option; picocli would take it for an unknown one.
         .setUnmatchedOptionsAllowedAsOptionParameters(true)
         .setUsageHelpAutoWidth(true)
+        .setExecutionStrategy(FunesCommandLine::execute)
         .setParameterExceptionHandler(Errors::misused)
         .setExecutionExceptionHandler(new Errors(root)::failed)
         .setOut(new PrintWriter(new OutputStreamWriter(streams.out(), StandardCharsets.UTF_8)));
@@ -51,20 +55,35 @@ public final class FunesCommandLine {
   }
 
   private static void addCommands(CommandLine commandLine, String[] args, StandardStreams streams) {
-    String first = args.length == 0 ? "" : args[0];
+    String first = CommandWord.of(args);
     Map<String, Supplier<Object>> commands = commands(streams);
     Supplier<Object> typed = commands.get(first);
     if (typed != null) {
       commandLine.addSubcommand(first, typed.get());
     } else if (!VERSION_OPTIONS.contains(first)) {
       commands.forEach((name, command) -> commandLine.addSubcommand(name, command.get()));
+      commandLine.addSubcommand("help", new HelpCommand());
       commandLine.addSubcommand("generate-completion", new CompletionCommand());
     }
   }
 
+  private static int execute(ParseResult parsed) {
+    ParseResult command = parsed.subcommand();
+    // Ignoring the option would let somebody believe that the node listens at that address.
+    if (command != null
+        && NODE_COMMANDS.contains(command.commandSpec().name())
+        && parsed.hasMatchedOption("--server")) {
+      throw new ParameterException(
+          command.commandSpec().commandLine(),
+          "--server is for client commands; '%s' runs a node"
+              .formatted(command.commandSpec().name()));
+    }
+    return new RunLast().execute(parsed);
+  }
+
   /** True when the arguments run a node, which logs. */
   static boolean isNode(String[] args) {
-    return args.length > 0 && NODE_COMMANDS.contains(args[0]);
+    return NODE_COMMANDS.contains(CommandWord.of(args));
   }
 
   private static Map<String, Supplier<Object>> commands(StandardStreams streams) {
@@ -83,6 +102,7 @@ public final class FunesCommandLine {
     commands.put("perf", PerfCommand::new);
     commands.put("dump", () -> new DumpCommand(streams));
     commands.put("verify", VerifyCommand::new);
+    commands.put("version", VersionCommand::new);
     return commands;
   }
 

@@ -274,9 +274,9 @@ class ReplayCommandTest {
     create("mistaken", "1000 a one");
     failed(2, "filter 1:5: unexpected '='", "--filter", "key = 'a'");
     failed(2, "--until 1:1: there is no 'keyy'", "--until", "keyy == 'a'");
-    failed(2, "'fast' is no speed", "--speed", "fast");
-    failed(2, "'0x' is no speed", "--speed", "0x");
-    failed(2, "--from: 'noon' is no place", "--from", "noon");
+    failed(2, "'fast' is not a speed", "--speed", "fast");
+    failed(2, "'0x' is not a speed", "--speed", "0x");
+    failed(2, "--from: 'noon' is not a position", "--from", "noon");
     failed(2, "--from: 'mistaken/x=1' is not TOPIC/PARTITION=OFFSET", "--from", "mistaken/x=1");
     failed(2, "'other' is not among the topics", "--from", "other/0=1");
     failed(3, "no partition 9: 'mistaken' has 0 to 2", "--from", "mistaken/9=1");

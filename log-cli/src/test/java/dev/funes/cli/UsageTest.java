@@ -44,6 +44,9 @@ class UsageTest {
         .getSubcommands()
         .forEach(
             (name, subcommand) -> {
+              if (!name.equals(subcommand.getCommandName())) {
+                return; // An alias.
+              }
               List<String> all = new ArrayList<>(words);
               all.add(name);
               found.add(all);
@@ -105,6 +108,8 @@ class UsageTest {
             "perf topics",
             "dump",
             "verify",
+            "version",
+            "help",
             "generate-completion");
   }
 
@@ -119,6 +124,8 @@ class UsageTest {
     assertThat(help.text()).contains("Usage: funes " + String.join(" ", words));
     assertThat(help.text()).contains("Examples:").contains("Exit codes:");
     assertThat(help.err()).isEmpty();
+    String[] asCommand = Stream.concat(Stream.of("help"), words.stream()).toArray(String[]::new);
+    assertThat(run(asCommand).succeeded().text()).isEqualTo(help.text());
   }
 
   @ParameterizedTest
@@ -128,11 +135,15 @@ class UsageTest {
       value = {
         "toppic list | no command 'toppic'; did you mean 'topic'?",
         "topic creat x | no command 'creat'; did you mean 'create'?",
-        "topic | which? create, list, describe, alter, delete",
+        "topic | missing command: use create, list, describe, alter, delete",
+        "help toppic | no command 'toppic'; did you mean 'topic'?",
+        "help topic creat | no command 'creat'; did you mean 'create'?",
+        "-s localhost:1 dev --nodes 0 | --server is for client commands",
+        "consume t -p , | name at least one partition",
         "topic create | Missing required parameter: 'TOPIC'",
         "topic create t -p many | 'many' is not an int",
-        "topic create t --retention soon | 'soon' is no duration",
-        "topic create t --retention-bytes big | 'big' is no size",
+        "topic create t --retention soon | 'soon' is not a duration",
+        "topic create t --retention-bytes big | 'big' is not a size",
         "topic alter t | nothing to change",
         "topic list -f xml | -",
         "topic list --server :x | --server",
@@ -142,10 +153,10 @@ class UsageTest {
         "replay t --into u --dry-run | --dry-run and --yes are for --group",
         "replay | Missing required parameter: 'TOPIC'",
         "replay t --into a --group b | mutually exclusive",
-        "replay t --speed quick | 'quick' is no speed",
-        "replay t --to tomorrow | --to: 'tomorrow' is no place in a log",
+        "replay t --speed quick | 'quick' is not a speed",
+        "replay t --to tomorrow | --to: 'tomorrow' is not a position in a log",
         "replay t --id x | --id is for --into",
-        "consume t -o middle | 'middle' is no place in a log",
+        "consume t -o middle | 'middle' is not a position in a log",
         "consume t -f jsn | 'jsn' is no format",
         "consume t -n -1 | -n is below 0",
         "consume t -o 1 --tail 1 | -o or --tail",
@@ -156,35 +167,35 @@ class UsageTest {
         "produce t -f json -K : | -K is for lines",
         "offsets reset g | -",
         "offsets reset g --to start --shift-by 1 | mutually exclusive",
-        "offsets reset g --to yesterday | 'yesterday' is no place in a log",
+        "offsets reset g --to yesterday | 'yesterday' is not a position in a log",
         "offsets reset g --to -5 | --shift-by -5",
         "offsets reset g --to start --yes --dry-run | --yes or --dry-run, not both",
         "offsets reset g --to start --by-duration 1h | mutually exclusive",
-        "offsets reset g --by-duration soon | 'soon' is no duration",
+        "offsets reset g --by-duration soon | 'soon' is not a duration",
         "offsets reset g --to start --topic t:x | 't:x' is not TOPIC or TOPIC:PARTITION",
         "offsets undo | Missing required parameter: 'GROUP'",
         "offsets history g -n 0 | -n is below 1",
         "offsets history g --before -1 | --before is below 0",
         "offsets diff g | Missing required parameter: 'A'",
-        "offsets diff g yesterday | 'yesterday' is no moment",
-        "offsets export g --at yesterday | 'yesterday' is no moment",
+        "offsets diff g yesterday | 'yesterday' is not a point in the history",
+        "offsets export g --at yesterday | 'yesterday' is not a point in the history",
         "offsets copy g | Missing required parameter: 'TO'",
         "offsets at 17 t | not the same place in every partition",
         "offsets at @-1h | Missing required parameter: 'TOPIC[:P,...]'",
         "offsets commit g t/x=1 | 't/x=1' is not TOPIC/PARTITION=OFFSET",
         "offsets commit g t/0=-1 | 't/0=-1' is not TOPIC/PARTITION=OFFSET",
-        "perf | which? produce, consume, e2e, topics",
+        "perf | missing command: use produce, consume, e2e, topics",
         "perf produce --records 5 --duration 1s | give --records or --duration, not both",
         "perf produce --records 0 | --records: 0 is less than 1",
         "perf produce --duration 0s | --duration: has to be more than 0",
-        "perf produce --duration soon | 'soon' is no duration",
+        "perf produce --duration soon | 'soon' is not a duration",
         "perf produce --rate -1 | --rate: -1 is less than 0",
         "perf produce --clients 0 | --clients: 0 is not between 1 and 1000",
         "perf produce --partitions 0 | --partitions: 0 is less than 1",
         "perf produce --interval 1ms | --interval: is less than 100ms",
         "perf produce --record-size 0 | --record-size: 0 is not between 1 and",
         "perf produce --record-size 2MiB | --record-size: 2097152 is not between 1 and",
-        "perf produce --record-size big | 'big' is no size",
+        "perf produce --record-size big | 'big' is not a size",
         "perf produce --record-size 1KiB --payload-file f | --payload-file decides",
         "perf produce --keys -1 | --keys: -1 is not between 0 and",
         "perf produce --compression rar | expected one of none, gzip, snappy, lz4, zstd",
@@ -194,7 +205,7 @@ class UsageTest {
         "perf produce --hist /nowhere/h | --hist: there is no folder",
         "perf e2e --rate 5 --one-at-a-time | not both",
         "perf e2e --one-at-a-time --clients 2 | --one-at-a-time is for one client",
-        "perf consume --from middle | 'middle' is no place in a log",
+        "perf consume --from middle | 'middle' is not a position in a log",
         "perf consume --rate 5 | what is '--rate'?",
         "perf topics --topics 0 | --topics: 0 is less than 1",
         "dev --nodes 0 | --nodes: 0 is not between",
@@ -218,12 +229,19 @@ class UsageTest {
   @Test
   void tellsItsVersion() {
     assertThat(run("--version").succeeded().text()).startsWith("funes ");
+    assertThat(run("version").succeeded().text()).isEqualTo(run("--version").text());
   }
 
   @Test
   void completionKnowsTheCommandsAndOptions() {
     assertThat(run("generate-completion").succeeded().text())
-        .contains("produce", "--wait-healthy", "--dry-run", "--one-at-a-time");
+        .contains(
+            "produce",
+            "--wait-healthy",
+            "--dry-run",
+            "--one-at-a-time",
+            "_picocli_funes_topic_ls",
+            "_picocli_funes_help");
   }
 
   @Test

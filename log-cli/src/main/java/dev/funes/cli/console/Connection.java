@@ -5,26 +5,33 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.ServerAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The options that say where the cluster is; every command that talks to one has them. */
+/**
+ * The options that say where the cluster is. They may come before or after the command and its
+ * subcommand; the last one wins.
+ */
+@SuppressWarnings("NullAway.Init") // picocli sets the specification
 public final class Connection {
   /** How long a request may take when the user does not say. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
+  @Spec private CommandSpec spec;
+
   @Option(
       names = {"-s", "--server"},
       paramLabel = "HOST:PORT",
-      defaultValue = "${env:FUNES_SERVER:-localhost:7070}",
-      showDefaultValue = Visibility.NEVER,
       description =
           "Nodes of the cluster, with commas between them; one is enough. Default: FUNES_SERVER,"
               + " else localhost:7070.")
-  private String servers = "";
+  private @Nullable String servers;
 
   @Option(
       names = "--timeout",
@@ -47,12 +54,26 @@ public final class Connection {
 
   /** What {@code --timeout} said, or the given default. */
   public Duration timeout(Duration absent) {
-    return timeout == null ? absent : timeout;
+    return timeout != null ? timeout : inherited("--timeout", absent);
+  }
+
+  /** The value that the option was given before the command. */
+  private <T> T inherited(String option, T absent) {
+    for (CommandLine parent = spec.commandLine().getParent();
+        parent != null;
+        parent = parent.getParent()) {
+      T value = parent.getCommandSpec().findOption(option).getValue();
+      if (value != null) {
+        return value;
+      }
+    }
+    return absent;
   }
 
   private List<ServerAddress> addresses() {
     try {
-      return ServerAddress.parseAll(servers);
+      String fallback = Objects.requireNonNullElse(System.getenv("FUNES_SERVER"), "localhost:7070");
+      return ServerAddress.parseAll(servers != null ? servers : inherited("--server", fallback));
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, "--" + e.getMessage(), null, e);
     }

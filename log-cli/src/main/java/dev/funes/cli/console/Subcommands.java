@@ -1,5 +1,8 @@
 package dev.funes.cli.console;
 
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -8,6 +11,10 @@ import picocli.CommandLine.Spec;
 public abstract class Subcommands implements Runnable {
   @Spec private CommandSpec spec;
 
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // the subcommand's Connection reads these options
+  private Connection connection;
+
   /** Picocli fills in the specification. */
   @SuppressWarnings("NullAway.Init") // by picocli, before anything is called
   protected Subcommands() {}
@@ -15,6 +22,15 @@ public abstract class Subcommands implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "which? " + String.join(", ", spec.subcommands().keySet()));
+        spec.commandLine(), "missing command: use " + String.join(", ", names(spec)));
+  }
+
+  /** The names of the visible subcommands, without aliases. */
+  public static List<String> names(CommandSpec command) {
+    return command.subcommands().values().stream()
+        .filter(subcommand -> !subcommand.getCommandSpec().usageMessage().hidden())
+        .map(CommandLine::getCommandName)
+        .distinct()
+        .toList();
   }
 }

@@ -79,18 +79,16 @@ record ChosenTopics(
     }
   }
 
-  /** All partitions, or those of one number. */
-  List<TopicPartition> partitions(@Nullable Integer partition) {
+  /** The partitions with these numbers in each topic; all partitions if there are no numbers. */
+  List<TopicPartition> partitions(List<Integer> numbers) {
     List<TopicPartition> partitions = new ArrayList<>();
     partitionCounts.forEach(
         (topic, count) -> {
-          if (partition != null) {
-            Topics.requirePartition(topic, count, partition);
-            partitions.add(new TopicPartition(topic, partition));
-            return;
-          }
+          numbers.forEach(number -> Topics.requirePartition(topic, count, number));
           for (int i = 0; i < count; i++) {
-            partitions.add(new TopicPartition(topic, i));
+            if (numbers.isEmpty() || numbers.contains(i)) {
+              partitions.add(new TopicPartition(topic, i));
+            }
           }
         });
     return partitions;

@@ -16,6 +16,7 @@ import dev.funes.client.TopicPartition;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "%nPartitions are read side by side; the order is that of the log within each.",
-      "With -g and -p it is no member: it reads that partition alone, which no member may hold.",
+      "With -g and -p it does not join the group, and no member may hold those partitions.",
       "%nFields of a format:",
       "  %%t topic  %%p partition  %%o offset  %%k key  %%v value  %%T timestamp",
       "  %%h headers  %%%% a percent; escapes: \\n \\t \\r \\0 \\\\ \\xHH",
@@ -49,7 +50,7 @@ import picocli.CommandLine.Spec;
       "  funes consume greetings -e",
       "  funes consume orders -o end -f '%%T %%p:%%o %%k %%v\\n'",
       "  funes consume orders -o @-1h -e -f json | jq .key",
-      "  funes consume orders --tail 5",
+      "  funes consume orders --tail 5 -p 0,1",
       "  funes consume orders --filter 'json.total > 100 && headers.source == \"web\"'",
       "  funes consume orders -g shipping",
       "  funes consume orders returns -g shipping -f '%%t/%%p@%%o %%v\\n'",
@@ -79,8 +80,9 @@ public final class ConsumeCommand implements Callable<Integer> {
       names = {"-o", "--offset"},
       paramLabel = "WHERE",
       description =
-          "Where to begin: start, end, an offset, -N for N before the end, @timestamp (milliseconds"
-              + " or ISO-8601), @-1h for an hour ago. Default: start.")
+          "Where to begin: start (earliest, beginning), end (latest), an offset, -N for N before"
+              + " the end, @2026-01-31T12:00Z, @1769860800s, @1769860800000ms, or @-1h for an hour"
+              + " ago. Default: start.")
   private @Nullable String offset;
 
   @Option(
@@ -97,8 +99,9 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Option(
       names = {"-p", "--partition"},
       paramLabel = "P",
-      description = "Only this partition of each topic.")
-  private @Nullable Integer partition;
+      split = ",",
+      description = "Read only these partitions of each topic, such as 0 or 0,1; may be repeated.")
+  private List<Integer> partitionNumbers = new ArrayList<>();
 
   @Option(
       names = {"-g", "--group"},
@@ -132,6 +135,9 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Place place = place();
+    if (partitionNumbers.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
+      throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
+    }
     RecordFormat recordFormat = RecordFormat.parse(format);
     if (count != null && count < 0) {
       throw new ParameterException(spec.commandLine(), "-n is below 0: " + count);
@@ -151,7 +157,7 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   private int read(ChosenTopics chosen, Place place, RecordFormat recordFormat, Admin admin)
       throws IOException {
-    List<TopicPartition> partitions = chosen.partitions(partition);
+    List<TopicPartition> partitions = chosen.partitions(partitionNumbers);
     try (Consumer consumer = open()) {
       Starting starting = new Starting(consumer, group != null, place);
       consumer.filter(filter.expression());
@@ -191,7 +197,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   }
 
   private boolean isMember() {
-    return group != null && partition == null;
+    return group != null && partitionNumbers.isEmpty();
   }
 
   private Consumer open() {

@@ -5,6 +5,7 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.format.Place;
 import dev.funes.client.Consumer;
 import dev.funes.client.TopicPartition;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 
@@ -58,6 +59,9 @@ public final class Starting {
     for (TopicPartition partition : partitions) {
       long start = starts.getOrDefault(partition, 0L);
       long end = ends.getOrDefault(partition, Long.MAX_VALUE);
+      if (offset > end) {
+        new Place.At(offset).requireNotATime(Clock.systemUTC());
+      }
       if (offset < start || offset > end) {
         throw new CommandFailure(
             ExitCode.NOT_FOUND,

@@ -1,10 +1,14 @@
 package dev.funes.cli.format;
 
+import dev.funes.cli.format.TimeReadings.Reading;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * A place in a partition, as users write it: {@code start}, {@code end}, {@code N}, {@code -N},
- * {@code @timestamp} or {@code @-1h}. The same language everywhere a command takes an offset.
+ * A place in a partition, as users write it: {@code start} (or {@code earliest}, {@code
+ * beginning}), {@code end} (or {@code latest}), {@code N}, {@code -N}, {@code @timestamp} or
+ * {@code @-1h}. The same language everywhere a command takes an offset.
  */
 public sealed interface Place {
   /** The first record that is still there. */
@@ -14,7 +18,25 @@ public sealed interface Place {
   record End() implements Place {}
 
   /** The record of this offset, from 0. */
-  record At(long offset) implements Place {}
+  record At(long offset) implements Place {
+    /**
+     * Rejects an offset that looks like a recent time typed without its {@code @}. Call this only
+     * for an offset beyond the end of the log, since real offsets can be as large.
+     *
+     * @throws IllegalArgumentException with one line for the user
+     */
+    public void requireNotATime(InstantSource clock) {
+      List<Reading> readings = new ArrayList<>(TimeReadings.of(offset));
+      readings.add(Reading.ofMillis(offset));
+      for (Reading reading : readings) {
+        if (reading.isNear(clock.millis())) {
+          throw new IllegalArgumentException(
+              "'%d' is beyond the end of the log as an offset, and looks like a time: write %s"
+                  .formatted(offset, reading.describe()));
+        }
+      }
+    }
+  }
 
   /** So many records before the end, at most to the start. */
   record BeforeEnd(long count) implements Place {}
@@ -32,10 +54,10 @@ public sealed interface Place {
    * @throws IllegalArgumentException with one line for the user
    */
   static Place parse(String text, InstantSource clock) {
-    if (text.equals("start")) {
+    if (text.equals("start") || text.equals("earliest") || text.equals("beginning")) {
       return new Start();
     }
-    if (text.equals("end")) {
+    if (text.equals("end") || text.equals("latest")) {
       return new End();
     }
     if (text.startsWith("@")) {
@@ -51,6 +73,7 @@ public sealed interface Place {
         // Greater than any offset: the message below.
       }
     }
-    throw new IllegalArgumentException("'" + text + "' is no place in a log: use " + LANGUAGE);
+    throw new IllegalArgumentException(
+        "'" + text + "' is not a position in a log: use " + LANGUAGE);
   }
 }

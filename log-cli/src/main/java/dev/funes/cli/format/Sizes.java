@@ -29,7 +29,7 @@ public final class Sizes {
       }
     }
     throw new IllegalArgumentException(
-        "'" + text + "' is no size: use bytes, or a number with KiB, MiB, GiB or TiB");
+        "'" + text + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB");
   }
 
   /** Prints bytes for people: one decimal and the greatest unit that leaves at least 1. */

@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "list",
+    aliases = "ls",
     description = "List the consumer groups: their state, members, and stored offsets.",
     footer = {
       "%nStates: empty, stable, rebalancing, resetting, paused.",

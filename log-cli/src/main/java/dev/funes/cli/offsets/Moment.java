@@ -33,7 +33,8 @@ record Moment(String typed, @Nullable OffsetsAt at) {
     if (id.matches("[0-9]{1,18}")) {
       return new Moment(text, new OffsetsAt.Entry(Long.parseLong(id)));
     }
-    throw new IllegalArgumentException("'" + text + "' is no moment: use " + LANGUAGE);
+    throw new IllegalArgumentException(
+        "'" + text + "' is not a point in the history: use " + LANGUAGE);
   }
 
   /** The offsets that the group had stored then. */

@@ -73,7 +73,8 @@ final class ResetCommand implements Callable<Integer> {
         names = "--to",
         paramLabel = "WHERE",
         description =
-            "start, end, an offset, @timestamp, @-1h for an hour ago, or bookmark:NAME. A time is"
+            "start (earliest), end (latest), an offset, @timestamp, @-1h for an hour ago, or"
+                + " bookmark:NAME. A time is"
                 + " the same instant in every partition.")
     private @Nullable String to;
 
@@ -100,9 +101,16 @@ final class ResetCommand implements Callable<Integer> {
     try (Admin admin = connection.admin()) {
       String topic = parts.isEmpty() ? null : parts.getFirst().topic();
       String bookmark = to instanceof ResetTo.Bookmark(String name) ? name : null;
-      result =
-          new GroupCalls(admin, group)
-              .ask(topic, bookmark, () -> admin.resetOffsets(group, parts, to, dryRun));
+      GroupCalls calls = new GroupCalls(admin, group);
+      if (to instanceof ResetTo.Offset(long offset)) {
+        // The reset would move such an offset to the end, and the group would skip everything.
+        ResetResult preview =
+            calls.ask(topic, null, () -> admin.resetOffsets(group, parts, to, true));
+        if (preview.offsets().stream().allMatch(each -> each.logEndOffset() < offset)) {
+          new Place.At(offset).requireNotATime(Clock.systemUTC());
+        }
+      }
+      result = calls.ask(topic, bookmark, () -> admin.resetOffsets(group, parts, to, dryRun));
     }
     new Moves(spec, group, result, dryRun).print(format.value(), fixed(to));
     return ExitCode.OK;

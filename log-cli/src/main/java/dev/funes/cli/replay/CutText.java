@@ -2,6 +2,7 @@ package dev.funes.cli.replay;
 
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.Place;
+import dev.funes.cli.format.Times;
 import dev.funes.cli.offsets.PartitionName;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
@@ -55,7 +56,8 @@ record CutText(String option, String text, InstantSource clock) {
 
   /** True when the same text means something else a moment later. */
   boolean isRelative() {
-    return text.startsWith("@-") || (!isExplicit() && place() instanceof Place.BeforeEnd);
+    return (text.startsWith("@") && Times.isRelative(text.substring(1)))
+        || (!isExplicit() && place() instanceof Place.BeforeEnd);
   }
 
   Cut resolve(Admin admin, List<String> topics) {
@@ -66,7 +68,13 @@ record CutText(String option, String text, InstantSource clock) {
       case Place.Start _ -> cut(admin, topics, new LogPosition.Start());
       case Place.End _ -> cut(admin, topics, new LogPosition.End());
       case Place.AtTime(long millis) -> cut(admin, topics, new LogPosition.Timestamp(millis));
-      case Place.At(long offset) -> within(admin, topics, offset, 0);
+      case Place.At at -> {
+        Cut cut = within(admin, topics, at.offset(), 0);
+        if (cut.offsets().values().stream().allMatch(offset -> offset < at.offset())) {
+          at.requireNotATime(clock);
+        }
+        yield cut;
+      }
       case Place.BeforeEnd(long count) -> within(admin, topics, Long.MAX_VALUE, count);
     };
   }

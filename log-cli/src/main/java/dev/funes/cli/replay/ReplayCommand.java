@@ -72,7 +72,8 @@ public final class ReplayCommand implements Callable<Integer> {
       defaultValue = "start",
       showDefaultValue = Visibility.NEVER,
       description =
-          "Where to begin: start, end, an offset, -N for N before the end, @timestamp, @-1h for an"
+          "Where to begin: start (earliest), end (latest), an offset, -N for N before the end,"
+              + " @timestamp, @-1h for an"
               + " hour ago, or TOPIC/PARTITION=OFFSET,... Default: start.")
   private String from;
 

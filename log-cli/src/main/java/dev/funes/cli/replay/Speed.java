@@ -25,7 +25,7 @@ record Speed(double factor) {
       }
     }
     throw new IllegalArgumentException(
-        "'" + text + "' is no speed: use max, or a multiple such as 1x, 10x or 0.5x");
+        "'" + text + "' is not a speed: use max, or a multiple such as 1x, 10x or 0.5x");
   }
 
   /** How long after the first record one of this timestamp comes; never less than nothing. */

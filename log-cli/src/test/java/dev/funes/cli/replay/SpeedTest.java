@@ -23,7 +23,7 @@ class SpeedTest {
   @Test
   void whatIsNoSpeedIsRefused() {
     for (String text : new String[] {"", "x", "0x", "-1x", "1", "fast", "1xx"}) {
-      assertThatThrownBy(() -> Speed.parse(text)).hasMessageContaining("is no speed");
+      assertThatThrownBy(() -> Speed.parse(text)).hasMessageContaining("is not a speed");
     }
   }
 }
