@@ -40,10 +40,12 @@
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- More where tests wait for elections and timers most of the time. -->
     <funes.test.forks>1</funes.test.forks>
-    <!-- How often a failed test runs again before it counts as failed; .ci/run names those that pass then. -->
-    <funes.test.reruns>1</funes.test.reruns>
+    <!-- JUnit tag expression that selects the tests; the profile "slow" selects the others. -->
+    <funes.test.tags>!slow</funes.test.tags>
     <!-- What the JVM needs for Ratis and RocksDB; bin/funes sets the same two. -->
     <funes.jvm.args>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</funes.jvm.args>
+    <!-- Test JVMs are too short-lived for the C2 JIT compiler to repay its CPU time. -->
+    <funes.test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</funes.test.jit>
     <argLine/>
 
     <archunit.version>1.5.0</archunit.version>
@@ -57,6 +59,7 @@
     <guava.version>33.6.0-android</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -306,6 +309,11 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
@@ -343,7 +351,7 @@
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
+              <version>[25,)</version>
             </configuration>
           </execution>
         </executions>
@@ -355,25 +363,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>report</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>report</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
     <pluginManagement>
@@ -431,7 +420,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -441,6 +429,8 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              <!-- The -J flags apply when Maven runs on an older JDK and forks the toolchain's javac.
+                   Otherwise javac runs inside Maven, and .mvn/jvm.config has the same flags. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -452,7 +442,6 @@
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
               <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <!-- Each javac lives for seconds: too short for the JVM's second compiler to pay. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseParallelGC</arg>
             </compilerArgs>
@@ -475,9 +464,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>@{argLine} ${funes.jvm.args} -Xmx1500m</argLine>
+            <argLine>@{argLine} ${funes.jvm.args} ${funes.test.jit} -Xmx1500m</argLine>
             <forkCount>${funes.test.forks}</forkCount>
-            <rerunFailingTestsCount>${funes.test.reruns}</rerunFailingTestsCount>
+            <groups>${funes.test.tags}</groups>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*IT.java</include>
@@ -523,6 +512,60 @@
   </build>
 
   <profiles>
+    <!-- Runs only the tests tagged "slow": several processes, long seeded runs, overload. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <funes.test.tags>slow</funes.test.tags>
+      </properties>
+    </profile>
+    <!-- The shortest way to a working bin/funes: no tests, no static analysis. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration combine.self="override">
+                <parameters>true</parameters>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Writes a JaCoCo report to target/site/jacoco of each module. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The formatter parses with the compiler of the JVM that Maven runs on, so it needs Maven on
          JDK 25: JAVA_HOME=<JDK 25> mvn spotless:apply. A plain mvn on an older JDK skips the check. -->
     <profile>

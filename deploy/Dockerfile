@@ -3,7 +3,7 @@
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -DskipTests package \
+RUN mvn -B -ntp -Prelease -Dmaven.test.skip=true -pl log-cli -am package \
  && mkdir /dist \
  && tar -xzf log-cli/target/funes-*.tar.gz -C /dist --strip-components=1
 

@@ -14,6 +14,7 @@
 
   <properties>
     <funes.test.forks>3</funes.test.forks>
+    <funes.distribution>${project.build.directory}/funes-${project.version}</funes.distribution>
   </properties>
 
   <dependencies>
@@ -84,8 +85,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- In this order: the jar, the folder with it, the start-up archive in there, and in the next
-           phase the archive of it all. -->
+      <!-- In this order: the jar, the directory with it, then the native libraries in there. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -105,21 +105,6 @@
               <attach>false</attach>
             </configuration>
           </execution>
-          <execution>
-            <id>archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/main/assembly/archive.xml</descriptor>
-              </descriptors>
-              <finalName>funes-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -127,41 +112,86 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>start-up-archive</id>
+            <id>native-libraries</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/src/build/make-cache</executable>
-              <arguments>
-                <argument>${project.build.directory}/funes-${project.version}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>start-up-archive-is-used</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <!-- It takes 15 seconds, and once it hung. The plugin's own limit would go on to wait for
-                what the script has started. -->
-              <executable>timeout</executable>
-              <arguments>
-                <argument>-k</argument>
-                <argument>10</argument>
-                <argument>300</argument>
-                <argument>${project.basedir}/src/build/check-cache</argument>
-                <argument>${project.build.directory}/funes-${project.version}</argument>
-              </arguments>
+              <executable>${funes.distribution}/bin/funes</executable>
+              <environmentVariables>
+                <FUNES_MAIN>dev.funes.cli.NativeLibraries</FUNES_MAIN>
+              </environmentVariables>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Adds the start-up caches (a training run of about a minute) and the .tar.gz. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/main/assembly/archive.xml</descriptor>
+                  </descriptors>
+                  <finalName>funes-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>make-cache</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/build/make-cache</executable>
+                  <arguments>
+                    <argument>${funes.distribution}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>check-cache</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>${project.basedir}/src/build/check-cache</executable>
+                  <arguments>
+                    <argument>${funes.distribution}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

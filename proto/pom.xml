@@ -75,7 +75,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration combine.self="override">
-          <fork>true</fork>
           <compilerArgs>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>

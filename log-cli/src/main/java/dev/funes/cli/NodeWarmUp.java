@@ -7,7 +7,6 @@ import dev.funes.client.Consumer;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
-import dev.funes.state.NativeLibrary;
 import dev.funes.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -43,14 +42,12 @@ final class NodeWarmUp {
   private NodeWarmUp() {}
 
   /**
-   * The arguments are {@code server}, for which {@code bin/funes} gives the flags of a node; the
-   * folder that gets the native library; and one for the nodes' data. Ends with 0 when everything
-   * was done.
+   * The arguments are {@code server}, for which {@code bin/funes} gives the flags of a node, and a
+   * directory for the nodes' data. Exits with 0 on success.
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     Thread.ofPlatform().daemon().name("deadline").start(NodeWarmUp::haltWhenLate);
-    NativeLibrary.unpack(Path.of(args[1]));
-    Path data = Path.of(args[2]);
+    Path data = Path.of(args[1]);
     List<Integer> ports = FreePorts.pick(2 * NODES);
     Path config = data.resolve("cluster.yaml");
     Files.writeString(config, yaml(data, ports));
