@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Tells users what went wrong: one line, and a hint when a person is watching. */
 final class Errors {
@@ -23,30 +22,13 @@ final class Errors {
   /** The command line could not be understood. */
   static int misused(ParameterException failure, String[] args) {
     CommandLine command = failure.getCommandLine();
-    String message = firstLine(failure);
-    if (failure instanceof UnmatchedArgumentException unmatched) {
-      message = unmatched(unmatched);
-    }
+    String message = UsageMessages.of(failure, List.of(args)).replaceAll("\\R", " ");
     print(
         command.getErr(),
         message,
         command.getCommandSpec().qualifiedName() + " --help",
         /* verbose= */ null);
     return ExitCode.USAGE;
-  }
-
-  private static String unmatched(UnmatchedArgumentException failure) {
-    String argument = failure.getUnmatched().isEmpty() ? "" : failure.getUnmatched().getFirst();
-    boolean isCommand =
-        !argument.startsWith("-") && !failure.getCommandLine().getSubcommands().isEmpty();
-    String what = isCommand ? "no command '" : "what is '";
-    List<String> suggestions = failure.getSuggestions();
-    return what
-        + argument
-        + (isCommand ? "'" : "'?")
-        + (suggestions.isEmpty()
-            ? ""
-            : (isCommand ? "; did" : " Did") + " you mean '" + suggestions.getFirst() + "'?");
   }
 
   /** The command was understood and ended with an exception. */
@@ -73,10 +55,5 @@ final class Errors {
       verbose.printStackTrace(err);
     }
     err.flush();
-  }
-
-  private static String firstLine(Throwable failure) {
-    String message = failure.getMessage();
-    return message == null ? "" : message.lines().findFirst().orElse("");
   }
 }

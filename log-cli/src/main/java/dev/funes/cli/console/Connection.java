@@ -54,7 +54,11 @@ public final class Connection {
 
   /** What {@code --timeout} said, or the given default. */
   public Duration timeout(Duration absent) {
-    return timeout != null ? timeout : inherited("--timeout", absent);
+    Duration given = timeout != null ? timeout : inherited("--timeout", absent);
+    if (given.isZero()) {
+      throw new CommandFailure(ExitCode.USAGE, "--timeout: must be more than 0");
+    }
+    return given;
   }
 
   /** The value that the option was given before the command. */

@@ -40,12 +40,12 @@ record ChosenTopics(
           "funes topic list",
           null);
     }
+    Pattern expression = pattern == null ? null : compile(pattern);
     SortedMap<String, Integer> counts = new TreeMap<>();
     for (String name : names) {
       counts.put(name, Topics.find(admin, name).partitionCount());
     }
-    if (pattern != null) {
-      Pattern expression = compile(pattern);
+    if (expression != null) {
       for (TopicInfo topic : admin.listTopics()) {
         if (expression.matcher(topic.name()).matches()) {
           counts.put(topic.name(), topic.partitionCount());
@@ -61,8 +61,9 @@ record ChosenTopics(
     } catch (PatternSyntaxException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--pattern: %s at character %d of '%s'"
-              .formatted(e.getDescription(), e.getIndex() + 1, pattern),
+          ("--pattern: '%s' is not a valid regular expression; brackets must be paired, and .*"
+                  + " matches any text, as in 'orders-.*'")
+              .formatted(pattern),
           null,
           e);
     }

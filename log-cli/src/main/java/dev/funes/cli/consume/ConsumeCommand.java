@@ -4,6 +4,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.Progress;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.format.ByteSink;
@@ -15,7 +16,6 @@ import dev.funes.client.Consumer;
 import dev.funes.client.TopicPartition;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -217,6 +217,6 @@ public final class ConsumeCommand implements Callable<Integer> {
       }
       return new Place.BeforeEnd(tail);
     }
-    return offset == null ? new Place.Start() : Place.parse(offset, Clock.systemUTC());
+    return offset == null ? new Place.Start() : OptionValues.place("--offset", offset);
   }
 }

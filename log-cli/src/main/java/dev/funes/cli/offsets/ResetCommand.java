@@ -5,6 +5,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.format.Place;
 import dev.funes.cli.format.Times;
 import dev.funes.client.Admin;
@@ -128,7 +129,7 @@ final class ResetCommand implements Callable<Integer> {
     if (to.startsWith(Moment.BOOKMARK)) {
       return new ResetTo.Bookmark(to.substring(Moment.BOOKMARK.length()));
     }
-    return switch (Place.parse(to, Clock.systemUTC())) {
+    return switch (OptionValues.place("--to", to)) {
       case Place.Start start -> new ResetTo.Start();
       case Place.End end -> new ResetTo.End();
       case Place.At(long offset) -> new ResetTo.Offset(offset);

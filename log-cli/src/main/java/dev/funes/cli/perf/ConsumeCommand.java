@@ -1,10 +1,10 @@
 package dev.funes.cli.perf;
 
 import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.format.Place;
 import dev.funes.client.ClientConfig;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -52,7 +52,7 @@ final class ConsumeCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     load.check();
     record.check();
-    Place place = Place.parse(from, Clock.systemUTC());
+    Place place = OptionValues.place("--from", from);
     ClientConfig config = record.configure(connection.config());
     Payload.Source payload = record.payload();
     return new Experiment(spec, connection, load, output, LatencyOptions.none())

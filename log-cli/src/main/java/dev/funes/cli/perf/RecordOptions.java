@@ -22,6 +22,9 @@ import picocli.CommandLine.Spec;
 final class RecordOptions {
   private static final long RECORD_BYTES_DEFAULT = 1 << 10;
   private static final long RECORD_BYTES_MAX = 1 << 20;
+  private static final long BATCH_BYTES_MIN = 1 << 10;
+  private static final long BATCH_BYTES_MAX = 4 << 20;
+  private static final long LINGER_DAYS_MAX = 24;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -86,7 +89,11 @@ final class RecordOptions {
         keys >= 0 && keys <= Keys.COUNT_MAX,
         "--keys: %d is not between 0 and %d".formatted(keys, Keys.COUNT_MAX));
     require(
-        batchBytes == null || batchBytes <= Integer.MAX_VALUE, "--batch-size: is larger than 2GiB");
+        batchBytes == null || (batchBytes >= BATCH_BYTES_MIN && batchBytes <= BATCH_BYTES_MAX),
+        "--batch-size: " + batchBytes + " is not between 1KiB and 4MiB");
+    require(
+        linger == null || linger.toDays() < LINGER_DAYS_MAX,
+        "--linger: must be less than " + LINGER_DAYS_MAX + "d");
   }
 
   private void require(boolean condition, String message) {

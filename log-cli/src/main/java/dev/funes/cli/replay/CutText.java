@@ -1,5 +1,6 @@
 package dev.funes.cli.replay;
 
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.Place;
 import dev.funes.cli.format.Times;
@@ -39,19 +40,13 @@ record CutText(String option, String text, InstantSource clock) {
   }
 
   private List<CommittedOffset> parts() {
-    try {
-      return Stream.of(text.split(",", -1)).map(PartitionName::parseCommit).toList();
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
-    }
+    return Stream.of(text.split(",", -1))
+        .map(part -> OptionValues.parse(option, part, PartitionName::parseCommit))
+        .toList();
   }
 
   Place place() {
-    try {
-      return Place.parse(text, clock);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
-    }
+    return OptionValues.parse(option, text, typed -> Place.parse(typed, clock));
   }
 
   /** True when the same text means something else a moment later. */

@@ -5,6 +5,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.ByteSink;
@@ -173,7 +174,7 @@ public final class ReplayCommand implements Callable<Integer> {
     begin.check();
     end.check();
     requireFit(where, begin, end);
-    Speed pace = Speed.parse(speed);
+    Speed pace = OptionValues.parse("--speed", speed, Speed::parse);
     RecordFormat recordFormat = RecordFormat.parse(format);
     Filter stop = until();
     ClientConfig config = connection.config().build();

@@ -1,11 +1,10 @@
 package dev.funes.cli.topic;
 
-import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.SizeConverter;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
 import dev.funes.client.TopicSettings;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -38,23 +37,27 @@ final class SettingOptions {
   @Option(
       names = "--segment-age",
       paramLabel = "DURATION",
-      converter = DurationConverter.class,
       description = "When a segment ends although it is not full. Default: 7d.")
-  private @Nullable Duration segmentAge;
+  private @Nullable String segmentAge;
 
   /** What was given; the rest is left to the cluster. */
   TopicSettings settings() {
     return new TopicSettings(
         retention == null
             ? null
-            : Long.valueOf(
-                retention.equals(FOREVER) ? NO_BOUND : Times.parseDuration(retention).toMillis()),
+            : Long.valueOf(retention.equals(FOREVER) ? NO_BOUND : millis("--retention", retention)),
         retentionBytes == null
             ? null
             : Long.valueOf(
-                retentionBytes.equals(UNBOUNDED) ? NO_BOUND : Sizes.parse(retentionBytes)),
+                retentionBytes.equals(UNBOUNDED)
+                    ? NO_BOUND
+                    : OptionValues.parse("--retention-bytes", retentionBytes, Sizes::parse)),
         segmentBytes,
-        segmentAge == null ? null : segmentAge.toMillis());
+        segmentAge == null ? null : millis("--segment-age", segmentAge));
+  }
+
+  private static long millis(String option, String text) {
+    return OptionValues.parse(option, text, Times::parseDuration).toMillis();
   }
 
   /** The settings of a topic in the words that the options take. */

@@ -42,7 +42,8 @@ final class TopicPattern {
       Pattern.compile(expression);
       return null;
     } catch (PatternSyntaxException e) {
-      return "topic_pattern is not an RE2 expression: " + e.getDescription();
+      return "topic_pattern is not an RE2 expression: check its brackets and escapes; lookaround,"
+          + " backreferences and possessive quantifiers are not supported";
     }
   }
 

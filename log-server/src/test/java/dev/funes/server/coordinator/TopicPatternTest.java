@@ -17,6 +17,7 @@ class TopicPatternTest {
   void whatIsNoPatternSaysWhy() {
     assertThat(TopicPattern.problem("(")).contains("not an RE2 expression");
     assertThat(TopicPattern.problem("a*+")).contains("not an RE2 expression");
+    assertThat(TopicPattern.problem("(?!a).*")).contains("lookaround").doesNotContain("Perl");
     assertThat(TopicPattern.problem("x".repeat(1_001))).contains("1000").contains("1001");
     assertThat(TopicPattern.problem("")).isNull();
   }
