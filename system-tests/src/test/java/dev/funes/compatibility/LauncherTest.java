@@ -1,0 +1,87 @@
+package dev.funes.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code bin/funes} works on machines that differ from the one that built it. */
+class LauncherTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"25", "25.0.3", "26-ea", "27.0.1", "100"})
+  void usesJavaHomeFromVersion25On(String version) throws Exception {
+    assertThat(launch(version, "--version")).contains("dev.funes.cli.Funes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8.0_402", "21.0.5", "24"})
+  void skipsAnOlderJavaHome(String version) throws Exception {
+    try (Distribution funes = withJavaHome(version)) {
+      funes.start("--version").waitFor();
+    }
+
+    assertThat(directory.resolve("started")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"server", "dev", "perf"})
+  void loadsNoMachineCodeFromTheAotCache(String command) throws Exception {
+    assertThat(launch("25.0.3", command)).contains("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+  }
+
+  /** A directory that does not exist rules out unpacking as noexec does, and needs no root. */
+  @Test
+  @Tag("slow")
+  void everyCodecWorksWithoutAUsableTemporaryDirectory() throws Exception {
+    List<Integer> ports = FreePorts.pick(2);
+    Path config = directory.resolve("cluster.yaml");
+    Files.writeString(
+        config,
+        "{cluster: c, data: data, nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d}]}"
+            .formatted(ports.get(0), ports.get(1)));
+    List<String> codecs = List.of("zstd", "snappy", "lz4", "gzip");
+
+    try (Distribution funes = new Distribution(directory)) {
+      funes.setEnvironment("FUNES_JAVA_OPTS", "-Djava.io.tmpdir=" + config.resolve("impossible"));
+      funes.setEnvironment("FUNES_SERVER", "127.0.0.1:" + ports.get(0));
+      funes.start("server --config cluster.yaml --node 1");
+      funes.run("cluster status --wait-healthy --timeout 2m");
+      funes.run("topic create t");
+      for (String codec : codecs) {
+        funes.run("produce t --compression " + codec + " " + codec.repeat(100));
+      }
+
+      assertThat(funes.run("consume t -o start -e"))
+          .isEqualTo(codecs.stream().map(codec -> codec.repeat(100)).toList());
+    }
+  }
+
+  /** The arguments that the launcher passes to a JDK of this version. */
+  private List<String> launch(String version, String command) throws Exception {
+    try (Distribution funes = withJavaHome(version)) {
+      return funes.run(command);
+    }
+  }
+
+  private Distribution withJavaHome(String version) throws IOException {
+    Path home = directory.resolve("jdk");
+    Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+    Files.writeString(java, "#!/bin/sh\n: >started\nprintf '%s\\n' \"$@\"\n");
+    Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+    Distribution funes = new Distribution(directory);
+    funes.setEnvironment("JAVA_HOME", home.toString());
+    return funes;
+  }
+}

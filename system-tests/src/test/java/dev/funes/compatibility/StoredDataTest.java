@@ -1,0 +1,112 @@
+package dev.funes.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Data directories that released builds left behind after kill -9 open with the same content, and
+ * accept new writes. The script {@code write-data} makes such a fixture.
+ */
+@Tag("slow")
+class StoredDataTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @TempDir Path directory;
+
+  static List<Path> fixtures() throws IOException {
+    try (Stream<Path> files = Files.list(Baselines.DIRECTORY)) {
+      return files.filter(file -> file.toString().endsWith(".tar.gz")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("fixtures")
+  void opensWithIdenticalContent(Path fixture) throws Exception {
+    var tar = new ProcessBuilder("tar", "-xzf", fixture.toString(), "-C", directory.toString());
+    assertThat(tar.start().waitFor()).isZero();
+
+    try (Distribution funes = new Distribution(directory)) {
+      funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173");
+      List<Process> nodes = new ArrayList<>();
+      for (int node = 1; node <= 3; node++) {
+        nodes.add(funes.start("server --config cluster.yaml --node " + node));
+      }
+      funes.run("cluster status --wait-healthy --timeout 2m");
+
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+
+      funes.run("produce bulk appended");
+      assertThat(funes.run("consume bulk -o 8 -e")).containsExactly("appended");
+      funes.run("cluster status --wait-healthy --timeout 2m");
+      nodes.forEach(Process::destroy);
+      nodes.forEach(node -> node.onExit().join());
+      assertReplicasAreEqual(funes);
+    }
+    try (Stream<Path> files = Files.walk(directory)) {
+      assertThat(files).as("quarantined data").noneMatch(file -> file.endsWith("set-aside"));
+    }
+  }
+
+  private void assertPrintsWhatTheReleasedBuildPrinted(Distribution funes) throws Exception {
+    List<Path> commands;
+    try (Stream<Path> files = Files.list(directory.resolve("expected"))) {
+      commands = files.filter(file -> file.toString().endsWith(".command")).toList();
+    }
+    assertThat(commands).isNotEmpty();
+    for (Path file : commands) {
+      String command = Files.readString(file);
+      List<String> expected =
+          Files.readAllLines(Path.of(file.toString().replaceFirst("command$", "json")));
+      List<String> actual = funes.run(command);
+      assertThat(actual.size()).as("lines of %s", command).isEqualTo(expected.size());
+      for (int line = 0; line < expected.size(); line++) {
+        assertHasAllOf(
+            JSON.readTree(actual.get(line)),
+            JSON.readTree(expected.get(line)),
+            command.strip() + ", line " + (line + 1));
+      }
+    }
+  }
+
+  /** Later releases may add fields to an object, and nothing else. */
+  private static void assertHasAllOf(JsonNode actual, JsonNode expected, String where) {
+    if (expected.isObject()) {
+      for (var field : expected.properties()) {
+        assertHasAllOf(actual.path(field.getKey()), field.getValue(), where + "/" + field.getKey());
+      }
+    } else if (expected.isArray() && actual.isArray() && actual.size() == expected.size()) {
+      for (int i = 0; i < expected.size(); i++) {
+        assertHasAllOf(actual.path(i), expected.path(i), where + "/" + i);
+      }
+    } else {
+      assertThat((Object) actual).as(where).isEqualTo(expected);
+    }
+  }
+
+  private static void assertReplicasAreEqual(Distribution funes) throws Exception {
+    List<String> first = digests(funes, 1);
+    assertThat(first).hasSize(5).doesNotContain("");
+    assertThat(digests(funes, 2)).isEqualTo(first);
+    assertThat(digests(funes, 3)).isEqualTo(first);
+  }
+
+  private static List<String> digests(Distribution funes, int node) throws Exception {
+    List<String> digests = new ArrayList<>();
+    for (String line : funes.run("verify -f json node-" + node)) {
+      digests.add(JSON.readTree(line).path("sha256").asText());
+    }
+    return digests.stream().sorted().toList();
+  }
+}
