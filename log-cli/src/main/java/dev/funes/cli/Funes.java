@@ -1,6 +1,13 @@
 package dev.funes.cli;
 
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.format.TypedBytes;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 
 /** The entry point of the {@code funes} command. */
 public final class Funes {
@@ -8,20 +15,51 @@ public final class Funes {
 
   /** Runs one command and ends the process with its exit code. */
   public static void main(String[] args) {
+    PrintWriter err = new PrintWriter(new StandardError(), true);
+    int exitCode;
+    try {
+      exitCode = run(ProcessArguments.asTyped(args), err);
+    } catch (CommandFailure | IOException e) {
+      err.println("funes: " + e.getMessage());
+      exitCode = e instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILED;
+    }
+    System.exit(exitCode);
+  }
+
+  private static int run(String[] args, PrintWriter err) throws IOException {
+    StandardStreams streams = StandardStreams.ofProcess();
     if (args.length == 1 && args[0].equals("--version")) {
-      // Said without the command line, which takes longer to put together than to ask.
-      System.out.println(Version.line());
-      return;
+      // Building the command line would take longer than the rest of this run.
+      streams.out().write((Version.line() + "\n").getBytes(StandardCharsets.UTF_8));
+      return ExitCode.OK;
     }
     if (!FunesCommandLine.isNode(args)) {
       silenceLogging();
     }
-    System.exit(FunesCommandLine.create(args, StandardStreams.ofProcess()).execute(args));
+    return FunesCommandLine.create(args, streams).setErr(err).execute(args);
   }
 
-  /** Client commands say themselves what there is to say; setting up a log would cost them time. */
+  /** Client commands print their own messages, and setting up logging would slow their start. */
   static void silenceLogging() {
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+  }
+
+  /** Writes arguments as they were typed, so that a suggested command can be pasted. */
+  private static final class StandardError extends Writer {
+    @Override
+    public void write(char[] text, int from, int length) {
+      System.err.writeBytes(TypedBytes.encode(new String(text, from, length)));
+    }
+
+    @Override
+    public void flush() {
+      System.err.flush();
+    }
+
+    @Override
+    public void close() {
+      flush();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.cli;
 
 import dev.funes.cli.cluster.ClusterCommand;
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.consume.ConsumeCommand;
@@ -50,6 +51,8 @@ public final class FunesCommandLine {
         .setParameterExceptionHandler(Errors::misused)
         .setExecutionExceptionHandler(new Errors(root)::failed)
         .setOut(new PrintWriter(new OutputStreamWriter(streams.out(), StandardCharsets.UTF_8)));
+    Arguments.configure(commandLine);
+    streams.checkOutputOf(commandLine);
     documentExitCodes(commandLine);
     return commandLine;
   }

@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,16 +146,12 @@ class InterruptionTest {
   }
 
   @Test
-  void aReaderThatGoesAwayEndsConsumeQuietly() {
+  void aReaderThatGoesAwayEndsConsumeQuietly() throws IOException {
     cli().run("topic", "create", "piped").succeeded();
     cli().run("produce", "piped", "a").succeeded();
-    OutputStream closed =
-        new OutputStream() {
-          @Override
-          public void write(int b) throws IOException {
-            throw new IOException("Broken pipe");
-          }
-        };
+    Pipe pipe = Pipe.open();
+    pipe.source().close();
+    OutputStream closed = Channels.newOutputStream(pipe.sink());
     String[] args = {"consume", "piped", "-g", "gone", "--server", CLUSTER.addresses()};
     StringWriter err = new StringWriter();
     CommandLine commandLine =

@@ -1,7 +1,7 @@
 package dev.funes.cli.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.cli.format.TypedBytes;
 import dev.funes.filter.Filter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -22,7 +22,11 @@ public final class FilterOptions {
                 + " \"web\"'; the nodes judge them. See docs/replay.md.")
     private @Nullable String filter;
 
-    @Option(names = "--key", paramLabel = "K", description = "Only records with this key.")
+    @Option(
+        names = "--key",
+        paramLabel = "K",
+        converter = Arguments.AnyBytes.class,
+        description = "Only records with this key.")
     private @Nullable String key;
   }
 
@@ -32,7 +36,7 @@ public final class FilterOptions {
       return "";
     }
     return choice.key != null
-        ? Filter.keyIs(choice.key.getBytes(UTF_8))
+        ? Filter.keyIs(TypedBytes.encode(choice.key))
         : choice.filter == null ? "" : choice.filter;
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.cli.console;
 
+import dev.funes.cli.format.TypedBytes;
 import dev.funes.record.Header;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -13,6 +13,7 @@ public final class HeaderOptions {
   @Option(
       names = {"-H", "--header"},
       paramLabel = "NAME=VALUE",
+      converter = Arguments.AnyBytes.class,
       description = "A header of every record; may be repeated.")
   private List<String> headers = new ArrayList<>();
 
@@ -32,6 +33,15 @@ public final class HeaderOptions {
       throw new ParameterException(commandLine, "-H: '" + text + "' is not NAME=VALUE");
     }
     return new Header(
-        text.substring(0, equals), text.substring(equals + 1).getBytes(StandardCharsets.UTF_8));
+        name(commandLine, text.substring(0, equals)),
+        TypedBytes.encode(text.substring(equals + 1)));
+  }
+
+  private static String name(CommandLine commandLine, String name) {
+    try {
+      return TypedBytes.requireText(name);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(commandLine, "-H: the header name " + e.getMessage(), e);
+    }
   }
 }

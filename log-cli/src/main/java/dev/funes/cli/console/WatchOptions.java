@@ -93,7 +93,9 @@ public final class WatchOptions {
         }
         spec.commandLine().getErr().println("funes: " + failure.getMessage());
       }
-      out.flush();
+      if (out.checkError()) { // Also flushes.
+        break;
+      }
     }
     return interruption.isRequested() ? Interruption.EXIT_CODE : ExitCode.OK;
   }

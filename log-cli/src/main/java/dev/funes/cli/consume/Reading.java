@@ -1,5 +1,6 @@
 package dev.funes.cli.consume;
 
+import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.Progress;
 import dev.funes.cli.format.ByteSink;
@@ -66,7 +67,10 @@ final class Reading {
         }
         written.commitWhenDue(polled.isEmpty());
       }
-    } catch (BrokenPipeException e) {
+    } catch (IOException e) {
+      if (!CheckedOutput.isClosedPipe(e)) {
+        throw e;
+      }
       // Whoever read the output has enough: not an error. What they may not have seen stays
       // uncommitted.
       return;
@@ -79,21 +83,17 @@ final class Reading {
 
   private void print(List<ConsumedRecord> polled) throws IOException {
     ConsumedRecord last = null;
-    try {
-      for (ConsumedRecord consumed : polled) {
-        if (records == countMax || !until.wants(consumed)) {
-          break; // All are of one partition, so nothing that is wanted comes after it.
-        }
-        LogRecord record = consumed.record();
-        format.write(consumed.topic(), consumed.partition(), record, out);
-        records++;
-        bytes += length(record.key()) + length(record.value());
-        last = consumed;
+    for (ConsumedRecord consumed : polled) {
+      if (records == countMax || !until.wants(consumed)) {
+        break; // All are of one partition, so nothing that is wanted comes after it.
       }
-      out.flush();
-    } catch (IOException e) {
-      throw BrokenPipeException.isBrokenPipe(e) ? new BrokenPipeException(e) : e;
+      LogRecord record = consumed.record();
+      format.write(consumed.topic(), consumed.partition(), record, out);
+      records++;
+      bytes += length(record.key()) + length(record.value());
+      last = consumed;
     }
+    out.flush();
     if (last != null) {
       written.wrote(last);
     }

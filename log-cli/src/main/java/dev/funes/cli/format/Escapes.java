@@ -1,7 +1,6 @@
 package dev.funes.cli.format;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 
 /** Bytes that are hard to type in a shell, as users write them. */
 public final class Escapes {
@@ -20,7 +19,7 @@ public final class Escapes {
       if (c == '\\') {
         at = parseOne(text, at, out);
       } else {
-        out.writeBytes(Character.toString(c).getBytes(StandardCharsets.UTF_8));
+        out.writeBytes(TypedBytes.encode(Character.toString(c)));
         at += Character.charCount(c);
       }
     }

@@ -64,7 +64,7 @@ final class FormatString implements RecordFormat {
       } else if (c == '\\') {
         at = Escapes.parseOne(text, at, literal);
       } else {
-        literal.writeBytes(Character.toString(c).getBytes(StandardCharsets.UTF_8));
+        literal.writeBytes(TypedBytes.encode(Character.toString(c)));
         at += Character.charCount(c);
       }
     }

@@ -1,5 +1,6 @@
 package dev.funes.cli.offsets;
 
+import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -9,7 +10,6 @@ import dev.funes.client.CommittedOffset;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -73,7 +73,7 @@ final class ExportCommand implements Callable<Integer> {
     } else {
       StringWriter text = new StringWriter();
       print(offsets, new PrintWriter(text));
-      Files.writeString(target, text.toString());
+      CheckedOutput.writeFile(target, text.toString());
       Hints.say(spec, "funes offsets import " + group + " " + target);
     }
     return ExitCode.OK;

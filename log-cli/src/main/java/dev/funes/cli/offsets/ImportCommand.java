@@ -1,5 +1,6 @@
 package dev.funes.cli.offsets;
 
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -7,6 +8,7 @@ import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.OffsetCause;
 import dev.funes.client.OffsetTarget;
@@ -15,7 +17,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -55,6 +56,7 @@ final class ImportCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
+      converter = Arguments.AnyBytes.class,
       defaultValue = STDIN,
       description = "What to read. Default: standard input.")
   private String file;
@@ -85,7 +87,7 @@ final class ImportCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.USAGE, "name the FILE, or pipe it in");
     }
     String name = fromStdin ? "standard input" : file;
-    try (InputStream in = fromStdin ? streams.in() : Files.newInputStream(Path.of(file))) {
+    try (InputStream in = fromStdin ? streams.in() : Files.newInputStream(TypedBytes.path(file))) {
       List<OffsetTarget> targets = OffsetLines.read(new BufferedInputStream(in));
       if (targets.isEmpty()) {
         throw new CommandFailure(ExitCode.USAGE, name + " has no offsets in it");

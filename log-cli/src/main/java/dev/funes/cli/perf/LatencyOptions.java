@@ -1,6 +1,9 @@
 package dev.funes.cli.perf;
 
+import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.format.TypedBytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -36,6 +39,7 @@ final class LatencyOptions {
   @Option(
       names = "--plot",
       paramLabel = "FILE.svg",
+      converter = Arguments.AnyBytes.class,
       description = "Draw the latencies to this file, or with - in characters after the summary.")
   private @Nullable String plot;
 
@@ -51,7 +55,7 @@ final class LatencyOptions {
         "--plot - and -f json both want standard output");
     require(hist == null || hasFolder(hist), "--hist: there is no folder for " + hist);
     require(
-        plot == null || plot.equals(TEXT) || hasFolder(Path.of(plot)),
+        plot == null || plot.equals(TEXT) || hasFolder(TypedBytes.path(plot)),
         "--plot: there is no folder for " + plot);
   }
 
@@ -69,7 +73,7 @@ final class LatencyOptions {
   /** Opens the log of intervals; one that writes nothing when none was asked for. */
   HistogramLog openLog() throws IOException {
     return hist != null && isLog(hist)
-        ? HistogramLog.to(Files.newOutputStream(hist))
+        ? HistogramLog.to(CheckedOutput.create(hist))
         : HistogramLog.none();
   }
 
@@ -80,7 +84,7 @@ final class LatencyOptions {
   /** Writes what was asked for and is not written yet. */
   void write(Result result, PrintWriter out) throws IOException {
     if (hist != null && !isLog(hist)) {
-      try (OutputStream file = Files.newOutputStream(hist);
+      try (OutputStream file = CheckedOutput.create(hist);
           PrintStream text = new PrintStream(file, false, StandardCharsets.UTF_8)) {
         result.latency().outputPercentileDistribution(text, STEPS_PER_HALVING, NANOS_PER_MILLI);
       }
@@ -89,7 +93,7 @@ final class LatencyOptions {
       if (plot.equals(TEXT)) {
         TextPlot.print(result.latency(), out);
       } else {
-        Files.writeString(Path.of(plot), SvgPlot.of(result));
+        CheckedOutput.writeFile(TypedBytes.path(plot), SvgPlot.of(result));
       }
     }
   }

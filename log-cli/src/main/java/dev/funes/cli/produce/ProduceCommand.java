@@ -1,5 +1,6 @@
 package dev.funes.cli.produce;
 
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -12,6 +13,7 @@ import dev.funes.cli.format.Escapes;
 import dev.funes.cli.format.JsonSource;
 import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.RecordSource;
+import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.TopicInfo;
@@ -20,9 +22,7 @@ import dev.funes.record.Header;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,18 +96,21 @@ public final class ProduceCommand implements Callable<Integer> {
       index = "1..*",
       arity = "0..*",
       paramLabel = "VALUE",
+      converter = Arguments.AnyBytes.class,
       description = "Values to write. Without any, records are read.")
   private List<String> values = new ArrayList<>();
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
+      converter = Arguments.AnyBytes.class,
       description = "Read records from this file, or - for standard input.")
   private @Nullable String file;
 
   @Option(
       names = {"-K", "--key-separator"},
       paramLabel = "SEP",
+      converter = Arguments.AnyBytes.class,
       description =
           "What stands before the first SEP is the key; \\t is a tab. A line without SEP has no"
               + " key.")
@@ -277,13 +280,15 @@ public final class ProduceCommand implements Callable<Integer> {
     byte[] separator = keySeparator == null ? null : Escapes.parse(keySeparator);
     if (!values.isEmpty()) {
       if (format == InputFormat.JSON) {
-        byte[] all = String.join("\n", values).getBytes(StandardCharsets.UTF_8);
+        byte[] all = TypedBytes.encode(String.join("\n", values));
         return new JsonSource(new ByteArrayInputStream(all));
       }
       return new ValueSource(values, separator);
     }
     InputStream in =
-        file == null || file.equals("-") ? streams.in() : Files.newInputStream(Path.of(file));
+        file == null || file.equals("-")
+            ? streams.in()
+            : Files.newInputStream(TypedBytes.path(file));
     return switch (format) {
       case LINES -> new LineSource(in, separator);
       case JSON -> new JsonSource(in);

@@ -3,7 +3,7 @@ package dev.funes.cli.produce;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.RecordSource;
-import java.nio.charset.StandardCharsets;
+import dev.funes.cli.format.TypedBytes;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ final class ValueSource implements RecordSource {
     if (!values.hasNext()) {
       return null;
     }
-    byte[] bytes = values.next().getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = TypedBytes.encode(values.next());
     return LineSource.split(bytes, 0, bytes.length, keySeparator, ++number);
   }
 }

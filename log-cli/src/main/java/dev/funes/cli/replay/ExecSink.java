@@ -1,14 +1,13 @@
 package dev.funes.cli.replay;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.ShellCommand;
 import dev.funes.client.ConsumedRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.util.Map;
 
 /**
  * Runs a command of the shell for each record, one after the other, with the value on its standard
@@ -17,10 +16,13 @@ import java.util.Map;
 record ExecSink(String command, OutputStream out) implements RecordSink {
   @Override
   public void accept(ConsumedRecord record) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder("sh", "-c", command).redirectError(Redirect.INHERIT);
-    describe(record, builder.environment());
-    Process process = builder.start();
+    Process process =
+        new ShellCommand(command, record)
+            .set("FUNES_TIMESTAMP", Long.toString(record.record().timestampMillis()))
+            .set("FUNES_KEY", record.record().key())
+            .builder()
+            .redirectError(Redirect.INHERIT)
+            .start();
     byte[] value = record.record().value();
     Thread feeder =
         Thread.ofVirtual().start(() -> feed(process, value == null ? new byte[0] : value));
@@ -39,19 +41,6 @@ record ExecSink(String command, OutputStream out) implements RecordSink {
       throw new IOException("interrupted", e);
     } finally {
       process.destroy();
-    }
-  }
-
-  private static void describe(ConsumedRecord record, Map<String, String> environment) {
-    environment.put("FUNES_TOPIC", record.topic());
-    environment.put("FUNES_PARTITION", Integer.toString(record.partition()));
-    environment.put("FUNES_OFFSET", Long.toString(record.offset()));
-    environment.put("FUNES_TIMESTAMP", Long.toString(record.record().timestampMillis()));
-    byte[] key = record.record().key();
-    if (key == null) {
-      environment.remove("FUNES_KEY");
-    } else {
-      environment.put("FUNES_KEY", new String(key, UTF_8).replace("\0", ""));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.cli.request;
 
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
@@ -60,6 +61,7 @@ public final class ReplyCommand implements Callable<Integer> {
       names = "--exec",
       required = true,
       paramLabel = "CMD",
+      converter = Arguments.AnyBytes.class,
       description = "The command that answers, for sh -c.")
   private String command;
 

@@ -1,5 +1,6 @@
 package dev.funes.cli.request;
 
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -10,6 +11,7 @@ import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
+import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.Reply;
@@ -72,12 +74,14 @@ public final class RequestCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "BODY",
+      converter = Arguments.AnyBytes.class,
       description = "The request. Without it, all of standard input.")
   private @Nullable String body;
 
   @Option(
       names = {"-k", "--key"},
       paramLabel = "KEY",
+      converter = Arguments.AnyBytes.class,
       description = "The key of the request, which chooses its partition.")
   private @Nullable String key;
 
@@ -90,6 +94,7 @@ public final class RequestCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
+      converter = Arguments.AnyBytes.class,
       description =
           "How to print the reply, as of consume: json, raw or a format string. Default: its value,"
               + " and a newline unless it ends with one.")
@@ -138,7 +143,7 @@ public final class RequestCommand implements Callable<Integer> {
     byte[] value =
         body == null
             ? streams.in().readNBytes(Producer.ATOMIC_BYTES_MAX + 1)
-            : body.getBytes(StandardCharsets.UTF_8);
+            : TypedBytes.encode(body);
     List<Header> all = new ArrayList<>(headers.parse(spec.commandLine()));
     for (Header header : all) {
       if (OURS.contains(header.name())) {
@@ -147,7 +152,7 @@ public final class RequestCommand implements Callable<Integer> {
       }
     }
     all.add(new Header(RequestHeaders.CORRELATION_ID, id.getBytes(StandardCharsets.UTF_8)));
-    byte[] keyBytes = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
+    byte[] keyBytes = key == null ? null : TypedBytes.encode(key);
     return requester.request(topic, keyBytes, value, all, timeout);
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.cli.request;
 
+import dev.funes.cli.console.ShellCommand;
 import dev.funes.client.Producer;
 import dev.funes.client.Request;
 import dev.funes.client.RequestHandler;
@@ -9,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -59,9 +59,13 @@ final class ShellHandler implements RequestHandler {
 
   @Override
   public byte[] reply(Request request) throws Exception {
-    ProcessBuilder builder = new ProcessBuilder("sh", "-c", command);
-    describe(request, builder.environment());
-    Process process = builder.start();
+    byte[] key = request.key();
+    Process process =
+        new ShellCommand(command, request.consumed())
+            .set("FUNES_KEY", key == null ? new byte[0] : key)
+            .set("FUNES_CORRELATION_ID", request.correlationId())
+            .builder()
+            .start();
     running = process;
     try {
       return answer(process, request.value());
@@ -86,22 +90,6 @@ final class ShellHandler implements RequestHandler {
       Thread.sleep(10);
     }
     return stopped;
-  }
-
-  private static void describe(Request request, Map<String, String> environment) {
-    environment.put("FUNES_TOPIC", request.consumed().topic());
-    environment.put("FUNES_PARTITION", Integer.toString(request.consumed().partition()));
-    environment.put("FUNES_OFFSET", Long.toString(request.consumed().offset()));
-    byte[] key = request.key();
-    environment.put("FUNES_KEY", key == null ? "" : withoutNul(key));
-    environment.put(
-        "FUNES_CORRELATION_ID",
-        withoutNul(request.correlationId().getBytes(StandardCharsets.UTF_8)));
-  }
-
-  /** The environment holds text up to a zero byte. */
-  private static String withoutNul(byte[] bytes) {
-    return new String(bytes, StandardCharsets.UTF_8).replace("\0", "");
   }
 
   private byte[] answer(Process process, byte @Nullable [] value)
