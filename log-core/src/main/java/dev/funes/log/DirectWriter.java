@@ -35,6 +35,14 @@ public final class DirectWriter implements AutoCloseable {
 
   private record Range(Path file, int position, int bytes) {}
 
+  /** Whether a write to this place would overwrite earlier bytes. */
+  public static boolean overwrites(Path partition, AppendPlace place) {
+    Path file = SegmentFiles.log(partition, place.segment());
+    synchronized (SegmentFiles.lengthLock(file)) {
+      return file.toFile().length() > place.position();
+    }
+  }
+
   /**
    * Writes batches that lie back to back.
    *

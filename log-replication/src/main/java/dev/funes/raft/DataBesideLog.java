@@ -81,6 +81,11 @@ final class DataBesideLog implements StateMachine.DataApi {
     return fileBytes.get() >= fileBytesMax && fileBytes.getAndSet(0) > 0;
   }
 
+  /** See {@link EntryData#leaderCommitted}. */
+  void leaderCommitted(long index) {
+    data.leaderCommitted(index);
+  }
+
   /** The files of the state are about to be exchanged: nothing is written until {@link #goOn}. */
   void pause() {
     settled = new CompletableFuture<>();
@@ -171,13 +176,17 @@ final class DataBesideLog implements StateMachine.DataApi {
     }
     if (known.isEmpty()) {
       ByteBuffer command = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
-      EntryData.Found found = data.read(command);
-      if (!found.whole() && entry.getIndex() > committedIndex.getAsLong()) {
+      EntryData.Found found = data.read(entry.getTerm(), command);
+      if (!found.whole() && !isCommitted(entry.getIndex())) {
         return withhold(entry.getIndex());
       }
       known = UnsafeByteOperations.unsafeWrap(found.bytes());
     }
     return CompletableFuture.completedFuture(known);
+  }
+
+  private boolean isCommitted(long index) {
+    return index <= data.committedIndex() || index <= committedIndex.getAsLong();
   }
 
   /**

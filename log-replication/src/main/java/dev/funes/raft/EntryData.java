@@ -26,7 +26,7 @@ public interface EntryData {
         }
 
         @Override
-        public Found read(ByteBuffer command) {
+        public Found read(long term, ByteBuffer command) {
           throw new IllegalStateException("expected no data outside the Raft log");
         }
       };
@@ -48,15 +48,29 @@ public interface EntryData {
    */
   void force() throws IOException;
 
-  /** The data once more, for another replica. Any thread. */
-  Found read(ByteBuffer command);
+  /** Reads back the data of an entry of this term, for another replica. Any thread. */
+  Found read(long term, ByteBuffer command);
+
+  /**
+   * Reports the commit index of a leader, before the entries that came with it are written. Any
+   * thread; must not block.
+   */
+  default void leaderCommitted(long index) {}
+
+  /**
+   * A committed Raft index that survives a power loss; -1 if there is none. It covers every entry
+   * whose data was discarded on purpose. Any thread.
+   */
+  default long committedIndex() {
+    return -1;
+  }
 
   /**
    * What is left of the data of a command.
    *
    * @param bytes as many as were written
-   * @param whole false when some only stand in for what was deleted, written over or damaged; who
-   *     is given them to {@link #write} knows them for that
+   * @param whole false if data that apply may need was deleted, overwritten or corrupted. The bytes
+   *     then hold placeholders, which {@link #write} recognizes
    */
   record Found(ByteBuffer bytes, boolean whole) {}
 }

@@ -74,6 +74,7 @@ final class EntryIntake implements InvocationHandler {
       if (request.getEntriesCount() == 0) {
         return append(division, request);
       }
+      adapter(division).data().leaderCommitted(request.getLeaderCommit());
       Lock turn = turn(division);
       turn.lock();
       try {
@@ -104,7 +105,11 @@ final class EntryIntake implements InvocationHandler {
   }
 
   private static Lock turn(RaftServer.Division division) {
-    return ((StateMachineAdapter) division.getStateMachine()).turn();
+    return adapter(division).turn();
+  }
+
+  private static StateMachineAdapter adapter(RaftServer.Division division) {
+    return (StateMachineAdapter) division.getStateMachine();
   }
 
   /** By the server they would be handed to another thread, for which this one would wait. */

@@ -112,7 +112,7 @@ final class StateMachineAdapter extends BaseStateMachine {
   }
 
   @Override
-  public DataApi data() {
+  public DataBesideLog data() {
     return data;
   }
 

@@ -105,6 +105,14 @@ final class Applier implements AutoCloseable {
   }
 
   private Applied append(DirectAppend append, DirectData data) throws IOException {
+    Applied outcome = tryAppend(append, data);
+    if (!(outcome instanceof Appended appended) || appended.duplicate()) {
+      data.discard(index);
+    }
+    return outcome;
+  }
+
+  private Applied tryAppend(DirectAppend append, DirectData data) throws IOException {
     PartitionLog log = partitions.log(append.partition());
     if (log == null) {
       return new UnknownPartition();

@@ -66,6 +66,7 @@ final class DataGroupState implements RaftGroupState {
       Path directory,
       Context context,
       Consumer<PartitionId> listener,
+      CommitMark committed,
       OpenState open) {
     this.group = group;
     this.directory = directory;
@@ -74,7 +75,10 @@ final class DataGroupState implements RaftGroupState {
     this.copies = new CheckpointCopies(group, context.catchUp);
     this.data =
         new DirectData(
-            directory.resolve(PartitionFiles.DIRECTORY), id -> partitions().log(id), this::leads);
+            directory.resolve(PartitionFiles.DIRECTORY),
+            committed,
+            id -> partitions().log(id),
+            this::leads);
     this.open = open;
     this.applied = open.checkpointer().latest();
   }
@@ -92,6 +96,7 @@ final class DataGroupState implements RaftGroupState {
         directory,
         context,
         listener,
+        CommitMark.open(directory),
         OpenState.restore(group, directory, context, listener));
   }
 

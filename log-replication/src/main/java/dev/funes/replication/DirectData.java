@@ -22,12 +22,16 @@ import org.slf4j.LoggerFactory;
 /**
  * The batches of {@link DirectAppend} commands, which are in the segments and not in the Raft log.
  * The data of an entry is these batches one after the other, headers and all.
+ *
+ * <p>Invariant: before a batch is overwritten, the {@link CommitMark} covers its entry, unless a
+ * new leader has discarded that entry.
  */
 final class DirectData implements EntryData {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectData.class);
 
   private final PartitionFiles files;
+  private final CommitMark committed;
   private final Function<PartitionId, @Nullable PartitionLog> logs;
   private final BooleanSupplier leads;
   private final DirectWriter writer = new DirectWriter();
@@ -45,8 +49,12 @@ final class DirectData implements EntryData {
    * @param leads whether consumers come here; else the page cache is left to other raft groups
    */
   DirectData(
-      Path partitions, Function<PartitionId, @Nullable PartitionLog> logs, BooleanSupplier leads) {
+      Path partitions,
+      CommitMark committed,
+      Function<PartitionId, @Nullable PartitionLog> logs,
+      BooleanSupplier leads) {
     this.files = new PartitionFiles(partitions);
+    this.committed = committed;
     this.logs = logs;
     this.leads = leads;
   }
@@ -75,6 +83,7 @@ final class DirectData implements EntryData {
     boolean whole = index >= wholeFrom || read(List.of(append)).whole();
     if (!log.appendWritten(append.place(), header, timeMillis, whole && index >= cachedFrom)) {
       Found found = read(List.of(append));
+      discard(index);
       log.append(found.bytes(), header.leaderEpoch(), timeMillis);
       whole = found.whole();
     }
@@ -85,15 +94,39 @@ final class DirectData implements EntryData {
     }
   }
 
+  /**
+   * Allows later appends to overwrite the place of a committed entry's batch, which was rejected or
+   * is copied elsewhere. Apply thread only.
+   */
+  void discard(long index) throws IOException {
+    committed.sync(index);
+  }
+
+  @Override
+  public void leaderCommitted(long index) {
+    committed.advance(index);
+  }
+
+  @Override
+  public long committedIndex() {
+    return committed.index();
+  }
+
   @Override
   public void write(long term, long index, ByteBuffer command, List<ByteBuffer> data)
       throws IOException {
     List<DirectAppend> appends = appends(command);
+    if (isOfAnotherTerm(appends, term)) {
+      return;
+    }
     boolean whole = isWhole(appends, new Pieces(data));
+    if (!whole) {
+      committed.sync(index); // A leader sends placeholders only for committed entries.
+    }
     Pieces batches = new Pieces(data);
     for (Run run : runs(appends)) {
       List<ByteBuffer> bytes = batches.take(run.bytes);
-      if (mayWrite(run.first, term)) {
+      if (!isTaken(run.first)) {
         write(index, run.first, bytes);
       }
     }
@@ -110,11 +143,17 @@ final class DirectData implements EntryData {
   }
 
   private void write(long index, DirectAppend first, List<ByteBuffer> batches) throws IOException {
+    Path directory = directory(first);
+    if (DirectWriter.overwrites(directory, first.place())) {
+      // The leader reuses a place only after it has rejected the batch there. This replica may not
+      // have applied that entry yet, but the leader's commit index covers it.
+      committed.sync();
+    }
     if (leads.getAsBoolean()) {
-      writer.write(directory(first), first.place(), batches);
+      writer.write(directory, first.place(), batches);
     } else {
       cachedFrom = index + 1;
-      writer.writeUncached(directory(first), first.place(), batches);
+      writer.writeUncached(directory, first.place(), batches);
     }
   }
 
@@ -124,12 +163,16 @@ final class DirectData implements EntryData {
   }
 
   /**
-   * What will surely be refused is not written, for its place may belong to others: it was chosen
-   * by a leader that did not know, when the entry came into the log, what was there.
+   * Whether the places were chosen in an earlier term than the entry's. Other batches may be there
+   * by now, so these are never written, and apply always rejects them.
    */
-  private boolean mayWrite(DirectAppend append, long term) {
+  private static boolean isOfAnotherTerm(List<DirectAppend> appends, long term) {
+    return appends.stream().allMatch(each -> each.batch().leaderEpoch() != term);
+  }
+
+  private boolean isTaken(DirectAppend append) {
     PartitionLog log = logs.apply(append.partition());
-    return append.batch().leaderEpoch() == term && (log == null || !log.isTaken(append.place()));
+    return log != null && log.isTaken(append.place());
   }
 
   private static List<Run> runs(List<DirectAppend> appends) {
@@ -151,8 +194,10 @@ final class DirectData implements EntryData {
   }
 
   @Override
-  public Found read(ByteBuffer command) {
-    return read(appends(command));
+  public Found read(long term, ByteBuffer command) {
+    List<DirectAppend> appends = appends(command);
+    Found found = read(appends);
+    return new Found(found.bytes(), found.whole() || isOfAnotherTerm(appends, term));
   }
 
   private Found read(List<DirectAppend> appends) {

@@ -45,7 +45,7 @@ class DataBesideLogTest {
         }
 
         @Override
-        public Found read(ByteBuffer command) {
+        public Found read(long term, ByteBuffer command) {
           return new Found(ByteBuffer.wrap("from the file".getBytes(UTF_8)), whole);
         }
       };

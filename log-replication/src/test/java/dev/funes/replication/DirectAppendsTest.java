@@ -211,7 +211,7 @@ class DirectAppendsTest {
     Files.delete(SegmentPrefix.file(new PartitionFiles(partitions).directory(id(0), "orders"), 0));
     ByteBuffer command = raftLog.get(2).command;
 
-    EntryData.Found sent = leader.state.data().read(command.slice());
+    EntryData.Found sent = leader.state.data().read(term, command.slice());
     follower.state.data().write(term, 2, command.slice(), List.of(sent.bytes()));
     follower.state.apply(term, 2, command.slice());
 
