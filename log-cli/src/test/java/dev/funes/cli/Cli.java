@@ -60,6 +60,11 @@ record Cli(String server) {
     commandLine.setErr(new PrintWriter(err, true));
     int exitCode = commandLine.execute(args);
     commandLine.getOut().flush();
-    return new Result(exitCode, out.toByteArray(), err.toString());
+    return new Result(exitCode, out.toByteArray(), withoutWaits(err.toString()));
+  }
+
+  /** Whether a command reports a wait depends on how busy the machine is. */
+  static String withoutWaits(String err) {
+    return err.replaceAll("(?m)^waiting for .*\\R", "");
   }
 }

@@ -32,6 +32,7 @@ import java.util.List;
  *     window of its connection; 8 MiB
  * @param fetchResponseBytesMax the most that a node sends a consumer in one piece; 1 MiB
  * @param offsetReset what a consumer does when its position lies outside the log; ERROR
+ * @param waitListener is told what the client is waiting for; none
  */
 public record ClientConfig(
     List<ServerAddress> servers,
@@ -47,7 +48,8 @@ public record ClientConfig(
     int inFlightPerPartition,
     long prefetchBytes,
     int fetchResponseBytesMax,
-    OffsetReset offsetReset) {
+    OffsetReset offsetReset,
+    WaitListener waitListener) {
   private static final int BATCH_BYTES_MIN = 1 << 10;
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int IN_FLIGHT_MAX = 5;
@@ -67,6 +69,40 @@ public record ClientConfig(
     within("inFlightPerPartition", inFlightPerPartition, 1, IN_FLIGHT_MAX);
     within("fetchResponseBytesMax", fetchResponseBytesMax, 1, 64 << 20);
     within("prefetchBytes", prefetchBytes, fetchResponseBytesMax, 1L << 30);
+  }
+
+  /** A configuration without a wait listener. */
+  public ClientConfig(
+      List<ServerAddress> servers,
+      Duration requestTimeout,
+      Duration deliveryTimeout,
+      Duration maxBlock,
+      Duration linger,
+      boolean lingerAdapts,
+      int batchBytes,
+      int recordBytesMax,
+      Compression compression,
+      long bufferBytes,
+      int inFlightPerPartition,
+      long prefetchBytes,
+      int fetchResponseBytesMax,
+      OffsetReset offsetReset) {
+    this(
+        servers,
+        requestTimeout,
+        deliveryTimeout,
+        maxBlock,
+        linger,
+        lingerAdapts,
+        batchBytes,
+        recordBytesMax,
+        compression,
+        bufferBytes,
+        inFlightPerPartition,
+        prefetchBytes,
+        fetchResponseBytesMax,
+        offsetReset,
+        WaitListener.NONE);
   }
 
   /** The same with another policy. */
@@ -96,6 +132,7 @@ public record ClientConfig(
     builder.prefetchBytes = prefetchBytes;
     builder.fetchResponseBytesMax = fetchResponseBytesMax;
     builder.offsetReset = offsetReset;
+    builder.waitListener = waitListener;
     return builder;
   }
 
@@ -129,6 +166,7 @@ public record ClientConfig(
     private long prefetchBytes = 8L << 20;
     private int fetchResponseBytesMax = 1 << 20;
     private OffsetReset offsetReset = OffsetReset.ERROR;
+    private WaitListener waitListener = WaitListener.NONE;
 
     private Builder() {}
 
@@ -203,6 +241,11 @@ public record ClientConfig(
       return this;
     }
 
+    public Builder waitListener(WaitListener listener) {
+      waitListener = listener;
+      return this;
+    }
+
     public ClientConfig build() {
       return new ClientConfig(
           servers,
@@ -218,7 +261,8 @@ public record ClientConfig(
           inFlightPerPartition,
           prefetchBytes,
           fetchResponseBytesMax,
-          offsetReset);
+          offsetReset,
+          waitListener);
     }
   }
 }

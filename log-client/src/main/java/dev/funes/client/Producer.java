@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records. Thread-safe; one producer for a whole program is best.
@@ -70,7 +71,12 @@ public final class Producer implements AutoCloseable {
   public static Producer open(ClientConfig config) {
     Producer producer = new Producer(config, new Connections(config.servers(), System::nanoTime));
     producer.sender.start();
+    var unused = WaitReporter.poll(producer.connections, config.waitListener(), producer::awaited);
     return producer;
+  }
+
+  private @Nullable String awaited() {
+    return trouble().map(why -> "the cluster to accept records: " + why.getMessage()).orElse(null);
   }
 
   private ProducerIdentity allocateIdentity(UnaryCalls calls) {

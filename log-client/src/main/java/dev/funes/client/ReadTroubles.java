@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -30,10 +31,12 @@ final class ReadTroubles {
   }
 
   private final long giveUpNanos;
+  private final WaitListener listener;
   private final Map<TopicPartition, Trouble> troubles = new HashMap<>();
 
   ReadTroubles(ClientConfig config) {
     this.giveUpNanos = config.deliveryTimeout().toNanos();
+    this.listener = config.waitListener();
   }
 
   /**
@@ -55,6 +58,8 @@ final class ReadTroubles {
           ? failure.exception()
           : UnaryCalls.unreachable(trouble.tried, failure);
     }
+    listener.waiting(
+        WaitReporter.describe(address, failure), Duration.ofNanos(now - trouble.sinceNanos));
     long pauseMillis =
         Math.max(
             failure.retryAfterMillis(),

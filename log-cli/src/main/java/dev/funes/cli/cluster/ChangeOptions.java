@@ -4,6 +4,7 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Failures;
+import dev.funes.cli.console.Wait;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ErrorCode;
@@ -52,8 +53,14 @@ final class ChangeOptions {
     if (noWait) {
       return false;
     }
+    try (Wait _ = connection.waiting().begin("the cluster to complete the change")) {
+      return follow(spec.commandLine().getErr(), admin, isDone);
+    }
+  }
+
+  private boolean follow(PrintWriter err, Admin admin, Predicate<ClusterDescription> isDone)
+      throws InterruptedException {
     long deadlineNanos = System.nanoTime() + connection.timeout(WAIT_DEFAULT).toNanos();
-    PrintWriter err = spec.commandLine().getErr();
     String shown = "";
     while (true) {
       ClusterDescription cluster = describe(admin);

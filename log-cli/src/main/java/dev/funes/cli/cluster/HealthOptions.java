@@ -4,6 +4,7 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Failures;
+import dev.funes.cli.console.Wait;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.FunesException;
@@ -18,6 +19,7 @@ final class HealthOptions {
   private static final Duration DEFAULT_WAIT = Duration.ofSeconds(60);
   private static final Duration ASK_EVERY = Duration.ofMillis(250);
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
+  private static final String HEALTH = "the cluster to be healthy";
 
   @Mixin private Connection connection;
 
@@ -38,15 +40,21 @@ final class HealthOptions {
     long deadlineNanos = System.nanoTime() + connection.timeout(DEFAULT_WAIT).toNanos();
     ClusterDescription last = null;
     FunesException failure = null;
-    try (Admin admin = Admin.open(connection.config().requestTimeout(ASK_TIMEOUT).build())) {
+    try (Admin admin = Admin.open(connection.config().requestTimeout(ASK_TIMEOUT).build());
+        Wait wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
           last = admin.describeCluster();
           if (last.isCaughtUp()) {
             return last;
           }
+          wait.on(
+              last.healthy()
+                  ? "all replicas to catch up"
+                  : HEALTH + ": " + String.join("; ", last.problems()));
         } catch (FunesException e) {
           failure = retryable(e);
+          wait.on(HEALTH + ": " + e.getMessage());
         }
         Thread.sleep(ASK_EVERY);
       } while (System.nanoTime() < deadlineNanos);

@@ -8,6 +8,7 @@ import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.Wait;
 import dev.funes.cli.format.Sizes;
 import dev.funes.client.Admin;
 import dev.funes.client.NodeDescription;
@@ -56,10 +57,13 @@ final class ScrubCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.USAGE, "--node must be 1 or more, was " + node);
     }
     PrintWriter err = spec.commandLine().getErr();
-    try (Admin admin = connection.admin()) {
+    try (Admin admin = connection.admin();
+        Wait wait = Wait.open(connection.waiting())) {
       Map<Integer, NodeScrub> before = scrubs(admin);
       ScrubStart started = admin.startScrub(node);
+      wait.on("nodes " + started.nodes() + " to finish the scrub");
       Map<Integer, NodeScrub> after = noWait ? before : await(admin, started, err);
+      wait.over();
       print(started, before, after);
       if (!started.unreachable().isEmpty()) {
         throw new CommandFailure(

@@ -40,11 +40,24 @@ public final class Connection {
       description = "How long to wait for an answer, such as 500ms or 30s. Default: 10s.")
   private @Nullable Duration timeout;
 
+  private @Nullable Waiting waiting;
+
   /** A configuration for these nodes, for the command to complete. */
   public ClientConfig.Builder config() {
     // The client's libraries would tell users of connections that are tried again anyway.
     Logger.getLogger("").setLevel(Level.OFF);
-    return ClientConfig.builder().servers(addresses()).requestTimeout(timeout(DEFAULT_TIMEOUT));
+    return ClientConfig.builder()
+        .servers(addresses())
+        .requestTimeout(timeout(DEFAULT_TIMEOUT))
+        .waitListener(waiting());
+  }
+
+  /** Where this command and its clients report what they are waiting for. */
+  public synchronized Waiting waiting() {
+    if (waiting == null) {
+      waiting = new Waiting(spec.commandLine().getErr());
+    }
+    return waiting;
   }
 
   /** Opens an admin client; the caller closes it. */

@@ -9,7 +9,7 @@ import java.util.Locale;
 public final class Progress {
   private static final long PERIOD_NANOS = Duration.ofMillis(500).toNanos();
   private static final int CHECK_EVERY = 256;
-  private static final String ERASE_LINE = "\r\u001b[K";
+  static final String ERASE_LINE = "\r\u001b[K";
 
   private final PrintWriter err;
   private final boolean visible;

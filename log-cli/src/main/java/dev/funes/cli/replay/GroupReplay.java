@@ -5,6 +5,8 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.Waiting;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.offsets.Moves;
 import dev.funes.client.Admin;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Model.CommandSpec;
  * Makes the members of a consumer group read a range once more: moves its offsets to where the
  * range begins, and waits until they have passed where it ends.
  */
-record GroupReplay(CommandSpec spec, Admin admin, String group, ReplayRange range) {
+record GroupReplay(
+    CommandSpec spec, Admin admin, String group, ReplayRange range, Waiting waiting) {
   private static final long POLL_NANOS = Duration.ofMillis(300).toNanos();
   private static final int LOOKS_A_DESCRIPTION = 10;
 
@@ -64,7 +67,8 @@ record GroupReplay(CommandSpec spec, Admin admin, String group, ReplayRange rang
   }
 
   private boolean awaitTheEnd(PrintWriter err) {
-    try (Interruption interruption = Interruption.listen(() -> {})) {
+    try (Interruption interruption = Interruption.listen(() -> {});
+        Wait wait = Wait.open(waiting)) {
       long all = distance(range.from());
       long left = distance(position());
       int unread = 0;
@@ -86,10 +90,14 @@ record GroupReplay(CommandSpec spec, Admin admin, String group, ReplayRange rang
                   + "%s of %s records read again by %s"
                       .formatted(Sizes.count(all - left), Sizes.count(all), group));
           err.flush();
+        } else {
+          wait.on(
+              "group '%s' to read the range: %s records left".formatted(group, Sizes.count(left)));
         }
         LockSupport.parkNanos(POLL_NANOS);
         left = distance(position());
       }
+      wait.over();
       if (Terminal.onStandardError()) {
         err.print(ERASE_LINE);
       }

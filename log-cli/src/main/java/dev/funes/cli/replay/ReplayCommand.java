@@ -181,7 +181,8 @@ public final class ReplayCommand implements Callable<Integer> {
     try (Admin admin = Admin.open(config)) {
       ReplayRange range = range(admin, begin, end);
       if (where.group != null) {
-        return new GroupReplay(spec, admin, where.group, range).run(apply.isDryRun())
+        return new GroupReplay(spec, admin, where.group, range, connection.waiting())
+                .run(apply.isDryRun())
             ? ExitCode.OK
             : Interruption.EXIT_CODE;
       }
@@ -259,7 +260,7 @@ public final class ReplayCommand implements Callable<Integer> {
         Interruption interruption = Interruption.listen(replay::stop)) {
       ReplayRun run = new ReplayRun(replay, sink, pace, stop, step ? streams.in() : null, err);
       try {
-        run.run(interruption);
+        run.run(interruption, connection.waiting());
       } catch (CommandFailure | FunesException e) {
         if (!interruption.isRequested()) { // Ctrl-C ends the command of --exec, too
           sink.flush();
@@ -301,7 +302,7 @@ public final class ReplayCommand implements Callable<Integer> {
       try (Replay replay = Replay.open(config, rest);
           Interruption interruption = Interruption.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
-            .run(interruption);
+            .run(interruption, connection.waiting());
         err.println(
             "%s%d records copied into %s%s; id %s"
                 .formatted(

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.Progress;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.Waiting;
 import dev.funes.cli.format.Times;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Cut;
@@ -64,11 +66,24 @@ final class ReplayRun {
   }
 
   /** Returns at the end, after the record that {@code --until} is true for, or when told to end. */
-  void run(Interruption interruption) throws IOException {
-    while (!interruption.isRequested() && replay.hasNext()) {
+  void run(Interruption interruption, Waiting waiting) throws IOException {
+    try (Wait wait = Wait.open(waiting)) {
+      run(interruption, wait);
+    }
+  }
+
+  private boolean hasNext(Wait wait) {
+    wait.on("the next record of the range");
+    boolean found = replay.hasNext();
+    wait.over();
+    return found;
+  }
+
+  private void run(Interruption interruption, Wait wait) throws IOException {
+    while (!interruption.isRequested() && hasNext(wait)) {
       ConsumedRecord record = replay.next();
       current = record;
-      await(record, interruption);
+      await(record, interruption, wait);
       if (interruption.isRequested() || !isWanted()) {
         break;
       }
@@ -104,7 +119,8 @@ final class ReplayRun {
     return records;
   }
 
-  private void await(ConsumedRecord record, Interruption interruption) throws IOException {
+  private void await(ConsumedRecord record, Interruption interruption, Wait wait)
+      throws IOException {
     LogRecord content = record.record();
     if (records == 0) {
       firstMillis = content.timestampMillis();
@@ -118,6 +134,11 @@ final class ReplayRun {
     }
     sink.flush();
     boolean shown = Terminal.onStandardError() && left > SHOWN_GAP.toNanos();
+    if (!shown) {
+      wait.on(
+          "the next record to be due: its time is "
+              + Times.printTimestamp(content.timestampMillis()));
+    }
     while (left > 0 && !interruption.isRequested()) {
       if (shown) {
         err.print(
@@ -131,6 +152,7 @@ final class ReplayRun {
       LockSupport.parkNanos(Math.min(left, NAP_NANOS));
       left = due - System.nanoTime();
     }
+    wait.over();
     if (shown) {
       err.print(ERASE_LINE);
       err.flush();
