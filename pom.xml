@@ -517,6 +517,8 @@
       <id>slow</id>
       <properties>
         <funes.test.tags>slow</funes.test.tags>
+        <!-- A class may have tests in both tiers, and each tier keeps its report. -->
+        <surefire.reportNameSuffix>slow</surefire.reportNameSuffix>
       </properties>
     </profile>
     <!-- The shortest way to a working bin/funes: no tests, no static analysis. -->

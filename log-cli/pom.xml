@@ -85,6 +85,28 @@
           </archive>
         </configuration>
       </plugin>
+      <!-- A start-up cache or a jar left by an earlier build could run old code. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>remove-old-distribution</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${funes.distribution}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- In this order: the jar, the directory with it, then the native libraries in there. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import picocli.CommandLine;
 /**
  * Commands in processes of their own that somebody ends in the middle, and readers that go away.
  */
+@Tag("slow")
 class InterruptionTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 

@@ -17,12 +17,14 @@ import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.HistogramLogReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The measuring commands against three real nodes: what is counted, never how fast it was. */
+@Tag("slow")
 class PerfCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 

@@ -9,11 +9,13 @@ import dev.funes.cluster.RaftGroupId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class SuccessionTest {
   private static final RaftGroupId GROUP = new RaftGroupId(1);
 

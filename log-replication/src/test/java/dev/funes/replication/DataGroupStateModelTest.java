@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random entries on the state alone: against a model, and with crashes at any point. */
+@Tag("slow")
 class DataGroupStateModelTest {
 
   private static final int ENTRIES = 400;

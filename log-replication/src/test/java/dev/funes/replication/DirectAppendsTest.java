@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class DirectAppendsTest {
   }
 
   @Test
+  @Tag("slow")
   void whateverHappensTheReplicasHaveWhatWasAnswered() throws IOException {
     for (int partition = 0; partition < PARTITIONS; partition++) {
       submit(new Command.PutPartition(id(partition), "orders", TestCommands.SMALL));

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A batch that is beside the Raft log of one node alone, and is damaged there. */
+@Tag("slow")
 class LostBatchTest {
   private static final String VALUE = "not committed yet";
 

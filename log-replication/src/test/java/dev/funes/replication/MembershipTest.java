@@ -20,12 +20,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Raft groups get other voters while records are written. */
 @Timeout(300)
+@Tag("slow")
 class MembershipTest {
 
   private static final RaftGroupId FIRST = new RaftGroupId(1);

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica with a damaged file comes back whole, by itself, while the others go on. */
 @Timeout(300)
+@Tag("slow")
 class RejoinTest {
 
   private static final NodeId VICTIM = new NodeId(3);

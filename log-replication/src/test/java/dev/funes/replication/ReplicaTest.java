@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ class ReplicaTest {
   }
 
   @Test
+  @Tag("slow")
   void nothingAcknowledgedIsMissingAfterNodesWentAndCame() throws Exception {
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withCheckpoints(200_000, 2_000);
     Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();

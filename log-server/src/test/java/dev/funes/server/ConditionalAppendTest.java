@@ -23,10 +23,12 @@ import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rivals append where they saw a partition end, while its leader is taken away. */
+@Tag("slow")
 class ConditionalAppendTest {
   private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
   private static final int RIVALS = 3;

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A node that has lost every vote comes back by itself, from checkpoints of the others. */
 @Timeout(240)
+@Tag("slow")
 class DamagedNodeTest {
   private static final int PARTITIONS = 3;
   private static final int DAMAGED = 3;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * an order by chance and under load. {@code -Dfunes.rebalances=200} for the long form, {@code
  * -Dfunes.seed=} to run one again.
  */
+@Tag("slow")
 class GroupChaosTest {
   private static final Logger LOG = LoggerFactory.getLogger(GroupChaosTest.class);
   private static final int REBALANCES = Integer.getInteger("funes.rebalances", 8);

@@ -31,11 +31,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Real members of real consumer groups that come and go while records are written. */
+@Tag("slow")
 class GroupRebalanceTest {
   private static final int PARTITIONS = 6;
   private static final int RECORDS_PER_SECOND = 600;

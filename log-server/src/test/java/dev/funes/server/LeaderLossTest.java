@@ -14,10 +14,12 @@ import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes go and come back while records are written. */
+@Tag("slow")
 class LeaderLossTest {
   private static final int PARTITIONS = 6;
   private static final int ENOUGH = 1_000;

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -223,6 +224,7 @@ class OffsetMemoryTest {
 
   /** Whatever is done, every moment of the history is what a map of the offsets was then. */
   @Test
+  @Tag("slow")
   void everyMomentEqualsAModel() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     System.out.println("seed: -Dfunes.seed=" + seed);

@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes with their Raft logs apart, killed with SIGKILL while records are written: one of
  * them, then all.
  */
+@Tag("slow")
 class ProcessClusterIT {
   private static final int PARTITIONS = 4;
   private static final int ENOUGH = 500;

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -140,6 +141,7 @@ class ReplayCopyTest {
   }
 
   @Test
+  @Tag("slow")
   void aProcessThatIsKilledAgainAndAgainLeavesNoGapAndNoDouble() throws Exception {
     int count = 40_000; // so many that a copy is still at it when it is looked at
     fill("killed", count);

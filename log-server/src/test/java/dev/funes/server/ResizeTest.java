@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes are added, emptied, replaced and removed while records are written. */
+@Tag("slow")
 class ResizeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int PARTITIONS = 6;

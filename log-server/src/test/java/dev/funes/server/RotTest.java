@@ -41,10 +41,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Files of running nodes rot, one node at a time, while everybody reads. */
+@Tag("slow")
 class RotTest {
   private static final int PARTITIONS = 2;
   private static final int RECORDS = 1_500;

@@ -31,10 +31,12 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What members and operators see of which node coordinates. */
+@Tag("slow")
 class CoordinatorChangeTest {
   private static final String TOPIC = "t";
   private static final String GROUP = "readers";

@@ -27,10 +27,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** More than a node can take or give is slowed down: it is not refused, and not kept in memory. */
+@Tag("slow")
 class OverloadTest {
   private static final int MIB = 1 << 20;
 

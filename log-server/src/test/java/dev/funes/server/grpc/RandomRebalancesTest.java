@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Members come, go, die, come back and are kicked, offsets are reset and the coordinator moves, all
  * at random: no partition is ever read by two, and in the end all are read, evenly.
  */
+@Tag("slow")
 class RandomRebalancesTest {
   private static final int ROUNDS = 2;
   private static final int CHANGES = 8;

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that starts and stops nodes in its own process gets their memory back. */
+@Tag("slow")
 class ClosedNodesTest {
   private static final int NODES = 3;
   // Each message of a leader to a follower keeps a timer in Ratis for 10 s, and that its server.

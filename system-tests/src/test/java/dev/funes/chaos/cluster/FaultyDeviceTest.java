@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A device that fails makes forces fail, and is whole again afterwards. Root only. */
+@Tag("slow")
 final class FaultyDeviceTest {
   @TempDir Path directory;
 

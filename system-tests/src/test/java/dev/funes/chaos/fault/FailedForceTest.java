@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A node whose disk refuses one call stops at once, acknowledges nothing after it, and has
  * everything that it acknowledged before when it is started again.
  */
+@Tag("slow")
 class FailedForceTest {
   private static final int EXIT_STATUS = 70;
   private static final int START_FAILED = 1;

@@ -15,10 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of a node in the middle of the copy of a checkpoint. */
+@Tag("slow")
 class KilledCopyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int RECORD_BYTES = 64 << 10;

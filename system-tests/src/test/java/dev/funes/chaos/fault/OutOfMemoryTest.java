@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that has no heap left ends by itself, and has everything when it is started again. */
+@Tag("slow")
 class OutOfMemoryTest {
   /** Of a JVM with {@code -XX:+ExitOnOutOfMemoryError}, which the launcher sets. */
   private static final int NO_HEAP = 3;

@@ -9,10 +9,12 @@ import dev.funes.chaos.cluster.Leftovers;
 import dev.funes.chaos.cluster.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was not forced is lost with the power, and its evidence can be missing. Root only. */
+@Tag("slow")
 class PowerLossTest {
   @TempDir Path directory;
 

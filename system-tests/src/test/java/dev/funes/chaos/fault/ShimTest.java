@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each kind of call of a JVM on its files can be hit, counted, and left alone again. */
+@Tag("slow")
 class ShimTest {
   @TempDir Path directory;
   private Shim shim;

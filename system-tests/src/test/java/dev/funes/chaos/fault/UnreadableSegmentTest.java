@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A sector that the disk cannot read is found at the start, and the node goes on without it. */
+@Tag("slow")
 class UnreadableSegmentTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int RECORDS = 256;

@@ -9,10 +9,12 @@ import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Sends over a bad network: with de-duplication all is well, and without it that shows. */
+@Tag("slow")
 final class IdempotenceRunTest {
   private static final long SEED = Long.getLong("funes.seed", 3);
   private static final int SENDS = 6_000;

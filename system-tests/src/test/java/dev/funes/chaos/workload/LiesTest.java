@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Clients, a proxy and a real cluster: when the proxy lies, the run is red, whatever it lies about.
  */
+@Tag("slow")
 final class LiesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final long SEED = Long.getLong("funes.seed", 1);
