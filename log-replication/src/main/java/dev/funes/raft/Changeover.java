@@ -2,7 +2,10 @@ package dev.funes.raft;
 
 import dev.funes.cluster.RaftGroupId;
 import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.NotificationProto;
@@ -13,6 +16,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +37,7 @@ final class Changeover {
   private final RaftGroupId group;
   private final AtomicLong fetches = new AtomicLong();
   private volatile long fetched; // the number of the one not gone over to yet; 0: none
+  private volatile @Nullable TermIndex checkpoint; // the one that was fetched last
 
   Changeover(RaftGroupId group) {
     this.group = group;
@@ -41,9 +47,14 @@ final class Changeover {
    * A checkpoint is here.
    *
    * @param first where the Raft log of the leader began that had it fetched
+   * @param copied the last entry that the checkpoint includes
    */
   void awaited(
-      RaftServer server, org.apache.ratis.protocol.RaftGroupId ratisGroup, TermIndex first) {
+      RaftServer server,
+      org.apache.ratis.protocol.RaftGroupId ratisGroup,
+      TermIndex first,
+      TermIndex copied) {
+    checkpoint = copied;
     long fetch = fetches.incrementAndGet();
     fetched = fetch;
     Thread.ofPlatform()
@@ -60,6 +71,16 @@ final class Changeover {
                 Thread.currentThread().interrupt();
               }
             });
+  }
+
+  /** Ratis is about to install the checkpoint: removes the Raft log that it replaces. */
+  void discardLog(RaftLog log) throws ExecutionException, TimeoutException {
+    try {
+      CoveredRaftLog.discard(log, Objects.requireNonNull(checkpoint));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("raft group " + group + " is being closed", e);
+    }
   }
 
   /** Ratis has gone over, or the raft group is closed. */

@@ -10,13 +10,14 @@ import java.util.concurrent.locks.Lock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *       here. So the term is looked at once more before they are confirmed.
  *   <li>Entries of the new leader are added first, and the old ones then replace them. So a raft
  *       group takes one message with entries after the other, whoever sent them; and it does not
- *       begin to ask for the lead itself meanwhile.
+ *       begin to ask for the lead itself meanwhile, nor decide whether it needs a checkpoint.
  * </ul>
  */
 final class EntryIntake implements InvocationHandler {
@@ -58,7 +59,10 @@ final class EntryIntake implements InvocationHandler {
         return take(request);
       }
       if (arguments[0] instanceof StartLeaderElectionRequestProto request) {
-        return elect(request);
+        return inTurn(request.getServerRequest(), () -> server.startLeaderElection(request));
+      }
+      if (arguments[0] instanceof InstallSnapshotRequestProto request) {
+        return inTurn(request.getServerRequest(), () -> server.installSnapshot(request));
       }
     }
     try {
@@ -88,13 +92,13 @@ final class EntryIntake implements InvocationHandler {
     }
   }
 
-  /** The leader gives its lead to this replica. */
-  private StartLeaderElectionReplyProto elect(StartLeaderElectionRequestProto request)
+  /** Handles a leadership transfer or a checkpoint notice while no entries are being added. */
+  private <T> T inTurn(RaftRpcRequestProto header, CheckedSupplier<T, IOException> call)
       throws IOException {
-    Lock turn = turn(division(request.getServerRequest()));
+    Lock turn = turn(division(header));
     turn.lock();
     try {
-      return server.startLeaderElection(request);
+      return call.get();
     } finally {
       turn.unlock();
     }

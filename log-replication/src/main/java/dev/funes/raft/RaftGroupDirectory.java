@@ -4,7 +4,6 @@ import dev.funes.cluster.RaftGroupId;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.foreign.Arena;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,22 +68,23 @@ public final class RaftGroupDirectory {
    * Drops what is old, cuts a torn tail, and refuses everything that is not as a crash may leave
    * it.
    *
-   * @param checkpointIndex Raft index of the state's checkpoint, -1 when there is none
+   * @param checkpoint of the state; {@link TermIndexed#NONE} when there is none
    * @param copied whether that came from another node: a Raft log that ends before it is no damage
    *     then, and goes
    * @return the last index that is there, -1 when there is none
    */
-  long repair(long checkpointIndex, boolean copied) throws IOException {
+  long repair(TermIndexed checkpoint, boolean copied) throws IOException {
+    long checkpointIndex = checkpoint.index();
     if (!Files.isDirectory(current)) {
       if (checkpointIndex >= 0 || AppliedMark.read(path, false) >= 0) {
         throw new CorruptRaftLogException(current, 0, "the Raft log is missing");
       }
       return -1;
     }
-    if (copied) {
-      CoveredRaftLog.drop(path, checkpointIndex);
-    }
     SortedMap<Long, Path> log = logFiles();
+    if (copied) {
+      CoveredRaftLog.drop(current, log, checkpoint);
+    }
     long applied = AppliedMark.read(path, !log.isEmpty());
     boolean used =
         !log.isEmpty() || checkpointIndex >= 0 || applied >= 0 || Files.exists(votersFile());
@@ -130,7 +130,7 @@ public final class RaftGroupDirectory {
       }
       Matcher name = matched(file);
       if (name.group(2) == null) {
-        return lastIndexOf(file, each.getKey()) + 1;
+        return RaftLogScan.last(file, each.getKey()).index() + 1;
       }
       long last = Long.parseLong(name.group(2));
       requireWhole(file, each.getKey(), last);
@@ -142,7 +142,7 @@ public final class RaftGroupDirectory {
   private static void requireWhole(Path file, long first, long last) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
         Arena arena = Arena.ofConfined()) {
-      RaftLogScan scan = scan(channel, arena, first);
+      RaftLogScan scan = RaftLogScan.of(channel, arena, first);
       if (scan.lastIndex() != last || !scan.endsCleanly()) {
         throw new CorruptRaftLogException(
             file,
@@ -153,22 +153,6 @@ public final class RaftGroupDirectory {
                 + last);
       }
     }
-  }
-
-  private static long lastIndexOf(Path file, long first) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-        Arena arena = Arena.ofConfined()) {
-      return scan(channel, arena, first).lastIndex();
-    }
-  }
-
-  private static RaftLogScan scan(FileChannel channel, Arena arena, long first) throws IOException {
-    return RaftLogScan.of(
-        channel
-            .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
-            .asByteBuffer()
-            .order(ByteOrder.BIG_ENDIAN),
-        first);
   }
 
   /** Without it the node might vote twice in a term. */

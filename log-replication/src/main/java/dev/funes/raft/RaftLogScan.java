@@ -1,7 +1,12 @@
 package dev.funes.raft;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -26,6 +31,7 @@ final class RaftLogScan {
   private final ByteBuffer file;
   private final int headerBytes = SegmentedRaftLogFormat.getHeaderLength();
   private long lastIndex;
+  private long lastTerm = -1;
   private int end;
 
   private RaftLogScan(ByteBuffer file, long firstIndex) {
@@ -43,6 +49,32 @@ final class RaftLogScan {
     RaftLogScan scan = new RaftLogScan(file, firstIndex);
     scan.readWhole();
     return scan;
+  }
+
+  /** Reads what is whole of a file, through a mapping that is valid until the arena is closed. */
+  static RaftLogScan of(FileChannel channel, Arena arena, long firstIndex) throws IOException {
+    return of(
+        channel
+            .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
+            .asByteBuffer()
+            .order(ByteOrder.BIG_ENDIAN),
+        firstIndex);
+  }
+
+  /**
+   * The last whole record of a file.
+   *
+   * @param term -1 when there is no record
+   * @param index the one before the first when there is no record
+   */
+  record Last(long term, long index) {}
+
+  static Last last(Path path, long firstIndex) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+        Arena arena = Arena.ofConfined()) {
+      RaftLogScan scan = of(channel, arena, firstIndex);
+      return new Last(scan.lastTerm, scan.lastIndex);
+    }
   }
 
   /** Raft index of the last whole record; the one before the first when there is none. */
@@ -85,7 +117,7 @@ final class RaftLogScan {
     return -1;
   }
 
-  private record Whole(long index, int end) {}
+  private record Whole(long term, long index, int end) {}
 
   private void readWhole() {
     if (file.limit() < headerBytes
@@ -96,6 +128,7 @@ final class RaftLogScan {
     Whole record = recordAt(end, lastIndex + 1);
     while (record != null && record.index() == lastIndex + 1) {
       end = record.end();
+      lastTerm = record.term();
       lastIndex = record.index();
       record = recordAt(end, lastIndex + 1);
     }
@@ -118,14 +151,15 @@ final class RaftLogScan {
       return null;
     }
     // The index first: it is cheap, and where no record begins it is hardly ever a likely one.
-    long index = indexOf(file.slice(start, entryBytes));
+    TermIndexed place = placeOf(file.slice(start, entryBytes));
+    long index = place.index();
     int crcAt = start + entryBytes;
     if (index < indexMin
         || index > lastIndex + INDEX_AHEAD_MAX
         || file.getInt(crcAt) != crc(at, crcAt)) {
       return null;
     }
-    return new Whole(index, crcAt + CRC_BYTES);
+    return new Whole(place.term(), index, crcAt + CRC_BYTES);
   }
 
   private int crc(int from, int to) {
@@ -134,18 +168,18 @@ final class RaftLogScan {
     return (int) crc.getValue();
   }
 
-  /** From the two fields that begin every entry, term and index; -1 when they are not there. */
-  private static long indexOf(ByteBuffer entry) {
+  /** From the two fields that begin every entry, term and index; none when they are not there. */
+  private static TermIndexed placeOf(ByteBuffer entry) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(entry);
       if (in.readTag() != TERM_TAG) {
-        return -1;
+        return TermIndexed.NONE;
       }
-      in.readUInt64();
+      long term = in.readUInt64();
       // A field that is zero is not written.
-      return in.readTag() == INDEX_TAG ? in.readUInt64() : 0;
-    } catch (IOException e) {
-      return -1;
+      return new TermIndexed(term, in.readTag() == INDEX_TAG ? in.readUInt64() : 0);
+    } catch (IOException | IllegalArgumentException e) {
+      return TermIndexed.NONE;
     }
   }
 }

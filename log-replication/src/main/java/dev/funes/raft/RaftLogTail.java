@@ -2,7 +2,6 @@ package dev.funes.raft;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,20 +59,6 @@ final class RaftLogTail {
     }
   }
 
-  /** Raft index of the last whole record of a file that is in progress. */
-  static long lastIndex(Path file, long firstIndex) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-        Arena arena = Arena.ofConfined()) {
-      return RaftLogScan.of(
-              channel
-                  .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
-                  .asByteBuffer()
-                  .order(ByteOrder.BIG_ENDIAN),
-              firstIndex)
-          .lastIndex();
-    }
-  }
-
   private static void repairFile(
       Path file, long firstIndex, long checkpointIndex, long appliedIndex) throws IOException {
     long cutAt;
@@ -122,13 +107,7 @@ final class RaftLogTail {
       long checkpointIndex,
       long appliedIndex)
       throws IOException {
-    RaftLogScan scan =
-        RaftLogScan.of(
-            channel
-                .map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
-                .asByteBuffer()
-                .order(ByteOrder.BIG_ENDIAN),
-            firstIndex);
+    RaftLogScan scan = RaftLogScan.of(channel, arena, firstIndex);
     if (scan.endsCleanly()) {
       return -1;
     }

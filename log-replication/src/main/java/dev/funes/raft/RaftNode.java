@@ -149,8 +149,7 @@ public final class RaftNode implements AutoCloseable {
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
     boolean begun = false;
     try {
-      state.foundUpTo(
-          directory.repair(state.latestCheckpoint().index(), state.isCheckpointCopied()));
+      state.foundUpTo(directory.repair(state.latestCheckpoint(), state.isCheckpointCopied()));
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
         throw new IllegalStateException("raft group " + id + " is on this node already");
       }

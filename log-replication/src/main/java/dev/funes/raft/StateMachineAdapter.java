@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -322,7 +324,7 @@ final class StateMachineAdapter extends BaseStateMachine {
                 throw new CompletionException(
                     new IOException("node " + leader + " has no checkpoint that would help"));
               }
-              changeover.awaited(getServer().join(), getGroupId(), first);
+              changeover.awaited(getServer().join(), getGroupId(), first, termIndex(fetched));
               return termIndex(fetched);
             });
   }
@@ -363,6 +365,13 @@ final class StateMachineAdapter extends BaseStateMachine {
   // Ratis checks for PAUSED before it reinitializes; the base class does nothing here.
   @Override
   public void pause() {
+    try {
+      changeover.discardLog(raftLog());
+    } catch (IOException e) {
+      LOG.debug("{} is being closed", where(), e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw stop("cannot remove the Raft log that a checkpoint replaces", e);
+    }
     data.pause();
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +81,38 @@ final class ListState implements RaftGroupState {
   /** Where a checkpoint is, and where one that is fetched must be. */
   Path file() {
     return file;
+  }
+
+  /** Puts the checkpoint of another state here, as a finished copy does. */
+  void copyFrom(ListState source) throws IOException {
+    Files.copy(source.file, file, StandardCopyOption.REPLACE_EXISTING);
+    Files.writeString(copiedMark(), "");
+  }
+
+  @Override
+  public boolean isCheckpointCopied() {
+    return Files.exists(copiedMark());
+  }
+
+  private Path copiedMark() {
+    return file.resolveSibling(file.getFileName() + ".copied");
+  }
+
+  /** Accepts data beside the Raft log and stores none of it. */
+  @Override
+  public EntryData data() {
+    return new EntryData() {
+      @Override
+      public void write(long term, long index, ByteBuffer command, List<ByteBuffer> data) {}
+
+      @Override
+      public void force() {}
+
+      @Override
+      public Found read(long index, ByteBuffer command) {
+        return new Found(ByteBuffer.allocate(1), true);
+      }
+    };
   }
 
   /** How often a checkpoint of the leader was asked for. */
@@ -179,7 +212,8 @@ final class ListState implements RaftGroupState {
     lines.addAll(applied);
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     Files.write(temporary, lines);
-    Files.move(temporary, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+    Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
+    Files.deleteIfExists(copiedMark());
     checkpoint = last;
   }
 

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,7 +63,7 @@ class RaftCheckpointTest {
       cluster.awaitLeader(GROUP);
       cluster.state(one, GROUP).purgeBehind(45); // A file has seven or eight entries.
       fill(cluster, one, 50);
-      checkpoint(cluster, one);
+      cluster.checkpoint(one, GROUP);
       assertThat(purgedUpTo(cluster, one)).as("within the bound").isEqualTo(0);
 
       // Restart: the checkpoint is now far above the bound, and Ratis must bear it.
@@ -75,12 +72,12 @@ class RaftCheckpointTest {
       cluster.awaitLeader(GROUP);
       cluster.state(one, GROUP).purgeBehind(40);
       fill(cluster, one, 10);
-      checkpoint(cluster, one);
+      cluster.checkpoint(one, GROUP);
       assertThat(purgedUpTo(cluster, one)).isBetween(1L, 30L);
 
       cluster.state(one, GROUP).purgeBehind(10);
       fill(cluster, one, 10);
-      checkpoint(cluster, one);
+      cluster.checkpoint(one, GROUP);
       assertThat(purgedUpTo(cluster, one)).isBetween(31L, 65L);
       assertThat(cluster.state(one, GROUP).applied()).hasSize(73);
       assertThat(cluster.fatals()).isEmpty();
@@ -93,22 +90,22 @@ class RaftCheckpointTest {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
       fill(cluster, one, 60);
-      checkpoint(cluster, one);
+      cluster.checkpoint(one, GROUP);
       fill(cluster, one, 60);
       assertThat(purgedUpTo(cluster, one)).isEqualTo(0);
 
       cluster.stopNode(one);
       cluster.startNode(one);
       cluster.awaitLeader(GROUP);
-      assertThat(firstKept(cluster, one)).as("too little is covered").isEqualTo(0);
+      assertThat(cluster.firstKept(one, GROUP)).as("too little is covered").isEqualTo(0);
 
       fill(cluster, one, 10);
-      checkpoint(cluster, one);
+      cluster.checkpoint(one, GROUP);
       cluster.stopNode(one);
       cluster.startNode(one);
       cluster.awaitLeader(GROUP);
       // 132 MiB are covered, in files of up to 8 MiB, and 64 MiB of them stay.
-      assertThat(firstKept(cluster, one)).isBetween(55L, 80L);
+      assertThat(cluster.firstKept(one, GROUP)).isBetween(55L, 80L);
       cluster.commit(GROUP, one, "last");
       assertThat(cluster.state(one, GROUP).applied()).hasSize(132).endsWith("last");
       assertThat(cluster.fatals()).isEmpty();
@@ -139,13 +136,13 @@ class RaftCheckpointTest {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
       cluster.awaitLeader(GROUP);
       fill(cluster, one, 25);
-      checkpoint(cluster, one);
-      assertThat(firstKept(cluster, one)).isEqualTo(0);
+      cluster.checkpoint(one, GROUP);
+      assertThat(cluster.firstKept(one, GROUP)).isEqualTo(0);
 
       cluster.state(one, GROUP).purgeBehind(0);
       cluster.node(one).triggerCheckpoint(GROUP).get(30, TimeUnit.SECONDS);
 
-      await().atMost(PATIENCE).until(() -> firstKept(cluster, one) > 0);
+      await().atMost(PATIENCE).until(() -> cluster.firstKept(one, GROUP) > 0);
       assertThat(cluster.fatals()).isEmpty();
     }
   }
@@ -160,7 +157,7 @@ class RaftCheckpointTest {
       fill(cluster, leader, 3);
 
       // A checkpoint alone takes nothing from the Raft log, so the node catches up from it.
-      checkpoint(cluster, leader);
+      cluster.checkpoint(leader, GROUP);
       cluster.startNode(away);
       await().atMost(PATIENCE).until(() -> cluster.state(away, GROUP).applied().size() == 4);
       assertThat(cluster.fatals()).isEmpty();
@@ -172,7 +169,7 @@ class RaftCheckpointTest {
       fill(cluster, leader, 25);
       for (NodeId up : cluster.up()) {
         await().atMost(PATIENCE).until(() -> cluster.state(up, GROUP).applied().size() == 29);
-        checkpoint(cluster, up);
+        cluster.checkpoint(up, GROUP);
       }
       cluster.startNode(away);
 
@@ -193,8 +190,8 @@ class RaftCheckpointTest {
       NodeId next = cluster.otherThan(leader);
       cluster.state(leader, GROUP).purgeBehind(0); // The next one keeps all of its Raft log.
       fill(cluster, leader, 25);
-      checkpoint(cluster, leader);
-      await().atMost(PATIENCE).until(() -> firstKept(cluster, leader) > 2);
+      cluster.checkpoint(leader, GROUP);
+      await().atMost(PATIENCE).until(() -> cluster.firstKept(leader, GROUP) > 2);
       cluster.startNode(away);
       ListState state = cluster.state(away, GROUP);
       CompletableFuture<@Nullable TermIndexed> fetch = new CompletableFuture<>();
@@ -223,23 +220,17 @@ class RaftCheckpointTest {
       cluster.stopNode(away);
       cluster.state(leader, GROUP).purgeBehind(0);
       fill(cluster, leader, 25);
-      checkpoint(cluster, leader);
-      await().atMost(PATIENCE).until(() -> firstKept(cluster, leader) > 2);
+      cluster.checkpoint(leader, GROUP);
+      await().atMost(PATIENCE).until(() -> cluster.firstKept(leader, GROUP) > 2);
       cluster.startNode(away);
       ListState state = cluster.state(away, GROUP);
       await().atMost(PATIENCE).until(() -> state.asked() > 0);
 
-      synchronized (division(cluster.node(leader))) {
+      synchronized (cluster.division(leader, GROUP)) {
         int before = state.asked();
         await().atMost(Duration.ofSeconds(5)).until(() -> state.asked() > before + 2);
       }
     }
-  }
-
-  private static Object division(RaftNode node) throws ReflectiveOperationException {
-    Field division = LocalRaftGroup.class.getDeclaredField("division");
-    division.setAccessible(true);
-    return division.get(node.local(GROUP));
   }
 
   /** With a checkpoint of all that it has, Ratis would answer for it that it lacks nothing. */
@@ -254,7 +245,7 @@ class RaftCheckpointTest {
       await().atMost(PATIENCE).until(() -> cluster.state(away, GROUP).applied().size() == 1);
       long last = cluster.node(away).status(GROUP).lastIndex();
       if (hasOne) {
-        checkpoint(cluster, away);
+        cluster.checkpoint(away, GROUP);
       }
       cluster.stopNode(away);
       NodeId next = cluster.otherThan(leader);
@@ -265,8 +256,8 @@ class RaftCheckpointTest {
       for (NodeId up : List.of(leader, next)) {
         cluster.state(up, GROUP).purgeBehind(0);
         await().atMost(PATIENCE).until(() -> cluster.state(up, GROUP).applied().size() == 2);
-        checkpoint(cluster, up);
-        await().atMost(PATIENCE).until(() -> firstKept(cluster, up) == last + 1);
+        cluster.checkpoint(up, GROUP);
+        await().atMost(PATIENCE).until(() -> cluster.firstKept(up, GROUP) == last + 1);
       }
 
       cluster.startNode(away);
@@ -290,34 +281,15 @@ class RaftCheckpointTest {
     }
   }
 
-  private static void checkpoint(TestCluster cluster, NodeId node) throws Exception {
-    long applied = cluster.node(node).status(GROUP).appliedIndex();
-    cluster.node(node).triggerCheckpoint(GROUP).get(30, TimeUnit.SECONDS);
-    await()
-        .atMost(PATIENCE)
-        .until(() -> cluster.state(node, GROUP).latestCheckpoint().index() >= applied);
-  }
-
   /** First Raft index that is in a file, when no file has gone for some steps. */
   private static long purgedUpTo(TestCluster cluster, NodeId node) throws Exception {
     long kept;
     do {
-      kept = firstKept(cluster, node);
+      kept = cluster.firstKept(node, GROUP);
       Thread.sleep(5 * GradualPurge.STEP_MILLIS);
-    } while (kept != firstKept(cluster, node));
+    } while (kept != cluster.firstKept(node, GROUP));
     // Commands pass through the worker that deletes files, so what was asked before is done.
     cluster.commit(GROUP, node, "settle");
-    return firstKept(cluster, node);
-  }
-
-  private static long firstKept(TestCluster cluster, NodeId node) throws IOException {
-    try (Stream<Path> files = Files.list(cluster.raftFiles(node, GROUP).resolve("current"))) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.matches("log_\\d+-\\d+|log_inprogress_\\d+"))
-          .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?(\\d+).*", "$2")))
-          .min()
-          .orElseThrow();
-    }
+    return cluster.firstKept(node, GROUP);
   }
 }

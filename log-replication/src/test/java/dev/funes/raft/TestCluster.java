@@ -9,11 +9,13 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
 
 /** Nodes of one cluster in this JVM, on loopback, each with its directory. */
 final class TestCluster implements AutoCloseable {
@@ -169,6 +172,40 @@ final class TestCluster implements AutoCloseable {
           .findFirst()
           .orElseThrow();
     }
+  }
+
+  /** The names of the files of a Raft log, oldest first. */
+  List<String> raftLogFiles(NodeId id, RaftGroupId group) throws IOException {
+    try (Stream<Path> files = Files.list(raftFiles(id, group).resolve("current"))) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.matches("log_\\d+-\\d+|log_inprogress_\\d+"))
+          .sorted(Comparator.comparingLong(TestCluster::firstIndex))
+          .toList();
+    }
+  }
+
+  /** The Raft index at which the oldest file of a Raft log starts. */
+  long firstKept(NodeId id, RaftGroupId group) throws IOException {
+    return firstIndex(raftLogFiles(id, group).getFirst());
+  }
+
+  private static long firstIndex(String file) {
+    return Long.parseLong(file.replaceAll("log_(inprogress_)?(\\d+).*", "$2"));
+  }
+
+  /** Has a node take a checkpoint of everything that it has applied. */
+  void checkpoint(NodeId id, RaftGroupId group) throws Exception {
+    long applied = node(id).status(group).appliedIndex();
+    node(id).triggerCheckpoint(group).get(30, TimeUnit.SECONDS);
+    await().atMost(PATIENCE).until(() -> state(id, group).latestCheckpoint().index() >= applied);
+  }
+
+  /** The Ratis side of a replica. */
+  RaftServer.Division division(NodeId id, RaftGroupId group) throws ReflectiveOperationException {
+    Field division = LocalRaftGroup.class.getDeclaredField("division");
+    division.setAccessible(true);
+    return (RaftServer.Division) division.get(node(id).local(group));
   }
 
   RaftNode node(NodeId id) {

@@ -29,7 +29,10 @@ public final class CachedEntries {
     }
   }
 
-  /** Closes the file that is written to, if there is an entry in it, and begins another one. */
+  /**
+   * Closes the open file, if it has an entry. The next entry starts a new file: Ratis does not
+   * expect an open file without entries, and would keep it across the install of a checkpoint.
+   */
   public static void closeFile(RaftLog log) {
     if (!(log instanceof SegmentedRaftLog files)) {
       return;
@@ -37,8 +40,8 @@ public final class CachedEntries {
     try (AutoCloseableLock _ = files.writeLock()) {
       LogSegment open = files.getRaftLogCache().getOpenSegment();
       if (open != null && open.hasEntries()) {
-        files.getRaftLogCache().rollOpenSegment(true);
-        ((SegmentedRaftLogWorker) WORKER.get(files)).rollLogSegment(open);
+        files.getRaftLogCache().rollOpenSegment(false);
+        ((SegmentedRaftLogWorker) WORKER.get(files)).closeLogSegment(open);
       }
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("expected access to " + WORKER, e);
@@ -75,14 +78,15 @@ public final class CachedEntries {
 
   /**
    * Raft index of the last entry of each complete file that ends at or before an index, from the
-   * first file on.
+   * first file on. Leaves out the file with the last entry: a Raft log without files looks lost.
    */
   public static List<Long> ends(RaftLog log, long index) {
     List<Long> ends = new ArrayList<>();
     if (log instanceof SegmentedRaftLog files) {
       SegmentedRaftLogCache cache = files.getRaftLogCache();
       LogSegment file = cache.getSegment(cache.getStartIndex());
-      while (file != null && !file.isOpen() && file.getEndIndex() <= index) {
+      long endMax = Math.min(index, cache.getEndIndex() - 1);
+      while (file != null && !file.isOpen() && file.getEndIndex() <= endMax) {
         ends.add(file.getEndIndex());
         file = cache.getSegment(file.getEndIndex() + 1);
       }
