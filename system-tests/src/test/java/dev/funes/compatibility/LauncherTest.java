@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/funes} works on machines that differ from the one that built it. */
@@ -38,6 +39,17 @@ class LauncherTest {
   @ValueSource(strings = {"server", "dev", "perf"})
   void loadsNoMachineCodeFromTheAotCache(String command) throws Exception {
     assertThat(launch("25.0.3", command)).contains("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-s node:7070 perf produce, -Xmx512m",
+    "--timeout 1s --server=node -snode perf e2e, -Xmx512m",
+    "--verbose dev, -Xmx1g",
+    "-s perf topic list, -XX:+UseSerialGC",
+  })
+  void choosesFlagsByTheCommandAfterTheOptions(String line, String flag) throws Exception {
+    assertThat(launch("25.0.3", line)).contains(flag).endsWith(line.split(" "));
   }
 
   /** A directory that does not exist rules out unpacking as noexec does, and needs no root. */
