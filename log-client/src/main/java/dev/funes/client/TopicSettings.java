@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of a topic. Null means the default when a topic is created, and "as it is" when one
  * is altered; in answers of the cluster nothing is null.
  *
- * @param retentionMillis how long a record is kept after its timestamp; -1 for ever
+ * @param retentionMillis how long a record is kept after it was appended; -1 for ever
  * @param retentionBytes how many bytes of a partition are kept; -1 for no bound
  * @param segmentBytes when a segment is full, 1 MiB to 1 GiB
  * @param segmentMillis when a segment is closed although it is not full, from 1,000

@@ -9,8 +9,8 @@ package dev.funes.log;
  *     #SEGMENT_MILLIS_MIN}
  * @param retentionMillis age past which whole segments are dropped; {@value #UNLIMITED} keeps them
  *     for ever
- * @param retentionBytes size of the partition past which its oldest whole segments are dropped;
- *     {@value #UNLIMITED} keeps them for ever
+ * @param retentionBytes size of the partition past which its oldest records are dropped; {@value
+ *     #UNLIMITED} keeps them for ever
  */
 public record LogSettings(
     int segmentBytes, long segmentMillis, long retentionMillis, long retentionBytes) {
@@ -21,6 +21,9 @@ public record LogSettings(
   public static final long SEGMENT_MILLIS_MIN = 1_000;
   public static final long SEGMENT_MILLIS_DEFAULT = 7L * 24 * 60 * 60 * 1_000;
   public static final long UNLIMITED = -1;
+
+  private static final int SEGMENTS_PER_RETENTION_TIME = 10;
+  private static final int SEGMENTS_PER_RETENTION_SIZE = 4;
 
   /** Segments of 256 MiB or seven days, and nothing is ever forgotten. */
   public static final LogSettings DEFAULTS =
@@ -42,6 +45,25 @@ public record LogSettings(
     }
     requireLimit("retention-millis", retentionMillis);
     requireLimit("retention-bytes", retentionBytes);
+  }
+
+  /**
+   * These settings with segments small enough for retention to be precise: at most a tenth of the
+   * retention time and a quarter of the retention size, but not below the minimums.
+   *
+   * <p>The leader replicates the result. Apply must not call this, or it would replay existing Raft
+   * entries into different segments.
+   */
+  public LogSettings cappedByRetention() {
+    return new LogSettings(
+        (int) cap(segmentBytes, retentionBytes, SEGMENTS_PER_RETENTION_SIZE, SEGMENT_BYTES_MIN),
+        cap(segmentMillis, retentionMillis, SEGMENTS_PER_RETENTION_TIME, SEGMENT_MILLIS_MIN),
+        retentionMillis,
+        retentionBytes);
+  }
+
+  private static long cap(long segment, long retention, int segments, long min) {
+    return retention == UNLIMITED ? segment : Math.clamp(retention / segments, min, segment);
   }
 
   private static void requireLimit(String name, long limit) {

@@ -315,8 +315,8 @@ public final class PartitionLog implements AutoCloseable {
 
   /**
    * The offset that retention would move the log start to; the log start offset when nothing is
-   * due. Whole segments only. The active one goes only when nothing was written to it for the
-   * retention time and it is old enough to be sealed.
+   * due. It is a segment boundary, unless the oldest segment is larger than the segment size or the
+   * retention size. Any thread.
    */
   public long retentionStart(long nowMillis) {
     return Retention.startOffset(view, settings, nowMillis);

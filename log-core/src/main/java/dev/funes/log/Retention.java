@@ -1,33 +1,54 @@
 package dev.funes.log;
 
+import java.io.UncheckedIOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
- * Says which segments are too old or too much. Age counts from the leader's time of the last append
- * to a segment, not from timestamps that a client chose: a wrong clock out there neither deletes
- * records early nor keeps them for ever.
+ * Computes the log start offset that retention asks for. The age of a segment counts from the
+ * leader's time of its last append, not from record timestamps, so a client with a wrong clock
+ * neither deletes records early nor keeps them for ever.
  */
 final class Retention {
+  private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
+
   private Retention() {}
 
   static long startOffset(LogView view, LogSettings settings, long nowMillis) {
     long start = view.startOffset();
-    long sizeBytes = view.sizeBytes();
+    long excessBytes =
+        settings.retentionBytes() == LogSettings.UNLIMITED
+            ? 0
+            : view.sizeBytes() - settings.retentionBytes();
     for (int i = 0; i < view.segments().size(); i++) {
       Segment segment = view.segments().get(i);
-      boolean active = i == view.segments().size() - 1;
-      boolean tooOld =
-          settings.retentionMillis() != LogSettings.UNLIMITED
-              && nowMillis - segment.lastAppendMillis() > settings.retentionMillis()
-              && (!active || segment.isOlderThan(settings.segmentMillis(), nowMillis));
-      sizeBytes -= view.endPosition(i);
-      boolean tooMuch =
-          settings.retentionBytes() != LogSettings.UNLIMITED
-              && sizeBytes >= settings.retentionBytes()
-              && !active;
-      if (!tooOld && !tooMuch) {
-        break;
+      int bytes = view.endPosition(i);
+      if (excessBytes < bytes && !isExpired(segment, settings, nowMillis)) {
+        boolean oversized = bytes > Math.min(settings.segmentBytes(), settings.retentionBytes());
+        return excessBytes > 0 && oversized
+            ? Math.max(start, offsetWithin(segment, excessBytes))
+            : start;
       }
+      excessBytes -= bytes;
       start = Math.max(start, view.nextOffset(i));
     }
     return start;
+  }
+
+  private static boolean isExpired(Segment segment, LogSettings settings, long nowMillis) {
+    return settings.retentionMillis() != LogSettings.UNLIMITED
+        && nowMillis - segment.lastAppendMillis() > settings.retentionMillis();
+  }
+
+  /** The offset of the last indexed batch that starts at or before the position. */
+  private static long offsetWithin(Segment segment, long position) {
+    try {
+      OffsetIndex index = segment.index();
+      return segment.baseOffset() + index.relativeOffset(index.unitAtPosition(position));
+    } catch (UncheckedIOException | IllegalStateException e) {
+      // The segment was closed, or is unreadable, which the scrubber reports.
+      LOG.debug("cannot read the index of {}", segment.file(), e);
+      return segment.baseOffset();
+    }
   }
 }

@@ -122,7 +122,7 @@ final class Segment {
     mapping.grow(segmentBytes);
   }
 
-  boolean isOlderThan(long ageMillis, long nowMillis) {
+  private boolean isOlderThan(long ageMillis, long nowMillis) {
     return nowMillis - firstAppendMillis >= ageMillis;
   }
 

@@ -279,7 +279,7 @@ class PartitionLogTest {
       log.alter(new LogSettings(MIB, SEGMENT_MILLIS, LogSettings.UNLIMITED, 250_000));
       assertThat(log.retentionStart(now)).isEqualTo(2);
       log.alter(new LogSettings(MIB, SEGMENT_MILLIS, LogSettings.UNLIMITED, 0));
-      assertThat(log.retentionStart(now)).as("never the active one").isEqualTo(4);
+      assertThat(log.retentionStart(now)).as("the active one too").isEqualTo(5);
     }
   }
 

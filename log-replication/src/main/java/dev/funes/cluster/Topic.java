@@ -46,4 +46,9 @@ public record Topic(String name, long topicId, int partitionCount, LogSettings s
   public boolean hasPartition(int number) {
     return number >= 0 && number < partitionCount;
   }
+
+  /** The settings that leaders give the partitions. */
+  public LogSettings partitionSettings() {
+    return settings.cappedByRetention();
+  }
 }

@@ -194,7 +194,7 @@ final class Applier implements AutoCloseable {
       return new UnknownPartition();
     }
     if (startOffset > log.logStartOffset() && startOffset <= log.endOffset()) {
-      log.trimBefore(startOffset);
+      partitions.trim(log, startOffset);
     }
     return new Done();
   }

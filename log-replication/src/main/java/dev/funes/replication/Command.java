@@ -61,7 +61,7 @@ public sealed interface Command permits Command.OfPartition, Command.ExpireProdu
   /** Removes a partition of a deleted topic. */
   record DropPartition(PartitionId partition) implements OfPartition {}
 
-  /** Moves the log start offset up, by whole segments. */
+  /** Moves the log start offset forward. An offset beyond the end changes nothing. */
   record TrimBefore(PartitionId partition, long startOffset) implements OfPartition {}
 
   /** Forgets the producers that were last heard of before this time. */

@@ -143,7 +143,7 @@ public final class DataGroup {
         return CompletableFuture.completedFuture(new Busy(Batcher.BUSY_RETRY_MILLIS));
       }
       // Its outcome is that of the append behind it.
-      var _ = propose(new PutPartition(partition, topic.name(), topic.settings()));
+      var _ = propose(new PutPartition(partition, topic.name(), topic.partitionSettings()));
       return propose(append);
     }
   }
@@ -154,7 +154,7 @@ public final class DataGroup {
       Topic topic = views.get().topic(partition.topicId());
       return topic == null
           ? null
-          : propose(new PutPartition(partition, topic.name(), topic.settings()));
+          : propose(new PutPartition(partition, topic.name(), topic.partitionSettings()));
     }
   }
 

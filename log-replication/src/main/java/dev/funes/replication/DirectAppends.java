@@ -8,6 +8,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.Command.Append;
 import dev.funes.replication.Command.DirectAppend;
 import dev.funes.replication.Command.OfPartition;
+import dev.funes.replication.Command.TrimBefore;
 import dev.funes.replication.Partitions.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -180,10 +181,10 @@ final class DirectAppends implements Proposals {
     }
   }
 
-  private static Map<PartitionId, Share> shares(Entry entry) {
+  private Map<PartitionId, Share> shares(Entry entry) {
     Map<PartitionId, Share> shares = new HashMap<>();
     for (Command command : entry.commands()) {
-      if (command instanceof OfPartition ofPartition) {
+      if (command instanceof OfPartition ofPartition && !keepsLastSegment(ofPartition)) {
         Share share = shares.computeIfAbsent(ofPartition.partition(), _ -> new Share());
         if (command instanceof Append(_, ByteBuffer batch, long expected)
             && expected == Append.ANY_OFFSET) {
@@ -194,6 +195,15 @@ final class DirectAppends implements Proposals {
       }
     }
     return shares;
+  }
+
+  /** Whether this is a trim below the end, which does not change where the next batch goes. */
+  private boolean keepsLastSegment(OfPartition command) {
+    if (!(command instanceof TrimBefore(PartitionId id, long startOffset))) {
+      return false;
+    }
+    Partition partition = partitions.apply(id);
+    return partition != null && startOffset < partition.log().endOffset();
   }
 
   /** Where nothing is under way, the partition says itself where it ends. */

@@ -24,7 +24,7 @@ final class Expiry {
 
   // Producers and stored offsets are read from the disk, so they are looked at less often.
   private static final int PRODUCER_ROUNDS_PER_LIFE = 20;
-  private static final int OFFSETS_EVERY_ROUNDS = 20;
+  private static final long OFFSETS_EVERY_MILLIS = 10 * 60_000;
 
   private final DataGroup group;
   private final Supplier<ClusterView> views;
@@ -33,7 +33,7 @@ final class Expiry {
   private final GroupExpiry groups;
   private long producersLookedAtMillis;
   private long topicsLookedAt = -1;
-  private int round;
+  private long offsetsLookedAtMillis;
 
   Expiry(DataGroup group, Supplier<ClusterView> views, InstantSource clock, ReplicaLimits limits) {
     this.group = group;
@@ -88,10 +88,12 @@ final class Expiry {
       return;
     }
     ClusterView view = views.get();
-    if (view.version() == topicsLookedAt && ++round % OFFSETS_EVERY_ROUNDS != 0) {
+    if (view.version() == topicsLookedAt
+        && clock.millis() - offsetsLookedAtMillis < OFFSETS_EVERY_MILLIS) {
       return;
     }
     topicsLookedAt = view.version();
+    offsetsLookedAtMillis = clock.millis();
     KeyedState state = group.state();
     for (String consumerGroup : state.groups()) {
       List<PartitionId> orphans =

@@ -67,6 +67,7 @@ final class Partitions implements AutoCloseable {
 
   private volatile long foundUpTo = Long.MAX_VALUE;
   private long droppedBytes; // apply thread only
+  private boolean trimmedSegments; // since the last capture; apply thread only
   // Held by whoever forces, moves or deletes files, so that none does it to a closed log.
   private final ReentrantLock filesLock = new ReentrantLock();
 
@@ -160,14 +161,21 @@ final class Partitions implements AutoCloseable {
     return true;
   }
 
+  /** Apply thread: moves the start of one of the logs forward. */
+  void trim(PartitionLog log, long startOffset) throws IOException {
+    int segments = log.segmentCount();
+    log.trimBefore(startOffset);
+    trimmedSegments |= log.segmentCount() < segments;
+  }
+
   /** The Raft log that was found at the start ends there: behind it, nobody asks for old files. */
   void foundUpTo(long lastIndex) {
     foundUpTo = lastIndex;
   }
 
-  /** Whether files of dropped partitions wait for a checkpoint that does not list them. */
+  /** Apply thread: whether dropped partitions or segments wait for a checkpoint to be deleted. */
   boolean hasDropped() {
-    return !dropped.isEmpty();
+    return trimmedSegments || !dropped.isEmpty();
   }
 
   /** Apply thread: the size of what was dropped since the last {@link #capture}. */
@@ -199,6 +207,7 @@ final class Partitions implements AutoCloseable {
   /** Apply thread: what is there now. */
   List<Captured> capture() {
     droppedBytes = 0;
+    trimmedSegments = false;
     List<Captured> captured = new ArrayList<>(live.size());
     for (Partition partition : live.values()) {
       captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));

@@ -96,7 +96,7 @@ final class Reconciler {
   private boolean isAsWished(ClusterView view, PartitionId id) {
     PartitionLog log = group.log(id);
     Topic topic = view.topic(id.topicId());
-    return log != null && topic != null && log.settings().equals(topic.settings());
+    return log != null && topic != null && log.settings().equals(topic.partitionSettings());
   }
 
   private void askForTopics() {

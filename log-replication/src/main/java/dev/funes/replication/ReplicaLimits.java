@@ -55,7 +55,7 @@ public record ReplicaLimits(
           5 * 60_000,
           60 * 60_000,
           1L << 30,
-          30_000,
+          1_000,
           7L * 24 * 60 * 60_000,
           20_000,
           DISK_RESERVE_DEFAULT,

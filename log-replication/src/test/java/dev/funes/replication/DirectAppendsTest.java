@@ -265,6 +265,20 @@ class DirectAppendsTest {
     }
   }
 
+  @Test
+  void aTrimBelowTheEndDoesNotInterruptDirectAppends() throws IOException {
+    putOnTheLeader();
+    submit(new Command.Append(id(0), TestCommands.batch("a", "b")));
+    applyOnTheLeader();
+
+    submit(new Command.TrimBefore(id(0), 1));
+    submit(new Command.Append(id(0), TestCommands.batch("c")));
+    applyAllOnTheLeader();
+
+    assertThat(directEntries).isEqualTo(2);
+    assertThat(StateHarness.values(leader.log(id(0)))).containsExactly("b", "c");
+  }
+
   private void putOnTheLeader() throws IOException {
     expected.put(id(0), new ArrayList<>());
     submit(new Command.PutPartition(id(0), "orders", TestCommands.SMALL));

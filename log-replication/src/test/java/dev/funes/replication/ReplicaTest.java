@@ -82,7 +82,7 @@ class ReplicaTest {
           trio,
           replica -> {
             PartitionLog log = replica.log(id);
-            return log != null && log.settings().equals(altered);
+            return log != null && log.settings().equals(altered.cappedByRetention());
           });
 
       // Its record was written with time 0 and is long past retention.

@@ -31,13 +31,17 @@ final class SettingOptions {
       names = "--segment-bytes",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
-      description = "How large a segment file is, from 1MiB to 1GiB. Default: 256MiB.")
+      description =
+          "How large a segment file is, from 1MiB to 1GiB; capped at a quarter of --retention-bytes."
+              + " Default: 256MiB.")
   private @Nullable Long segmentBytes;
 
   @Option(
       names = "--segment-age",
       paramLabel = "DURATION",
-      description = "When a segment ends although it is not full. Default: 7d.")
+      description =
+          "When a segment ends although it is not full; capped at a tenth of --retention."
+              + " Default: 7d.")
   private @Nullable String segmentAge;
 
   /** What was given; the rest is left to the cluster. */
