@@ -86,6 +86,14 @@ class OutputFailureTest {
     assertThat(cli().run("consume", "t", "-g", "full", "-e").lines()).containsExactly("a", "b");
   }
 
+  @Test
+  void aLostReportSaysThatTheRecordsWereWritten() throws IOException {
+    cli().run("topic", "create", "reported").succeeded();
+
+    runIntoFullDevice("produce reported a b --report json")
+        .failedWith(1, "; 2 records were written");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "offsets export g, offsets.json",

@@ -1,5 +1,6 @@
 package dev.funes.cli.consume;
 
+import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
@@ -116,6 +117,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
+      converter = Arguments.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
       description = "json, raw for the values alone, or a format string; see below.")

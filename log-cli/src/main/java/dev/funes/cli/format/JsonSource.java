@@ -2,8 +2,8 @@ package dev.funes.cli.format;
 
 import static dev.funes.cli.format.JsonRecordFormat.BASE64_SUFFIX;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import dev.funes.record.Header;
@@ -24,7 +24,7 @@ public final class JsonSource implements RecordSource {
 
   /** Reads objects from the input, usually one a line. */
   public JsonSource(InputStream in) throws IOException {
-    json = new JsonFactory().createParser(in);
+    json = JsonInput.open(in);
   }
 
   @Override
@@ -36,13 +36,11 @@ public final class JsonSource implements RecordSource {
       }
       line = json.currentTokenLocation().getLineNr();
       if (token != JsonToken.START_OBJECT) {
-        throw bad("expected a JSON object with fields such as key and value");
+        throw bad(JsonInput.notAnObject(json, "fields such as key and value"));
       }
       return record();
-    } catch (StreamReadException e) {
-      throw new BadInputException(
-          Math.max(line, json.currentLocation().getLineNr()),
-          "not JSON: " + e.getOriginalMessage().lines().findFirst().orElse(""));
+    } catch (JsonProcessingException e) {
+      throw JsonInput.explain(e, json, line);
     }
   }
 
@@ -103,7 +101,7 @@ public final class JsonSource implements RecordSource {
   private byte @Nullable [] text(String name) throws IOException {
     return switch (json.currentToken()) {
       case VALUE_NULL -> null;
-      case VALUE_STRING -> json.getText().getBytes(StandardCharsets.UTF_8);
+      case VALUE_STRING -> string(name).getBytes(StandardCharsets.UTF_8);
       default ->
           throw bad(
               "\"%s\" must be a string or null; for bytes use \"%s\""
@@ -111,11 +109,25 @@ public final class JsonSource implements RecordSource {
     };
   }
 
+  /** Encoding would silently turn half a surrogate pair into a question mark. */
+  private String string(String name) throws IOException {
+    String text = json.getText();
+    for (int at = 0; at < text.length(); ) {
+      int c = text.codePointAt(at);
+      if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
+        throw bad(
+            "\"%s\" has the unpaired surrogate U+%04X, which UTF-8 cannot hold".formatted(name, c));
+      }
+      at += Character.charCount(c);
+    }
+    return text;
+  }
+
   private byte[] binary(String name) throws IOException {
     if (json.currentToken() == JsonToken.VALUE_STRING) {
       try {
         return json.getBinaryValue();
-      } catch (StreamReadException e) {
+      } catch (StreamReadException | IllegalArgumentException e) {
         // The same message as for a value that is no string at all.
       }
     }
@@ -142,7 +154,7 @@ public final class JsonSource implements RecordSource {
         json.nextToken();
         switch (name) {
           case "name" ->
-              headerName = json.currentToken() == JsonToken.VALUE_STRING ? json.getText() : null;
+              headerName = json.currentToken() == JsonToken.VALUE_STRING ? string(name) : null;
           case "value" -> value = text(name);
           case "value" + BASE64_SUFFIX -> value = binary(name);
           default -> throw bad("unknown field \"" + name + "\" in a header");

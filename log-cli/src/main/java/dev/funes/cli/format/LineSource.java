@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record a line. Lines are bytes up to a newline, without it; a carriage return belongs to the
- * line; the last line needs no newline. With a separator, what stands before its first occurrence
- * is the key, and the rest is the value; a line without one is a value without a key.
+ * One record a line. Lines are bytes up to a newline, without it; {@link LineEnds} decides about a
+ * carriage return before it; the last line needs no newline. With a separator, what stands before
+ * its first occurrence is the key, and the rest is the value; a line without one is a value without
+ * a key.
  */
 public final class LineSource implements RecordSource {
   /** A longer line cannot be a record anywhere: it is what a batch may be at most. */
@@ -19,6 +20,7 @@ public final class LineSource implements RecordSource {
 
   private final InputStream in;
   private final byte @Nullable [] keySeparator;
+  private final LineEnds lineEnds;
   private byte[] buffer = new byte[BUFFER_BYTES];
   private int from;
   private int to;
@@ -26,11 +28,12 @@ public final class LineSource implements RecordSource {
   private long lineNumber;
 
   /** Reads lines from the input; the separator is null when lines have no key. */
-  public LineSource(InputStream in, byte @Nullable [] keySeparator) {
+  public LineSource(InputStream in, byte @Nullable [] keySeparator, LineEnds lineEnds) {
     if (keySeparator != null && keySeparator.length == 0) {
       throw new IllegalArgumentException("the key separator is empty");
     }
     this.in = in;
+    this.lineEnds = lineEnds;
     this.keySeparator = keySeparator;
   }
 
@@ -40,7 +43,11 @@ public final class LineSource implements RecordSource {
     while (true) {
       int newline = indexOfNewline(searched);
       if (newline >= 0) {
-        InputRecord record = record(from, newline);
+        boolean dropsCr =
+            newline > from
+                && buffer[newline - 1] == '\r'
+                && !lineEnds.keepsCarriageReturn(lineNumber + 1);
+        InputRecord record = record(from, dropsCr ? newline - 1 : newline);
         from = newline + 1;
         return record;
       }

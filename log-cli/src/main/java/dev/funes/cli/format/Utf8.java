@@ -7,11 +7,11 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /** Tells bytes that are text from bytes that are not. */
-final class Utf8 {
+public final class Utf8 {
   private Utf8() {}
 
   /** True when the bytes are well-formed UTF-8, so that decoding and encoding gives them back. */
-  static boolean isValid(byte[] bytes) {
+  public static boolean isValid(byte[] bytes) {
     for (byte b : bytes) {
       if (b < 0) {
         return decodes(bytes);

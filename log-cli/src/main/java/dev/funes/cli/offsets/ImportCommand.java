@@ -5,6 +5,7 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.format.BadInputException;
@@ -13,10 +14,8 @@ import dev.funes.client.Admin;
 import dev.funes.client.OffsetCause;
 import dev.funes.client.OffsetTarget;
 import dev.funes.client.ResetResult;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -87,8 +86,8 @@ final class ImportCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.USAGE, "name the FILE, or pipe it in");
     }
     String name = fromStdin ? "standard input" : file;
-    try (InputStream in = fromStdin ? streams.in() : Files.newInputStream(TypedBytes.path(file))) {
-      List<OffsetTarget> targets = OffsetLines.read(new BufferedInputStream(in));
+    try (InputStream in = fromStdin ? streams.in() : InputFiles.open(TypedBytes.path(file))) {
+      List<OffsetTarget> targets = OffsetLines.read(in);
       if (targets.isEmpty()) {
         throw new CommandFailure(ExitCode.USAGE, name + " has no offsets in it");
       }

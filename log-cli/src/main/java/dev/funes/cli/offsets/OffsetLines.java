@@ -1,13 +1,11 @@
 package dev.funes.cli.offsets;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamReadException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.JsonInput;
 import dev.funes.client.OffsetTarget;
 import dev.funes.client.TopicPartition;
 import java.io.IOException;
@@ -49,9 +47,8 @@ final class OffsetLines {
    * @throws BadInputException naming the line and the field
    */
   static List<OffsetTarget> read(InputStream in) throws IOException {
-    JsonFactory strict =
-        JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
-    try (JsonParser json = strict.createParser(in)) {
+    try (JsonParser json = JsonInput.open(in)) {
+      json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       return new OffsetLines(json).all();
     }
   }
@@ -63,7 +60,7 @@ final class OffsetLines {
       while (json.nextToken() != null) {
         line = json.currentTokenLocation().getLineNr();
         if (json.currentToken() != JsonToken.START_OBJECT) {
-          throw bad("expected a JSON object with topic, partition and offset");
+          throw bad(JsonInput.notAnObject(json, "topic, partition and offset"));
         }
         OffsetTarget target = target();
         if (!seen.add(target.partition())) {
@@ -71,12 +68,8 @@ final class OffsetLines {
         }
         targets.add(target);
       }
-    } catch (JsonEOFException e) {
-      throw bad("not JSON: it ends in the middle");
-    } catch (StreamReadException e) {
-      throw new BadInputException(
-          Math.max(line, json.currentLocation().getLineNr()),
-          "not JSON: " + e.getOriginalMessage().lines().findFirst().orElse(""));
+    } catch (JsonProcessingException e) {
+      throw JsonInput.explain(e, json, line);
     }
     return targets;
   }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Table;
+import dev.funes.cli.format.BadInputException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -29,9 +31,9 @@ record Earlier(String file, Figures figures) {
    */
   static Earlier read(Path file, String scenario) throws IOException {
     Figures figures;
-    try {
-      figures = Figures.parse(Files.readString(file));
-    } catch (JsonProcessingException e) {
+    try (InputStream in = InputFiles.open(file)) {
+      figures = Figures.parse(in);
+    } catch (JsonProcessingException | BadInputException e) {
       throw new CommandFailure(
           ExitCode.USAGE, "--compare: %s is not what -f json prints".formatted(file), null, e);
     }

@@ -1,10 +1,13 @@
 package dev.funes.cli.perf;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.funes.cli.format.JsonInput;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,12 +35,17 @@ record Figures(
 
   /** Reads the JSON of a result. */
   static Figures parse(String text) throws IOException {
+    return parse(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Reads the JSON of a result from a file's content. */
+  static Figures parse(InputStream in) throws IOException {
     Map<String, Double> numbers = new LinkedHashMap<>();
     Map<String, String> settings = new LinkedHashMap<>();
     Map<String, String> words = new LinkedHashMap<>();
-    try (JsonParser json = new JsonFactory().createParser(text)) {
+    try (JsonParser json = JsonInput.open(in)) {
       for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-        if (!token.isScalarValue()) {
+        if (!token.isScalarValue() || json.getParsingContext().inRoot()) {
           continue;
         }
         String name = name(json.getParsingContext().pathAsPointer());

@@ -2,15 +2,20 @@ package dev.funes.cli.perf;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.InputFiles;
+import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.InputRecord;
+import dev.funes.cli.format.RecordSource;
 import dev.funes.cli.format.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
-/** A file whose lines are values. */
+/** A file whose lines are values, read as {@code produce} reads them. */
 final class PayloadFile {
   /** All of it is held in memory, so that reading costs the run nothing. */
   private static final long BYTES_MAX = 128L << 20;
@@ -18,27 +23,31 @@ final class PayloadFile {
   private PayloadFile() {}
 
   /** The lines as bytes, without their newlines. */
-  static List<byte[]> lines(Path file) throws IOException {
-    if (Files.size(file) > BYTES_MAX) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--payload-file: %s is larger than %s".formatted(file, Sizes.print(BYTES_MAX)));
-    }
-    byte[] bytes = Files.readAllBytes(file);
+  static List<byte[]> lines(Path file, TextOptions text) throws IOException {
+    requireFits(file, Files.size(file));
     List<byte[]> lines = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i < bytes.length; i++) {
-      if (bytes[i] == '\n') {
-        lines.add(Arrays.copyOfRange(bytes, start, i));
-        start = i + 1;
+    try (RecordSource source = text.lines(InputFiles.open(file), null)) {
+      long bytes = 0;
+      for (InputRecord line = source.next(); line != null; line = source.next()) {
+        byte[] value = Objects.requireNonNull(line.value());
+        requireFits(file, bytes + value.length); // A pipe has no size to check beforehand.
+        bytes += value.length + 1;
+        lines.add(value);
       }
-    }
-    if (start < bytes.length) {
-      lines.add(Arrays.copyOfRange(bytes, start, bytes.length));
+    } catch (BadInputException e) {
+      throw InputFiles.badLine(file.toString(), e);
     }
     if (lines.isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--payload-file: %s is empty".formatted(file));
     }
     return lines;
+  }
+
+  private static void requireFits(Path file, long bytes) {
+    if (bytes > BYTES_MAX) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--payload-file: %s is larger than %s".formatted(file, Sizes.print(BYTES_MAX)));
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.funes.cli.perf;
 
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.SizeConverter;
+import dev.funes.cli.console.TextOptions;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.record.Compression;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -41,6 +43,8 @@ final class RecordOptions {
       paramLabel = "FILE",
       description = "Send the lines of this file, over and over, in place of random bytes.")
   private @Nullable Path payloadFile;
+
+  @Mixin private TextOptions text;
 
   @Option(
       names = "--seed",
@@ -80,6 +84,10 @@ final class RecordOptions {
 
   /** Refuses what makes no sense before anything is asked of the cluster. */
   void check() {
+    text.check();
+    require(
+        payloadFile != null || !(text.isRaw() || text.isCrlf()),
+        "--raw and --crlf are for --payload-file");
     require(payloadFile == null || recordBytes == null, "--payload-file decides the --record-size");
     long size = recordBytes();
     require(
@@ -124,7 +132,7 @@ final class RecordOptions {
   Payload.Source payload() throws IOException {
     return payloadFile == null
         ? Payload.random(seed, (int) recordBytes())
-        : Payload.repeated(PayloadFile.lines(payloadFile));
+        : Payload.repeated(PayloadFile.lines(payloadFile, text));
   }
 
   byte[][] keys() {

@@ -48,6 +48,11 @@ final class Acknowledgements {
     return records;
   }
 
+  /** The count as a clause for an error message. */
+  synchronized String written() {
+    return records == 1 ? "1 record was written" : records + " records were written";
+  }
+
   /** Keys and values. */
   synchronized long bytes() {
     return bytes;

@@ -72,8 +72,8 @@ final class AtomicDelivery {
     } catch (BadInputException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "%s %d: %s".formatted(unit, e.lineNumber(), e.getMessage()),
-          "nothing was written",
+          "%s %d: %s; nothing was written".formatted(unit, e.lineNumber(), e.getMessage()),
+          null,
           e);
     }
     if (!state.compareAndSet(State.READING, State.APPENDING)) {
@@ -100,10 +100,9 @@ final class AtomicDelivery {
       if (bytes > Producer.ATOMIC_BYTES_MAX) {
         throw new CommandFailure(
             ExitCode.FAILED,
-            "%s %d: the input does not fit into one batch of %d bytes"
+            "%s %d: the input does not fit into one batch of %d bytes; nothing was written"
                 .formatted(unit, record.lineNumber(), Producer.ATOMIC_BYTES_MAX),
-            "nothing was written; without --atomic and --expect-offset the input may be of any"
-                + " size",
+            "without --atomic and --expect-offset the input may be of any size",
             null);
       }
     }

@@ -39,7 +39,7 @@ final class Delivery {
   private boolean stopped;
   private long sentRecords;
   private long lastLine;
-  private @Nullable BadInputException badInput;
+  private @Nullable IOException inputFailure;
 
   Delivery(Producer producer, Outgoing outgoing, Report report, OffsetReport offsets) {
     this.producer = producer;
@@ -50,16 +50,16 @@ final class Delivery {
   }
 
   /** Sends until the source ends, a record fails, or somebody interrupts. */
-  void sendAll(RecordSource source) throws IOException {
+  void sendAll(RecordSource source) {
     try {
       InputRecord record = source.next();
       while (record != null && acknowledgements.firstFailure() == null && send(record)) {
         report.progress(acknowledgements);
         record = source.next();
       }
-    } catch (BadInputException e) {
+    } catch (IOException e) {
       // What stood before it is delivered all the same.
-      badInput = e;
+      inputFailure = e;
     }
   }
 
@@ -121,24 +121,44 @@ final class Delivery {
     return false;
   }
 
+  /** How many records were acknowledged, as a clause for an error message. */
+  String written() {
+    return acknowledgements.written();
+  }
+
   /** Why not everything was delivered; null when it was. The unit is what the input is made of. */
   @Nullable CommandFailure failure(String unit) {
     Acknowledgements.Failed failed = acknowledgements.firstFailure();
     if (failed != null) {
       CommandFailure cause = Failures.explain(failed.cause());
+      long unconfirmed = sentRecords - acknowledgements.records();
       return new CommandFailure(
           cause.exitCode(),
-          "%s %d: %s".formatted(unit, failed.lineNumber(), cause.getMessage()),
-          acknowledgements.records() + " records were acknowledged before",
+          "%s %d: %s; %s, and %d not acknowledged, up to %s %d"
+              .formatted(
+                  unit,
+                  failed.lineNumber(),
+                  cause.getMessage(),
+                  written(),
+                  unconfirmed,
+                  unit,
+                  lastLine),
+          cause.hint(),
           failed.cause());
     }
-    BadInputException bad = badInput;
-    if (bad != null) {
+    if (inputFailure instanceof BadInputException bad) {
       return new CommandFailure(
           ExitCode.USAGE,
-          "%s %d: %s".formatted(unit, bad.lineNumber(), bad.getMessage()),
-          "the " + acknowledgements.records() + " records before it were written",
+          "%s %d: %s; %s".formatted(unit, bad.lineNumber(), bad.getMessage(), written()),
+          null,
           bad);
+    }
+    if (inputFailure != null) {
+      return new CommandFailure(
+          ExitCode.FAILED,
+          "cannot read the input: %s; %s".formatted(inputFailure.getMessage(), written()),
+          null,
+          inputFailure);
     }
     return null;
   }

@@ -112,7 +112,7 @@ final class OffsetReport {
         sink.flush();
       }
     } catch (IOException e) {
-      broken = true; // Nobody reads it any more; the records are written all the same.
+      broken = true; // The records are still written; the command checks the output at the end.
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.cli.produce;
 
+import java.util.ArrayList;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
@@ -9,22 +10,14 @@ import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.Topics;
-import dev.funes.cli.format.Escapes;
-import dev.funes.cli.format.JsonSource;
-import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.RecordSource;
-import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.TopicInfo;
 import dev.funes.record.Compression;
 import dev.funes.record.Header;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -50,6 +43,8 @@ import picocli.CommandLine.Spec;
       "  funes produce greetings hello 'hello again'",
       "  printf 'anna:1\\nbert:2\\n' | funes produce visits -K :",
       "  funes produce events --file events.tsv -K '\\t' --compression zstd",
+      "  funes produce images -k logo --whole --file logo.png   # one record, byte for byte",
+      "  funes produce users -k anna -Z ''                      # a tombstone",
       "  funes produce orders -H source=shop -H version=2 '{\"total\": 12}'",
       "  funes consume orders -e -f json | funes produce copy -f json",
       "  funes produce orders --report json < orders.txt        # where each line came to lie",
@@ -58,17 +53,6 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
-
-  /** How the input is to be read. */
-  enum InputFormat {
-    LINES,
-    JSON;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
 
   /** In which form to tell where the records have come to lie. */
   enum ReportFormat {
@@ -100,21 +84,7 @@ public final class ProduceCommand implements Callable<Integer> {
       description = "Values to write. Without any, records are read.")
   private List<String> values = new ArrayList<>();
 
-  @Option(
-      names = "--file",
-      paramLabel = "FILE",
-      converter = Arguments.AnyBytes.class,
-      description = "Read records from this file, or - for standard input.")
-  private @Nullable String file;
-
-  @Option(
-      names = {"-K", "--key-separator"},
-      paramLabel = "SEP",
-      converter = Arguments.AnyBytes.class,
-      description =
-          "What stands before the first SEP is the key; \\t is a tab. A line without SEP has no"
-              + " key.")
-  private @Nullable String keySeparator;
+  @Mixin private InputOptions input;
 
   @Option(
       names = {"-p", "--partition"},
@@ -128,15 +98,6 @@ public final class ProduceCommand implements Callable<Integer> {
       defaultValue = "lz4",
       description = "none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
   private String compression;
-
-  @Option(
-      names = {"-f", "--format"},
-      paramLabel = "FORMAT",
-      defaultValue = "lines",
-      description =
-          "How the input is read: lines, or json, which takes what consume -f json prints, with"
-              + " partitions and timestamps. Default: ${DEFAULT-VALUE}.")
-  private InputFormat format;
 
   @Option(
       names = "--atomic",
@@ -171,7 +132,7 @@ public final class ProduceCommand implements Callable<Integer> {
     requireSense();
     List<Header> recordHeaders = headers.parse(spec.commandLine());
     Compression codec = Compression.ofName(compression);
-    try (RecordSource source = source()) {
+    try (RecordSource source = input.open(values, streams.in())) {
       TopicInfo info;
       try (Admin admin = connection.admin()) {
         info = Topics.find(admin, topic);
@@ -179,7 +140,7 @@ public final class ProduceCommand implements Callable<Integer> {
       if (partition != null) {
         Topics.requirePartition(topic, info.partitionCount(), partition);
       }
-      if (readsTerminal()) {
+      if (input.isTypedLines(values)) {
         say("type records, one a line; Ctrl-D ends");
       }
       Outgoing outgoing = new Outgoing(info, partition, recordHeaders);
@@ -192,7 +153,7 @@ public final class ProduceCommand implements Callable<Integer> {
                   .build());
       OffsetReport offsets =
           reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
-      Report report = new Report(topic, file, spec.commandLine().getErr());
+      Report report = new Report(topic, input.file(), spec.commandLine().getErr());
       try (TroubleWatch watch =
           new TroubleWatch(
               () -> producer.trouble().map(why -> String.valueOf(why.getMessage())),
@@ -233,10 +194,11 @@ public final class ProduceCommand implements Callable<Integer> {
         return Interruption.EXIT_CODE;
       }
     }
-    CommandFailure failure = delivery.failure(unit());
+    CommandFailure failure = delivery.failure(input.unit(values));
     if (failure != null) {
       throw failure;
     }
+    requireReport(delivery.written());
     return ExitCode.OK;
   }
 
@@ -248,7 +210,7 @@ public final class ProduceCommand implements Callable<Integer> {
       OffsetReport offsets)
       throws IOException {
     AtomicDelivery delivery =
-        new AtomicDelivery(producer, outgoing, expectedOffset, unit(), offsets);
+        new AtomicDelivery(producer, outgoing, expectedOffset, input.unit(values), offsets);
     try (producer;
         Interruption _ =
             Interruption.listenUntil(
@@ -262,41 +224,18 @@ public final class ProduceCommand implements Callable<Integer> {
       Acknowledgements done = delivery.deliver(source);
       offsets.close();
       report.done(done, done.records());
+      requireReport(done.written());
     }
     return ExitCode.OK;
   }
 
-  private String unit() {
-    return values.isEmpty() ? "line" : "value";
-  }
-
-  private RecordSource source() throws IOException {
-    if (!values.isEmpty() && file != null) {
-      throw new ParameterException(spec.commandLine(), "give values or --file, not both");
+  /** Without the count, a script would take the failure for a reason to produce again. */
+  private void requireReport(String written) {
+    try {
+      streams.out().check();
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, e.getMessage() + "; " + written, null, e);
     }
-    if (format == InputFormat.JSON && keySeparator != null) {
-      throw new ParameterException(spec.commandLine(), "-K is for lines; JSON has its own key");
-    }
-    byte[] separator = keySeparator == null ? null : Escapes.parse(keySeparator);
-    if (!values.isEmpty()) {
-      if (format == InputFormat.JSON) {
-        byte[] all = TypedBytes.encode(String.join("\n", values));
-        return new JsonSource(new ByteArrayInputStream(all));
-      }
-      return new ValueSource(values, separator);
-    }
-    InputStream in =
-        file == null || file.equals("-")
-            ? streams.in()
-            : Files.newInputStream(TypedBytes.path(file));
-    return switch (format) {
-      case LINES -> new LineSource(in, separator);
-      case JSON -> new JsonSource(in);
-    };
-  }
-
-  private boolean readsTerminal() {
-    return values.isEmpty() && file == null && Terminal.onStandardInput();
   }
 
   private void say(String words) {

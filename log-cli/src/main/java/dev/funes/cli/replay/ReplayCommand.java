@@ -1,5 +1,7 @@
 package dev.funes.cli.replay;
 
+import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -125,6 +127,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
+      converter = Arguments.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
       description = "json, raw for the values alone, or a format string, as for consume.")
@@ -158,6 +161,7 @@ public final class ReplayCommand implements Callable<Integer> {
     @Option(
         names = "--exec",
         paramLabel = "CMD",
+        converter = Arguments.AnyBytes.class,
         description =
             "Run this for each record, with the value on its standard input and FUNES_TOPIC,"
                 + " FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_TIMESTAMP set. When it"
@@ -270,7 +274,7 @@ public final class ReplayCommand implements Callable<Integer> {
           throw e;
         }
       } catch (IOException e) {
-        if (isBrokenPipe(e)) {
+        if (CheckedOutput.isClosedPipe(e)) {
           return ExitCode.OK; // whoever read the output has enough
         }
         throw e;
@@ -330,10 +334,5 @@ public final class ReplayCommand implements Callable<Integer> {
     return rest.from().offsets().entrySet().stream()
         .mapToLong(each -> each.getValue() - range.from().offset(each.getKey()))
         .sum();
-  }
-
-  private static boolean isBrokenPipe(IOException failure) {
-    String message = failure.getMessage();
-    return message != null && message.contains("Broken pipe");
   }
 }

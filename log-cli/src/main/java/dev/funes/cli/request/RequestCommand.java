@@ -5,10 +5,13 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.HeaderOptions;
+import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.TextOptions;
 import dev.funes.cli.console.Topics;
+import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.cli.format.TypedBytes;
@@ -66,6 +69,7 @@ public final class RequestCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private HeaderOptions headers;
+  @Mixin private TextOptions text;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic of the requests.")
   private String topic;
@@ -107,6 +111,7 @@ public final class RequestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    text.check();
     RecordFormat recordFormat = format == null ? null : RecordFormat.parse(format);
     if (awaited != null && (body != null || key != null || !headers.isEmpty())) {
       throw new ParameterException(
@@ -136,14 +141,7 @@ public final class RequestCommand implements Callable<Integer> {
 
   private CompletableFuture<Reply> send(Requester requester, String id, Duration timeout)
       throws IOException {
-    if (body == null && Terminal.onStandardInput()) {
-      say("type the request; Ctrl-D ends");
-    }
-    // One byte more than fits anywhere: the client says what is wrong with it.
-    byte[] value =
-        body == null
-            ? streams.in().readNBytes(Producer.ATOMIC_BYTES_MAX + 1)
-            : TypedBytes.encode(body);
+    byte[] value = body == null ? readBody() : TypedBytes.encode(body);
     List<Header> all = new ArrayList<>(headers.parse(spec.commandLine()));
     for (Header header : all) {
       if (OURS.contains(header.name())) {
@@ -154,6 +152,18 @@ public final class RequestCommand implements Callable<Integer> {
     all.add(new Header(RequestHeaders.CORRELATION_ID, id.getBytes(StandardCharsets.UTF_8)));
     byte[] keyBytes = key == null ? null : TypedBytes.encode(key);
     return requester.request(topic, keyBytes, value, all, timeout);
+  }
+
+  private byte[] readBody() throws IOException {
+    if (Terminal.onStandardInput()) {
+      say("type the request; Ctrl-D ends");
+    }
+    try {
+      // The client rejects a value that is over the limit.
+      return text.value(streams.in(), Producer.ATOMIC_BYTES_MAX);
+    } catch (BadInputException e) {
+      throw InputFiles.badLine("standard input", e);
+    }
   }
 
   private int print(Reply reply, @Nullable RecordFormat recordFormat) throws IOException {

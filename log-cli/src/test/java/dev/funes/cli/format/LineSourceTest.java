@@ -24,7 +24,7 @@ class LineSourceTest {
 
   private static List<String> lines(InputStream in) throws IOException {
     List<String> lines = new ArrayList<>();
-    try (LineSource source = new LineSource(in, null)) {
+    try (LineSource source = new LineSource(in, null, LineEnds.KEEP_CR)) {
       for (InputRecord record = source.next(); record != null; record = source.next()) {
         lines.add(new String(record.value() == null ? new byte[0] : record.value(), ISO_8859_1));
         assertThat(record.lineNumber()).isEqualTo(lines.size());
@@ -74,7 +74,7 @@ class LineSourceTest {
     byte[] tooLong = new byte[LineSource.LINE_BYTES_MAX * 2];
     Arrays.fill(tooLong, (byte) 'x');
     tooLong[1] = '\n';
-    LineSource source = new LineSource(new ByteArrayInputStream(tooLong), null);
+    LineSource source = new LineSource(new ByteArrayInputStream(tooLong), null, LineEnds.KEEP_CR);
     assertThat(source.next()).isNotNull();
 
     assertThatThrownBy(source::next)
@@ -101,7 +101,9 @@ class LineSourceTest {
       String line, String separator, @Nullable String key, String value) throws IOException {
     LineSource source =
         new LineSource(
-            new ByteArrayInputStream(line.concat("\n").getBytes(ISO_8859_1)), bytes(separator));
+            new ByteArrayInputStream(line.concat("\n").getBytes(ISO_8859_1)),
+            bytes(separator),
+            LineEnds.KEEP_CR);
 
     InputRecord record = Objects.requireNonNull(source.next());
 
@@ -111,7 +113,8 @@ class LineSourceTest {
 
   @Test
   void refusesAnEmptySeparator() {
-    assertThatThrownBy(() -> new LineSource(InputStream.nullInputStream(), new byte[0]))
+    assertThatThrownBy(
+            () -> new LineSource(InputStream.nullInputStream(), new byte[0], LineEnds.KEEP_CR))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("separator");
   }

@@ -7,6 +7,7 @@ import dev.funes.cli.console.CommandFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,21 @@ class EarlierTest {
 
   private Path file(String text) throws IOException {
     return Files.writeString(directory.resolve("earlier.json"), text);
+  }
+
+  @Test
+  void aWindowsFileGivesTheSameFigures() throws IOException {
+    Path windows =
+        Files.writeString(
+            directory.resolve("windows.json"), "\uFEFF" + EARLIER, StandardCharsets.UTF_16LE);
+
+    assertThat(Earlier.read(windows, "produce").figures()).isEqualTo(Figures.parse(EARLIER));
+  }
+
+  @Test
+  void aBareValueIsNoResult() {
+    assertThatThrownBy(() -> Earlier.read(file("42"), "produce"))
+        .hasMessageContaining("is no result");
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.TextOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class PayloadTest {
   @TempDir Path directory;
@@ -69,7 +72,8 @@ class PayloadTest {
   void linesAreRepeatedAndEachClientBeginsElsewhere() throws IOException {
     Path file = Files.writeString(directory.resolve("lines"), "a\n\nc\r\nd");
 
-    Payload.Source source = Payload.repeated(PayloadFile.lines(file));
+    TextOptions raw = CommandLine.populateCommand(new TextOptions(), "--raw");
+    Payload.Source source = Payload.repeated(PayloadFile.lines(file, raw));
 
     assertThat(take(source.of(0, 2), 6).stream().map(value -> new String(value, UTF_8)))
         .containsExactly("a", "", "c\r", "d", "a", "");
@@ -78,10 +82,21 @@ class PayloadTest {
   }
 
   @Test
+  void aWindowsFileGivesTheSameLines() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("windows"), "\uFEFFgrüß\r\nb\r\n", StandardCharsets.UTF_16LE);
+    TextOptions crlf = CommandLine.populateCommand(new TextOptions(), "--crlf");
+
+    assertThat(PayloadFile.lines(file, crlf))
+        .containsExactly("grüß".getBytes(UTF_8), new byte[] {'b'});
+  }
+
+  @Test
   void anEmptyFileIsRefused() throws IOException {
     Path file = Files.createFile(directory.resolve("empty"));
 
-    assertThatThrownBy(() -> PayloadFile.lines(file))
+    assertThatThrownBy(() -> PayloadFile.lines(file, new TextOptions()))
         .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("is empty");
   }

@@ -1,0 +1,100 @@
+package dev.funes.cli.console;
+
+import dev.funes.cli.format.LineEnds;
+import dev.funes.cli.format.LineSource;
+import dev.funes.cli.format.TextInput;
+import dev.funes.cli.format.Utf8;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code --raw} and {@code --crlf}: how a command reads record data that may be Windows text. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
+public final class TextOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--raw",
+      description =
+          "Keep every byte of the input. By default a byte order mark is dropped and UTF-16 is"
+              + " converted to UTF-8.")
+  private boolean raw;
+
+  @Option(
+      names = "--crlf",
+      description = "Drop the carriage return of Windows line ends. By default it is kept.")
+  private boolean crlf;
+
+  private boolean warned;
+
+  /** Rejects options that contradict each other. */
+  public void check() {
+    if (raw && crlf) {
+      throw new ParameterException(spec.commandLine(), "give --raw or --crlf, not both");
+    }
+  }
+
+  /** True if {@code --raw} was given. */
+  public boolean isRaw() {
+    return raw;
+  }
+
+  /** True if {@code --crlf} was given. */
+  public boolean isCrlf() {
+    return crlf;
+  }
+
+  /** Reads the input as lines; the separator is null when lines have no key. */
+  public LineSource lines(InputStream in, byte @Nullable [] keySeparator) {
+    return new LineSource(
+        raw ? in : new TextInput(in, TextInput.Content.LINES), keySeparator, lineEnds());
+  }
+
+  /** Reads the input as one value. A value over the limit is returned cut to one byte more. */
+  public byte[] value(InputStream in, int bytesMax) throws IOException {
+    byte[] bytes = (raw ? in : new TextInput(in, TextInput.Content.VALUE)).readNBytes(bytesMax + 1);
+    // In binary data, CR LF is not a line end and deserves no warning.
+    if (bytes.length > bytesMax || (!crlf && !Utf8.isValid(bytes))) {
+      return bytes;
+    }
+    LineEnds lineEnds = lineEnds();
+    ByteArrayOutputStream value = new ByteArrayOutputStream(bytes.length);
+    long line = 1;
+    for (int at = 0; at < bytes.length; at++) {
+      boolean endsLine = bytes[at] == '\r' && at + 1 < bytes.length && bytes[at + 1] == '\n';
+      if (!endsLine || lineEnds.keepsCarriageReturn(line)) {
+        value.write(bytes[at]);
+      }
+      line += bytes[at] == '\n' ? 1 : 0;
+    }
+    return value.toByteArray();
+  }
+
+  private LineEnds lineEnds() {
+    if (crlf) {
+      return LineEnds.DROP_CR;
+    }
+    return raw ? LineEnds.KEEP_CR : this::warnOnce;
+  }
+
+  private boolean warnOnce(long line) {
+    if (!warned) {
+      warned = true;
+      PrintWriter err = spec.commandLine().getErr();
+      err.println(
+          "warning: line "
+              + line
+              + " ends with CR LF, and the carriage return stays in the value; --crlf drops it,"
+              + " --raw keeps it without this warning");
+      err.flush();
+    }
+    return true;
+  }
+}

@@ -1,0 +1,143 @@
+package dev.funes.cli.produce;
+
+import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.InputFiles;
+import dev.funes.cli.console.Terminal;
+import dev.funes.cli.console.TextOptions;
+import dev.funes.cli.format.Escapes;
+import dev.funes.cli.format.JsonSource;
+import dev.funes.cli.format.RecordSource;
+import dev.funes.cli.format.TypedBytes;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options that say where the records of {@code produce} come from and how they are read. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
+final class InputOptions {
+  /** How the input is to be read. */
+  enum InputFormat {
+    LINES,
+    JSON;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Mixin private TextOptions text;
+
+  @Option(
+      names = "--file",
+      paramLabel = "FILE",
+      converter = Arguments.AnyBytes.class,
+      description = "Read records from this file, or - for standard input.")
+  private @Nullable String file;
+
+  @Option(
+      names = {"-K", "--key-separator"},
+      paramLabel = "SEP",
+      converter = Arguments.AnyBytes.class,
+      description =
+          "What stands before the first SEP is the key; \\t is a tab. A line without SEP has no"
+              + " key.")
+  private @Nullable String keySeparator;
+
+  @Option(
+      names = {"-f", "--format"},
+      paramLabel = "FORMAT",
+      defaultValue = "lines",
+      description =
+          "How the input is read: lines, or json, which takes what consume -f json prints, with"
+              + " partitions and timestamps. Default: ${DEFAULT-VALUE}.")
+  private InputFormat format;
+
+  @Option(
+      names = {"-k", "--key"},
+      paramLabel = "KEY",
+      converter = Arguments.AnyBytes.class,
+      description = "The key of every record that has none of its own.")
+  private @Nullable String key;
+
+  @Option(
+      names = {"-Z", "--tombstone"},
+      description = "Write an empty value as null (a tombstone), and an empty key as no key.")
+  private boolean tombstone;
+
+  @Option(names = "--whole", description = "Write the whole input as one record, byte for byte.")
+  private boolean whole;
+
+  /** Validates the options and opens the input: the VALUE arguments, if there are any. */
+  RecordSource open(List<String> values, InputStream standardInput) throws IOException {
+    check(values);
+    RecordSource source = source(values, standardInput);
+    return key == null && !tombstone
+        ? source
+        : new KeyedSource(source, key == null ? null : TypedBytes.encode(key), tombstone);
+  }
+
+  private void check(List<String> values) {
+    text.check();
+    boolean json = format == InputFormat.JSON;
+    reject(!values.isEmpty() && file != null, "give values or --file, not both");
+    reject(json && keySeparator != null, "-K is for lines; JSON has its own key");
+    reject(json && text.isRaw(), "--raw is for lines; in JSON, value_base64 holds any bytes");
+    reject(whole && !values.isEmpty(), "--whole reads standard input or --file, not values");
+    reject(
+        whole && (json || keySeparator != null || text.isCrlf()),
+        "--whole keeps the input as it is, so -K, -f json and --crlf do not apply; -k sets the key");
+  }
+
+  private void reject(boolean condition, String message) {
+    if (condition) {
+      throw new ParameterException(spec.commandLine(), message);
+    }
+  }
+
+  private RecordSource source(List<String> values, InputStream standardInput) throws IOException {
+    byte[] separator = keySeparator == null ? null : Escapes.parse(keySeparator);
+    reject(separator != null && separator.length == 0, "-K: the key separator is empty");
+    if (!values.isEmpty()) {
+      return switch (format) {
+        case LINES -> new ValueSource(values, separator);
+        case JSON ->
+            new JsonSource(new ByteArrayInputStream(TypedBytes.encode(String.join("\n", values))));
+      };
+    }
+    InputStream in =
+        file == null || file.equals("-") ? standardInput : InputFiles.open(TypedBytes.path(file));
+    return switch (format) {
+      case LINES -> whole ? new WholeSource(in) : text.lines(in, separator);
+      case JSON -> new JsonSource(in);
+    };
+  }
+
+  /** The value of {@code --file}, or null. */
+  @Nullable String file() {
+    return file;
+  }
+
+  /** What messages call one item of the input. */
+  String unit(List<String> values) {
+    return values.isEmpty() && !whole ? "line" : "value";
+  }
+
+  /** True if a person types the records, one per line. */
+  boolean isTypedLines(List<String> values) {
+    return values.isEmpty() && file == null && !whole && Terminal.onStandardInput();
+  }
+}

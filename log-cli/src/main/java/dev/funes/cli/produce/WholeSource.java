@@ -1,0 +1,40 @@
+package dev.funes.cli.produce;
+
+import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.InputRecord;
+import dev.funes.cli.format.LineSource;
+import dev.funes.cli.format.RecordSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One record whose value is the whole input, byte for byte. */
+final class WholeSource implements RecordSource {
+  private final InputStream in;
+  private boolean read;
+
+  WholeSource(InputStream in) {
+    this.in = in;
+  }
+
+  @Override
+  public @Nullable InputRecord next() throws IOException {
+    if (read) {
+      return null;
+    }
+    read = true;
+    byte[] value = in.readNBytes(LineSource.LINE_BYTES_MAX + 1);
+    if (value.length > LineSource.LINE_BYTES_MAX) {
+      throw new BadInputException(
+          1,
+          "the input is longer than " + LineSource.LINE_BYTES_MAX + " bytes, which is the limit");
+    }
+    return new InputRecord(1, null, InputRecord.NOW, null, value, List.of());
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}
