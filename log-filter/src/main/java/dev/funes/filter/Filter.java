@@ -2,16 +2,13 @@ package dev.funes.filter;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelErrorCode;
-import dev.cel.common.CelIssue;
-import dev.cel.common.CelValidationException;
-import dev.cel.common.CelValidationResult;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.Program;
 import dev.funes.record.LogRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,13 +25,19 @@ public final class Filter {
   private final Program program;
   private final Budget budget;
   private final @Nullable Set<String> jsonFields;
+  private final Map<String, Number> literals;
 
   private Filter(
-      String expression, Program program, Budget budget, @Nullable Set<String> jsonFields) {
+      String expression,
+      Program program,
+      Budget budget,
+      @Nullable Set<String> jsonFields,
+      Map<String, Number> literals) {
     this.expression = expression;
     this.program = program;
     this.budget = budget;
     this.jsonFields = jsonFields;
+    this.literals = literals;
   }
 
   /**
@@ -53,30 +56,15 @@ public final class Filter {
           1,
           "the expression has %d characters, more than %d".formatted(length, EXPRESSION_CHARS_MAX));
     }
-    CelAbstractSyntaxTree ast = check(expression);
+    LargeLiterals source = LargeLiterals.of(expression);
+    CelAbstractSyntaxTree ast = Compilation.compile(source);
     Set<String> jsonFields = Rules.check(ast);
     Budget budget = new Budget();
     try {
-      Program program = Language.runtime(new TextFunctions(budget)).createProgram(ast);
-      return new Filter(expression, program, budget, jsonFields);
+      Program program = Language.runtime(budget).createProgram(ast);
+      return new Filter(expression, program, budget, jsonFields, source.values());
     } catch (CelEvaluationException e) {
-      throw new InvalidFilterException(
-          1, 1, CompileProblem.oneLine(String.valueOf(e.getMessage())));
-    }
-  }
-
-  private static CelAbstractSyntaxTree check(String expression) {
-    CelValidationResult result;
-    try {
-      result = Language.COMPILER.compile(expression);
-      List<CelIssue> errors = result.getErrors();
-      if (!errors.isEmpty()) {
-        throw CompileProblem.of(errors.getFirst(), expression);
-      }
-      return result.getAst();
-    } catch (CelValidationException e) {
-      throw new InvalidFilterException(
-          1, 1, CompileProblem.oneLine(String.valueOf(e.getMessage())));
+      throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
     }
   }
 
@@ -124,7 +112,7 @@ public final class Filter {
     boolean matched;
     try {
       Object result =
-          program.eval(new RecordVariables(topic, partition, record, jsonFields, budget));
+          program.eval(new RecordVariables(topic, partition, record, jsonFields, literals, budget));
       matched = Boolean.TRUE.equals(result);
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads JSON into the values of an expression: maps, lists, strings, longs, doubles, booleans. */
+/** Reads JSON into the values of an expression: maps, lists, strings, numbers, booleans. */
 final class JsonText {
   private static final int NESTING_MAX = 200;
   private static final JsonFactory FACTORY =
@@ -61,7 +61,8 @@ final class JsonText {
   private static Object integer(JsonParser parser) throws IOException {
     return switch (parser.getNumberType()) {
       case INT, LONG -> parser.getLongValue();
-      case BIG_INTEGER, FLOAT, DOUBLE, BIG_DECIMAL -> parser.getDoubleValue();
+      case BIG_INTEGER -> parser.getBigIntegerValue();
+      case FLOAT, DOUBLE, BIG_DECIMAL -> parser.getDoubleValue();
     };
   }
 

@@ -5,12 +5,14 @@ import dev.cel.common.CelOptions;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.compiler.CelCompiler;
+import dev.cel.compiler.CelCompilerBuilder;
 import dev.cel.compiler.CelCompilerFactory;
 import dev.cel.parser.CelStandardMacro;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelRuntimeFactory;
 import dev.cel.runtime.CelStandardFunctions;
 import dev.cel.runtime.standard.AddOperator.AddOverload;
+import java.util.Set;
 
 /**
  * The expression language: what of CEL there is, and its bounds.
@@ -21,8 +23,13 @@ import dev.cel.runtime.standard.AddOperator.AddOverload;
 final class Language {
   static final int EXPRESSION_CHARS_MAX = 4_096;
   static final int ITERATIONS_MAX = 10_000;
-  private static final int NESTING_MAX = 64;
-  private static final int NODES_MAX = 2_048;
+  static final int NESTING_MAX = 64;
+  static final int NODES_MAX = 2_048;
+
+  // Compilation substitutes these variables in comparisons with null. Users cannot type the names.
+  static final String NULLABLE_KEY = "key?";
+  static final String NULLABLE_VALUE = "value?";
+  static final String NULLABLE_HEADERS = "headers?";
 
   private static final CelOptions OPTIONS =
       CelOptions.current()
@@ -34,7 +41,7 @@ final class Language {
           .enableHeterogeneousNumericComparisons(true)
           .build();
 
-  static final CelCompiler COMPILER =
+  private static final CelCompiler COMPILER =
       CelCompilerFactory.standardCelCompilerBuilder()
           .setOptions(OPTIONS)
           .setStandardEnvironmentEnabled(false)
@@ -57,26 +64,40 @@ final class Language {
           .addVar("value_bytes", SimpleType.BYTES)
           .addVar("headers", MapType.create(SimpleType.STRING, SimpleType.STRING))
           .addVar("json", SimpleType.DYN)
+          .addVar(NULLABLE_KEY, SimpleType.DYN)
+          .addVar(NULLABLE_VALUE, SimpleType.DYN)
+          .addVar(NULLABLE_HEADERS, MapType.create(SimpleType.STRING, SimpleType.DYN))
           .build();
 
   private Language() {}
 
-  static CelRuntime runtime(TextFunctions functions) {
+  /** Returns a compiler that also knows these integer variables. */
+  static CelCompiler compiler(Set<String> integers) {
+    if (integers.isEmpty()) {
+      return COMPILER;
+    }
+    CelCompilerBuilder builder = COMPILER.toCompilerBuilder();
+    integers.forEach(name -> builder.addVar(name, SimpleType.INT));
+    return builder.build();
+  }
+
+  static CelRuntime runtime(Budget budget) {
     return CelRuntimeFactory.plannerRuntimeBuilder()
         .setOptions(OPTIONS)
         .setStandardFunctions(
             CelStandardFunctions.newBuilder()
                 .filterFunctions(
-                    (function, overload) ->
+                    (function, _) ->
                         function != CelStandardFunctions.StandardFunction.CONTAINS
                             && function != CelStandardFunctions.StandardFunction.MATCHES
-                            && !makesLarger(overload.toString()))
+                            && !Operators.REPLACED.contains(function))
                 .build())
-        .addFunctionBindings(functions.bindings())
+        .addFunctionBindings(new TextFunctions(budget).bindings())
+        .addFunctionBindings(Operators.bindings(budget, OPTIONS))
         .build();
   }
 
-  private static boolean makesLarger(String overload) {
+  static boolean makesLarger(String overload) {
     return overload.equals(AddOverload.ADD_STRING.name())
         || overload.equals(AddOverload.ADD_BYTES.name())
         || overload.equals(AddOverload.ADD_LIST.name());

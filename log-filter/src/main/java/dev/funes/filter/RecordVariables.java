@@ -1,11 +1,13 @@
 package dev.funes.filter;
 
 import dev.cel.common.values.CelByteString;
+import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordVariables implements CelVariableResolver {
   private static final byte[] NOTHING = {};
+  private static final long HEADER_COST = 16;
   // What an expression can compute with: the years 1 to 9999.
   private static final long SECONDS_MIN = -62_135_596_800L;
   private static final long SECONDS_MAX = 253_402_300_799L;
@@ -26,6 +29,7 @@ final class RecordVariables implements CelVariableResolver {
   private final int partition;
   private final LogRecord record;
   private final @Nullable Set<String> jsonFields;
+  private final Map<String, Number> literals;
   private final Budget budget;
   private @Nullable String key;
   private @Nullable String value;
@@ -38,11 +42,13 @@ final class RecordVariables implements CelVariableResolver {
       int partition,
       LogRecord record,
       @Nullable Set<String> jsonFields,
+      Map<String, Number> literals,
       Budget budget) {
     this.topic = topic;
     this.partition = partition;
     this.record = record;
     this.jsonFields = jsonFields;
+    this.literals = literals;
     this.budget = budget;
   }
 
@@ -59,8 +65,25 @@ final class RecordVariables implements CelVariableResolver {
       case "value_bytes" -> Optional.of(CelByteString.of(charged(record.value())));
       case "headers" -> Optional.of(headers());
       case "json" -> json();
-      default -> Optional.empty();
+      case Language.NULLABLE_KEY -> Optional.of(presence(record.key()));
+      case Language.NULLABLE_VALUE -> Optional.of(presence(record.value()));
+      case Language.NULLABLE_HEADERS -> Optional.of(headerPresence());
+      default -> Optional.ofNullable(literals.get(name));
     };
+  }
+
+  /** The result is only ever compared with null, so the bytes themselves are not needed. */
+  private static Object presence(byte @Nullable [] bytes) {
+    return bytes == null ? NullValue.NULL_VALUE : true;
+  }
+
+  private Map<String, Object> headerPresence() {
+    Map<String, Object> presence = new HashMap<>();
+    for (Header header : record.headers()) {
+      budget.charge(HEADER_COST + header.name().length());
+      presence.put(header.name(), presence(header.value()));
+    }
+    return presence;
   }
 
   private Optional<Object> timestamp() {

@@ -37,7 +37,10 @@ final class Rules {
     CelType type = ast.getResultType();
     if (!type.equals(SimpleType.BOOL) && !type.equals(SimpleType.DYN)) {
       throw new InvalidFilterException(
-          1, 1, "the expression gives %s, expected true or false".formatted(type.name()));
+          1,
+          1,
+          "the expression gives %s, expected true or false"
+              .formatted(CompileProblem.types(type.name())));
     }
     Rules rules = new Rules(ast);
     rules.visit(ast.getExpr());

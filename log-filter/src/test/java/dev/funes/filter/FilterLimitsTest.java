@@ -24,10 +24,10 @@ class FilterLimitsTest {
         "key == 'a' key | 1:12: unexpected key",
         "keyy == 'a' | 1:1: there is no 'keyy'; the variables are topic, partition, offset,"
             + " timestamp, key, key_bytes, value, value_bytes, headers, json",
-        "key == 3 | 1:5: '==' does not take (string, int)",
+        "key == 3 | 1:5: '==' does not take (string, number)",
         "key + 'a' == 'ba' | 1:5: '+' does not take (string, string)",
         "[key] + [key] == [] | 1:7: '+' does not take (list(string), list(string))",
-        "offset + 1 | 1:1: the expression gives int, expected true or false",
+        "offset + 1 | 1:1: the expression gives number, expected true or false",
         "key | 1:1: the expression gives string, expected true or false",
         "json.l.map(x, x) == [] | 1:11: there is no 'map' in a filter; use exists or all",
         "json.l.filter(x, x) == [] | 1:14: there is no 'filter' in a filter; use exists or all",
@@ -36,7 +36,21 @@ class FilterLimitsTest {
             + " instructions, more than 1000",
         "key.matches('((a{999}){999}){999}') | 1:13: the regular expression takes 997002999"
             + " instructions, more than 1000",
-        "key.matches(json.city + 1) | 1:12: matches does not take string.(int)",
+        "key.matches(json.city + 1) | 1:12: matches does not take string.(number)",
+        "key == 3.5 | 1:5: '==' does not take (string, number)",
+        "json.price * 2 | 1:1: the expression gives number, expected true or false",
+        "timestamp > 5 | 1:11: '>' does not take (timestamp, number)",
+        "offset 18446744073709551616 | 1:8: unexpected 18446744073709551616",
+        "offset == 0xFFFFFFFFFFFFFFFFFF | 1:11: the number is out of range",
+        "true & true | 1:6: unexpected '&'; to combine conditions, use '&&'",
+        "size(key | 1:9: the expression ends too early",
+        "key.name == 1 | 1:4: a string has no fields",
+        "key.exists(x, true) | 1:1: exists and all need a list or a map, not a string",
+        "has(key) | 1:4: has takes a field, as in has(json.name)",
+        "json.all(1, true) | 1:10: expected a name for the loop variable",
+        "if == 1 | 1:1: 'if' is a reserved word",
+        "key.matches('\\d') | 1:13: the string is not closed or has an invalid escape; write a backslash as \\\\",
+        "json.?a == 1 | 1:5: this is not valid in a filter",
         "json.l.exists(x, [[x, x]].exists(y, true)) | 1:20: 'x' cannot stand in a list or map",
         "json.l.exists(x, {'a': x} == json) | 1:24: 'x' cannot stand in a list or map",
       })
@@ -100,6 +114,18 @@ class FilterLimitsTest {
         .isInstanceOf(FilterCostException.class)
         .hasMessage(
             "the filter takes more than 128 MiB looked at for the record at offset 7 of orders-3");
+  }
+
+  @Test
+  void arithmeticOnLargeIntegersIsBounded() {
+    String value = "{\"n\":" + "9".repeat(600) + ",\"l\":[" + "1,".repeat(5_000) + "1]}";
+    assertThat(judge("json.n * json.n > 0", valued(value))).isTrue();
+    assertThat(judge("json.n * json.n * json.n > 0", valued(value))).isFalse();
+    String large = "9".repeat(600);
+    assertThatThrownBy(
+            () -> judge("json.l.all(x, " + large + " * " + large + " > x)", valued(value)))
+        .isInstanceOf(FilterCostException.class)
+        .hasMessageContaining("128 MiB");
   }
 
   @Test

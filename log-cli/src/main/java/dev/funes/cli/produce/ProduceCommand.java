@@ -1,6 +1,5 @@
 package dev.funes.cli.produce;
 
-import java.util.ArrayList;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
@@ -18,6 +17,7 @@ import dev.funes.record.Compression;
 import dev.funes.record.Header;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
