@@ -100,7 +100,8 @@ final class UsageMessages {
 
   private static String invalid(ParameterException failure) {
     ArgSpec argument = failure.getArgSpec();
-    if (argument.converters().length > 0
+    // Strings go through the converter of Arguments.
+    if ((argument.converters().length > 0 || argument.auxiliaryTypes()[0] == String.class)
         && failure.getCause() instanceof TypeConversionException ours) {
       return name(argument) + ": " + ours.getMessage();
     }

@@ -149,7 +149,7 @@ class OffsetCommandsTest {
         "{\"topic\":\"orders\",\"partition\":1.5,\"offset\":1} | \"partition\" must be a whole number",
         "{\"topic\":\"orders\",\"partition\":1,\"offset\":\"1\"} | \"offset\" must be a whole number",
         "{\"topic\":\"orders\",\"partition\":1,\"offset\":99999999999999999999} | \"offset\" must be",
-        "{\"topic\":\"orders\",\"partition\":1,\"offset\":1,\"offset\":2} | Duplicate field 'offset'",
+        "{\"topic\":\"orders\",\"partition\":1,\"offset\":1,\"offset\":2} | the field 'offset' appears twice",
         "{\"topic\":\"orders\",\"partition\":1,\"ofset\":1} | unknown field \"ofset\"",
         "{\"topic\":\"orders\",\"partition\":0,\"offset\":2} | orders/0 is there a second time",
       })
