@@ -1,7 +1,9 @@
 package dev.funes.chaos.cluster;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -171,6 +173,14 @@ public final class ChaosNode implements AutoCloseable {
   /** How long the log is; what comes later is after now. */
   public long logPosition() throws IOException {
     return Files.exists(log) ? Files.size(log) : 0;
+  }
+
+  /** What the node has logged since an earlier {@link #logPosition}. */
+  public String logSince(long position) throws IOException {
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(position);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   /** Lets go of the node: nothing starts it any more. */

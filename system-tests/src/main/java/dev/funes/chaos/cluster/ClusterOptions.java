@@ -46,6 +46,8 @@ public record ClusterOptions(
     settings.put("checkpoint-bytes", Integer.toString(4 << 20));
     settings.put("checkpoint-millis", "10000");
     settings.put("direct-append-bytes", "600");
+    // Retention has to finish before the cluster counts as quiescent and its replicas are compared.
+    settings.put("retention-check-millis", "1000");
     return new ClusterOptions(funes, 3, 3, 3, 768, settings, Map.of(), List.of(), false);
   }
 

@@ -2,10 +2,10 @@ package dev.funes.chaos.fault;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.RaftLogFiles;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.Impact;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -14,10 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,8 +171,7 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
     boolean scrubbed = kind == FileKind.SEGMENT || kind == FileKind.INDEX;
     int seconds = scrubbed ? SCRUB_SECONDS_MAX : NOTICE_SECONDS_MAX;
     for (int i = 0; i < seconds * 2; i++) {
-      byte[] all = Files.readAllBytes(node.log());
-      String news = new String(all, (int) from, all.length - (int) from, StandardCharsets.UTF_8);
+      String news = node.logSince(from);
       Matcher matcher = REPORT.matcher(news);
       if (matcher.find()) {
         return matcher.group().strip();
@@ -200,24 +197,13 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
   private @Nullable Path raftLogBeside(Path data, Path file, Stage stage) {
     return switch (kind) {
       case RAFT_CONFIGURATION -> file.getParent();
-      case METADATA_SNAPSHOT -> {
-        String name = "funes/" + stage.cluster().clusterId() + "/0";
-        UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
-        yield data.resolve("raft").resolve(id.toString()).resolve("current");
-      }
+      case METADATA_SNAPSHOT -> RaftLogFiles.of(data, stage.cluster().clusterId(), 0).directory();
       default -> null;
     };
   }
 
   private static boolean beginsWithTheFirstEntry(@Nullable Path raftLog) throws IOException {
-    if (raftLog == null) {
-      return false;
-    }
-    try (Stream<Path> files = Files.list(raftLog)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .anyMatch(name -> name.startsWith("log_0-") || name.equals("log_inprogress_0"));
-    }
+    return raftLog != null && new RaftLogFiles(raftLog).firstStartIndex() == 0;
   }
 
   /** Old files of a Raft log that a checkpoint covers go at the start, whatever is in them. */

@@ -48,7 +48,14 @@ public enum KnownBad {
               "ratis-common-",
               "org/apache/ratis/util/AtomicFileOutputStream",
               "forceDirectory",
-              KnownBad::forgetForce)));
+              KnownBad::forgetForce))),
+  /** Large batches are in no Raft log, so without this fsync nothing makes them durable. */
+  NO_DIRECT_FSYNC(
+      "batches that are written directly to their segments are not fsynced",
+      "C1",
+      List.of(
+          new ClassPatch(
+              "log-core-", "dev/funes/log/DirectWriter", "force", KnownBad::forgetForce)));
 
   private static final long FORCE_LATER_MILLIS = 400;
 

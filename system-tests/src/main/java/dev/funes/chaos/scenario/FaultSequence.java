@@ -8,6 +8,7 @@ import dev.funes.chaos.fault.Evidence;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.Members;
 import dev.funes.chaos.fault.Stage;
+import dev.funes.chaos.fault.StuckReplicaException;
 import dev.funes.chaos.history.NemesisLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -126,6 +127,9 @@ final class FaultSequence {
       stage.end(evidence.text());
       journal.say("  evidence: " + evidence.text());
       inflicted++;
+    } catch (StuckReplicaException e) {
+      stage.end(String.valueOf(e.getMessage()));
+      throw e;
     } catch (IOException e) {
       stage.end("");
       red(fault.name() + ": " + e.getMessage());

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     name = "known-bad",
     description = {
       "Shows that the prover can fail: makes builds that break a promise, and demands that they are caught.",
-      "Names: unsafe-flush, no-deduplication, no-directory-force; none: all of them."
+      "Names: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync; none: all of them."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit code 0: each went red as it must; 1: one was not caught."})

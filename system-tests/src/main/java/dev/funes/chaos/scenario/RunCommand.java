@@ -50,7 +50,10 @@ public final class RunCommand implements Callable<Integer> {
           "How long faults are inflicted: 90s, 10m, 1h. Default: until there were enough.")
   private @Nullable String duration;
 
-  @Option(names = "--rate", description = "Records a second. Default: the scenario's.")
+  @Option(
+      names = "--rate",
+      description =
+          "Small records per second; the bulk load stays the same. Default: the scenario's.")
   private @Nullable Integer rate;
 
   @Mixin private Places places;

@@ -1,35 +1,40 @@
 package dev.funes.chaos.scenario;
 
+import static dev.funes.chaos.scenario.Faults.CALLS;
+import static dev.funes.chaos.scenario.Faults.CLOCK;
+import static dev.funes.chaos.scenario.Faults.CUTS;
+import static dev.funes.chaos.scenario.Faults.FULL_ALL;
+import static dev.funes.chaos.scenario.Faults.FULL_ONE;
+import static dev.funes.chaos.scenario.Faults.KILL_ALL;
+import static dev.funes.chaos.scenario.Faults.KILL_ONE;
+import static dev.funes.chaos.scenario.Faults.KILL_TWO;
+import static dev.funes.chaos.scenario.Faults.LINKS;
+import static dev.funes.chaos.scenario.Faults.LONG_PAUSE;
+import static dev.funes.chaos.scenario.Faults.LOW_ONE;
+import static dev.funes.chaos.scenario.Faults.PAUSE;
+import static dev.funes.chaos.scenario.Faults.POWER_ALL;
+import static dev.funes.chaos.scenario.Faults.POWER_ONE;
+import static dev.funes.chaos.scenario.Faults.POWER_PAUSES;
+import static dev.funes.chaos.scenario.Faults.READ_ONLY;
+import static dev.funes.chaos.scenario.Faults.ROLLING;
+import static dev.funes.chaos.scenario.Faults.SLOW_NODE;
+
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.fault.ClockJump;
 import dev.funes.chaos.fault.Damage;
 import dev.funes.chaos.fault.DeviceErrors;
-import dev.funes.chaos.fault.DiskFull;
 import dev.funes.chaos.fault.FailingCalls;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.FileKind;
-import dev.funes.chaos.fault.Kill;
-import dev.funes.chaos.fault.LongPause;
-import dev.funes.chaos.fault.OldCopy;
-import dev.funes.chaos.fault.PacketLoss;
 import dev.funes.chaos.fault.Partition;
-import dev.funes.chaos.fault.Pause;
-import dev.funes.chaos.fault.PowerLoss;
-import dev.funes.chaos.fault.ReadOnlyDisk;
+import dev.funes.chaos.fault.PauseUntilCheckpoint;
 import dev.funes.chaos.fault.ReplaceNode;
 import dev.funes.chaos.fault.Resize;
-import dev.funes.chaos.fault.RollingRestart;
 import dev.funes.chaos.fault.Rot;
-import dev.funes.chaos.fault.ShimRule;
-import dev.funes.chaos.fault.SlowLink;
-import dev.funes.chaos.fault.SlowNode;
 import dev.funes.chaos.history.Limits;
-import dev.funes.chaos.history.RunInfo.TopicPlan;
 import dev.funes.chaos.knownbad.KnownBad;
-import dev.funes.chaos.workload.WorkloadSettings;
-import java.time.Duration;
+import dev.funes.chaos.workload.BulkLoad;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,82 +43,10 @@ import java.util.function.UnaryOperator;
 
 /** All scenarios, by name. */
 final class Scenarios {
-  private static final int ALL = Integer.MAX_VALUE;
   private static final Limits LIMITS = Limits.DEFAULTS;
 
   /** Where two cores build and test beside it: whether writes go on at all, not how soon. */
   private static final Limits SLOW_MACHINE = new Limits(20_000, 30_000, 60_000, 50, 180);
-
-  private static final Fault KILL_ONE = new Kill("kill-one", 1);
-  private static final Fault KILL_TWO = new Kill("kill-two", 2);
-  private static final Fault KILL_ALL = new Kill("kill-all", ALL);
-  private static final Fault POWER_ONE = new PowerLoss("power-loss-one", 1, false);
-  private static final Fault POWER_ALL = new PowerLoss("power-loss-all", ALL, false);
-  private static final Fault POWER_PAUSES = new PowerLoss("power-loss-one-with-pauses", 1, true);
-  private static final Fault FULL_ONE = new DiskFull("disk-full-one", 1, 0);
-  private static final Fault FULL_ALL = new DiskFull("disk-full-all", ALL, 0);
-  private static final Fault LOW_ONE = new DiskFull("disk-low-one", 1, 20);
-  private static final Fault READ_ONLY = new ReadOnlyDisk("disk-read-only");
-  private static final Fault PAUSE = new Pause("pause");
-  private static final Fault LONG_PAUSE = new LongPause("long-pause");
-  private static final Fault SLOW_NODE = new SlowNode("slow-node");
-  private static final Fault CLOCK = new ClockJump("clock-jump");
-  private static final Fault ROLLING = new RollingRestart("rolling-restart");
-  private static final List<Fault> CUTS =
-      List.of(
-          new Partition(Partition.Cut.SYMMETRIC),
-          new Partition(Partition.Cut.ONE_WAY),
-          new Partition(Partition.Cut.BRIDGE),
-          new Partition(Partition.Cut.FLAPPING),
-          new Partition(Partition.Cut.ISOLATED));
-  private static final List<Fault> LINKS =
-      List.of(new PacketLoss("packet-loss"), new SlowLink("slow-link"));
-
-  private static final List<Fault> CALLS =
-      List.of(
-          new FailingCalls(
-              "force-fails",
-              List.of(
-                  ShimRule.failOnce("syncs", ShimRule.EIO, "/data/"),
-                  ShimRule.fail("syncs", ShimRule.EIO, "/data/raft/"),
-                  ShimRule.fail("syncs", ShimRule.EIO, "/data/groups/")),
-              true),
-          new FailingCalls(
-              "write-fails",
-              List.of(
-                  ShimRule.failOnce("writes", ShimRule.EIO, "/data/raft/"),
-                  ShimRule.failOnce("writes", ShimRule.HALF_WRITTEN, "/data/raft/"),
-                  ShimRule.failOnce("writes", ShimRule.ENOSPC, "/data/raft/"),
-                  ShimRule.failOnce("writes", ShimRule.EIO, "/partitions/")),
-              true),
-          new FailingCalls(
-              "read-fails",
-              // A read of a segment that fails is damage, which is repaired while the node goes on.
-              List.of(new ShimRule("reads", ShimRule.EIO, 0, 0, 0, 200, "/state/")),
-              true),
-          new FailingCalls("slow-force", List.of(ShimRule.delay("syncs", 300, "/data/")), false));
-
-  /** Half of what the machine of a small test can take, so that faults are what is seen. */
-  private static final WorkloadSettings LOAD =
-      WorkloadSettings.DEFAULTS.withTopics(
-          List.of(TopicPlan.of("chaos-a", 4, 2 << 20), TopicPlan.of("chaos-b", 4, 0)));
-
-  /** Retention takes from the first all the time, from the second only in a long run. */
-  private static final List<TopicPlan> KEEPING_LITTLE =
-      List.of(
-          TopicPlan.of("chaos-a", 4, 1 << 20).keeping(3 << 20),
-          TopicPlan.of("chaos-b", 4, 4 << 20).keeping(24 << 20));
-
-  /**
-   * A node copies all of a replica that was damaged: it must not take longer with each of them. A
-   * segment stays for longer than nodes take to notice what is wrong with it.
-   */
-  private static final List<TopicPlan> COPIED_SOON =
-      List.of(
-          TopicPlan.of("chaos-a", 4, 2 << 20).keeping(64 << 20),
-          TopicPlan.of("chaos-b", 4, 8 << 20).keeping(64 << 20));
-
-  private static final String RETENTION_CHECK_MILLIS = "2000";
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
@@ -175,6 +108,19 @@ final class Scenarios {
     add(
         all,
         scenario(
+                "catch-up",
+                "a running follower is paused until it needs a checkpoint, again and again",
+                8,
+                0,
+                1_000,
+                List.of(
+                    new PauseUntilCheckpoint(
+                        "pause-until-checkpoint", Loads.MOSTLY_BULK.bulk().topic())),
+                Scenarios::purgingAtOnce)
+            .withLoad(Loads.MOSTLY_BULK));
+    add(
+        all,
+        scenario(
             "clock",
             "the clock of a node jumps by up to an hour",
             10,
@@ -220,11 +166,9 @@ final class Scenarios {
                 15,
                 0,
                 6_000,
-                rot(),
-                options ->
-                    withRoomAndShortRaftLogs(options)
-                        .withSetting("retention-check-millis", RETENTION_CHECK_MILLIS))
-            .withLoad(LOAD.withTopics(COPIED_SOON)));
+                Faults.rot(),
+                Scenarios::withRoomAndShortRaftLogs)
+            .withLoad(Loads.BOUNDED_REPLICAS));
     add(
         all,
         scenario(
@@ -233,7 +177,7 @@ final class Scenarios {
             8,
             8_000,
             4_000,
-            oldCopies()));
+            Faults.oldCopies()));
     add(
         all,
         scenario(
@@ -283,7 +227,7 @@ final class Scenarios {
                     CUTS,
                     LINKS),
                 Scenarios::keepingLittle)
-            .withLoad(LOAD.withTopics(KEEPING_LITTLE)));
+            .withLoad(Loads.SHORT_RETENTION));
     add(
         all,
         new Scenario(
@@ -300,7 +244,7 @@ final class Scenarios {
             3_000,
             500,
             SLOW_MACHINE,
-            shortLoad(),
+            Loads.LIGHT,
             options -> options.withSetting("checkpoint-millis", "2000")));
     return Collections.unmodifiableMap(all);
   }
@@ -309,9 +253,10 @@ final class Scenarios {
   static Scenario knownBad(KnownBad bad) {
     List<Fault> faults =
         switch (bad) {
-          case UNSAFE_FLUSH, NO_DIRECTORY_FORCE -> List.of(POWER_ALL, POWER_ALL);
+          case UNSAFE_FLUSH, NO_DIRECTORY_FORCE, NO_DIRECT_FSYNC -> List.of(POWER_ALL, POWER_ALL);
           case NO_DEDUPLICATION -> List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL);
         };
+    boolean bulkOnly = bad == KnownBad.NO_DIRECT_FSYNC;
     return new Scenario(
         bad.command(),
         bad.text(),
@@ -321,22 +266,13 @@ final class Scenarios {
         0,
         1_000,
         LIMITS,
-        LOAD.withRecordsPerSecond(1_500),
-        UnaryOperator.identity());
+        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.STANDARD.withRecordsPerSecond(1_500),
+        bulkOnly ? Scenarios::bulkOnlyDirect : UnaryOperator.identity());
   }
 
-  private static List<Fault> oldCopies() {
-    return Arrays.stream(OldCopy.What.values()).<Fault>map(OldCopy::new).toList();
-  }
-
-  private static List<Fault> rot() {
-    List<Fault> all = new ArrayList<>();
-    for (FileKind kind : FileKind.values()) {
-      for (Damage damage : Damage.values()) {
-        all.add(new Rot(kind, damage));
-      }
-    }
-    return all;
+  /** With the default threshold, a red run also proves that the bulk load is appended directly. */
+  private static ClusterOptions bulkOnlyDirect(ClusterOptions options) {
+    return options.withSetting("direct-append-bytes", Integer.toString(BulkLoad.BATCH_BYTES_MIN));
   }
 
   /** For dozens of faults: the load keeps everything, a megabyte a second. */
@@ -356,24 +292,16 @@ final class Scenarios {
     return options.withSetting("raft-log-keep-bytes", Integer.toString(32 << 20));
   }
 
-  /** For an hour and more: what is on the disks has to level off, and soon. */
-  private static ClusterOptions keepingLittle(ClusterOptions options) {
-    return withShortRaftLogs(options)
-        .withEnvironment(ClockJump.environment())
-        .withSetting("retention-check-millis", RETENTION_CHECK_MILLIS);
+  /** The Raft log is purged as soon as a checkpoint covers it. */
+  private static ClusterOptions purgingAtOnce(ClusterOptions options) {
+    return options
+        .withSetting("raft-log-keep-millis", "1")
+        .withSetting("checkpoint-millis", "1000");
   }
 
-  private static WorkloadSettings shortLoad() {
-    return new WorkloadSettings(
-        List.of(TopicPlan.of("chaos-a", 3, 1 << 20), TopicPlan.of("chaos-b", 3, 0)),
-        2,
-        1,
-        400,
-        512,
-        1,
-        2,
-        true,
-        Duration.ofMinutes(3));
+  /** For an hour and more: what is on the disks has to level off, and soon. */
+  private static ClusterOptions keepingLittle(ClusterOptions options) {
+    return withShortRaftLogs(options).withEnvironment(ClockJump.environment());
   }
 
   private static Scenario scenario(
@@ -396,7 +324,16 @@ final class Scenarios {
       List<Fault> faults,
       UnaryOperator<ClusterOptions> options) {
     return new Scenario(
-        name, text, faults, false, faultCount, holdMillisMax, gapMillisMax, LIMITS, LOAD, options);
+        name,
+        text,
+        faults,
+        false,
+        faultCount,
+        holdMillisMax,
+        gapMillisMax,
+        LIMITS,
+        Loads.STANDARD,
+        options);
   }
 
   private static void add(Map<String, Scenario> all, Scenario scenario) {

@@ -21,8 +21,6 @@ import java.util.concurrent.locks.LockSupport;
  * known to be done. Now and then it is closed, and its next epoch opened.
  */
 final class IdempotentWriter extends Client {
-  private static final int BURST_RECORDS_MAX = 8;
-  private static final int UNDER_WAY_MAX = 16; // bursts of one partition
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final long LIFE_MILLIS_MIN = 30_000;
   private static final long LIFE_MILLIS_MAX = 120_000;
@@ -31,17 +29,17 @@ final class IdempotentWriter extends Client {
   private final Shared shared;
   private final int producer;
   private final SplittableRandom random;
-  private final Pace pace;
-  private final AtomicIntegerArray underWay;
+  private final Bursts bursts;
+  private final AtomicIntegerArray inFlight;
   private final long[] seqs;
 
-  IdempotentWriter(Shared shared, int producer, double recordsPerSecond) {
+  IdempotentWriter(Shared shared, int producer, Bursts bursts) {
     super(shared, "producer-" + producer);
     this.shared = shared;
     this.producer = producer;
     this.random = new SplittableRandom(shared.info.seed() * 31 + producer);
-    this.pace = new Pace(recordsPerSecond);
-    this.underWay = new AtomicIntegerArray(shared.partitions.size());
+    this.bursts = bursts;
+    this.inFlight = new AtomicIntegerArray(shared.partitions.size());
     this.seqs = new long[shared.partitions.size()];
   }
 
@@ -58,7 +56,8 @@ final class IdempotentWriter extends Client {
     long end =
         epoch == RecordKey.EPOCH_MAX ? Long.MAX_VALUE : shared.clock.nanos() + life * 1_000_000;
     ClientConfig config =
-        ClientConfig.builder()
+        bursts
+            .configure(ClientConfig.builder())
             .servers(shared.servers())
             .requestTimeout(REQUEST_TIMEOUT)
             .deliveryTimeout(shared.settings.deliveryTimeout())
@@ -66,46 +65,42 @@ final class IdempotentWriter extends Client {
             .build();
     try (Producer open = Producer.open(config)) {
       while (!isStopped() && shared.clock.nanos() < end) {
-        int part = random.nextInt(seqs.length);
-        if (underWay.get(part) >= UNDER_WAY_MAX) {
+        int part = bursts.nextPartition(random);
+        if (inFlight.get(part) >= bursts.inFlightMax()) {
           LockSupport.parkNanos(IDLE_NANOS);
           continue;
         }
-        int count = random.nextInt(1, BURST_RECORDS_MAX + 1);
-        pace.await(count, this::isStopped);
-        send(open, part, epoch, count);
+        send(open, part, epoch, bursts.awaitNext(random, this::isStopped));
       }
     }
   }
 
-  private void send(Producer open, int part, int epoch, int count) {
-    TopicPartition partition = shared.partitions.get(part);
+  private void send(Producer open, int part, int epoch, int[] valueSizes) {
     long first = seqs[part];
-    seqs[part] += count;
-    underWay.incrementAndGet(part);
-    long id = log.writing(part, producer, epoch, first, count);
-    List<CompletableFuture<RecordPosition>> sent = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      byte[] value =
-          new RecordValue(shared.info.runId(), producer, epoch, part, first + i)
-              .encode(Values.bytes(random, shared.settings.valueBytesMax()));
-      sent.add(
-          open.send(
-              new ProducerRecord(
-                  partition.topic(),
-                  partition.partition(),
-                  null,
-                  value,
-                  List.of(),
-                  ProducerRecord.NOW)));
+    seqs[part] += valueSizes.length;
+    // Encoded first, so that the producer gets the burst at once and makes one batch of it.
+    List<ProducerRecord> records = new ArrayList<>(valueSizes.length);
+    for (int i = 0; i < valueSizes.length; i++) {
+      records.add(record(part, epoch, first + i, valueSizes[i]));
     }
+    inFlight.incrementAndGet(part);
+    long id = log.writing(part, producer, epoch, first, records.size());
+    List<CompletableFuture<RecordPosition>> sent = records.stream().map(open::send).toList();
     var _ =
         CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
             .whenComplete(
                 (_, _) -> {
-                  underWay.decrementAndGet(part);
+                  inFlight.decrementAndGet(part);
                   note(id, first, sent);
                 });
+  }
+
+  private ProducerRecord record(int part, int epoch, long seq, int valueBytes) {
+    TopicPartition partition = shared.partitions.get(part);
+    byte[] value =
+        new RecordValue(shared.info.runId(), producer, epoch, part, seq).encode(valueBytes);
+    return new ProducerRecord(
+        partition.topic(), partition.partition(), null, value, List.of(), ProducerRecord.NOW);
   }
 
   /** Notes the ends of a burst, in pieces that ended alike and lie next to each other. */

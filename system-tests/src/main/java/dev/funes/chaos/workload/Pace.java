@@ -5,25 +5,25 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps one process at a rate. What it could not do while the cluster did not let it is not made up
- * for, but for a second's worth. One thread uses it.
+ * Keeps one client at a rate of records or bytes. After a stall it makes up for one second at most.
+ * Used by one thread.
  */
 final class Pace {
   private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
   private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final double nanosPerRecord;
+  private final double nanosPerUnit;
   private long nextNanos = System.nanoTime();
 
-  Pace(double recordsPerSecond) {
-    nanosPerRecord = TimeUnit.SECONDS.toNanos(1) / Math.max(recordsPerSecond, 0.01);
+  Pace(double unitsPerSecond) {
+    nanosPerUnit = TimeUnit.SECONDS.toNanos(1) / Math.max(unitsPerSecond, 0.01);
   }
 
-  /** Waits until so many records are due, or it is stopped. */
-  void await(int records, BooleanSupplier stopped) {
+  /** Waits until so many units are due, or it is stopped. */
+  void await(int units, BooleanSupplier stopped) {
     long now = System.nanoTime();
     nextNanos = Math.max(nextNanos, now - BEHIND_NANOS_MAX);
-    nextNanos += (long) (records * nanosPerRecord);
+    nextNanos += (long) (units * nanosPerUnit);
     while (!stopped.getAsBoolean()) {
       long left = nextNanos - System.nanoTime();
       if (left <= 0) {

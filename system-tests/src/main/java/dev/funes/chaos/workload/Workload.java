@@ -78,8 +78,15 @@ public final class Workload implements AutoCloseable {
     for (int i = 0; i < producers; i++) {
       writers.add(
           i < settings.idempotentProducers()
-              ? new IdempotentWriter(shared, i, rate)
+              ? new IdempotentWriter(
+                  shared,
+                  i,
+                  new SmallBursts(shared.partitions.size(), settings.valueBytesMax(), rate))
               : new PlainWriter(shared, i, rate));
+    }
+    if (settings.bulk().isEnabled()) {
+      Bursts bulk = new BulkBursts(settings.bulk(), shared.partitions);
+      writers.add(new IdempotentWriter(shared, settings.bulkProducer(), bulk));
     }
     List<String> groups =
         IntStream.range(0, settings.groups()).mapToObj(i -> "group-" + i).toList();

@@ -3,18 +3,20 @@ package dev.funes.chaos.workload;
 import dev.funes.chaos.history.RunInfo.TopicPlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How much the clients of a run do.
  *
- * @param topics that are written to; made when they are not there
- * @param idempotentProducers whose sends are repeated until they are known to be done
- * @param plainProducers who send plain records once, without a producer id
- * @param recordsPerSecond of all producers together
- * @param valueBytesMax of a record; they are of mixed sizes from 64 bytes on
+ * @param topics that are written to; created if they do not exist
+ * @param idempotentProducers of small records, which retry until they know the result
+ * @param plainProducers of small records, which send once, without a producer id
+ * @param recordsPerSecond of all producers of small records together
+ * @param valueBytesMax of a small record; sizes vary from 64 bytes up
+ * @param bulk what one more idempotent producer sends in large batches
  * @param groups of consumers
  * @param membersPerGroup at the same time; some leave, crash and come back
- * @param nodeReaders true: one reader a node, of its replica alone
+ * @param nodeReaders whether each node has a reader that reads only that node's replicas
  * @param deliveryTimeout of the idempotent producers
  */
 public record WorkloadSettings(
@@ -23,32 +25,20 @@ public record WorkloadSettings(
     int plainProducers,
     int recordsPerSecond,
     int valueBytesMax,
+    BulkLoad bulk,
     int groups,
     int membersPerGroup,
     boolean nodeReaders,
     Duration deliveryTimeout) {
-  /** Four topics of six partitions, 2,000 records/s of up to 1 KiB, two groups of three. */
-  public static final WorkloadSettings DEFAULTS =
-      new WorkloadSettings(
-          List.of(
-              TopicPlan.of("chaos-a", 6, 4 << 20),
-              TopicPlan.of("chaos-b", 6, 4 << 20),
-              TopicPlan.of("chaos-c", 6, 0),
-              TopicPlan.of("chaos-d", 6, 0)),
-          4,
-          4,
-          2_000,
-          1_024,
-          2,
-          3,
-          true,
-          Duration.ofMinutes(5));
 
   public WorkloadSettings {
     topics = List.copyOf(topics);
+    if (bulk.isEnabled() && topics.stream().noneMatch(each -> each.name().equals(bulk.topic()))) {
+      throw new IllegalArgumentException("bulk: " + bulk.topic() + " is not one of the topics");
+    }
   }
 
-  /** The same with another rate. */
+  /** The same with another rate of small records. */
   public WorkloadSettings withRecordsPerSecond(int records) {
     return new WorkloadSettings(
         topics,
@@ -56,28 +46,21 @@ public record WorkloadSettings(
         plainProducers,
         records,
         valueBytesMax,
+        bulk,
         groups,
         membersPerGroup,
         nodeReaders,
         deliveryTimeout);
   }
 
-  /** The same with other topics. */
-  public WorkloadSettings withTopics(List<TopicPlan> plans) {
-    return new WorkloadSettings(
-        plans,
-        idempotentProducers,
-        plainProducers,
-        recordsPerSecond,
-        valueBytesMax,
-        groups,
-        membersPerGroup,
-        nodeReaders,
-        deliveryTimeout);
-  }
-
-  /** The ids of the producers whose sends are de-duplicated: the first ones. */
+  /** The ids of the producers whose sends are deduplicated. */
   public List<Integer> idempotent() {
-    return java.util.stream.IntStream.range(0, idempotentProducers).boxed().toList();
+    IntStream bulkIds = bulk.isEnabled() ? IntStream.of(bulkProducer()) : IntStream.empty();
+    return IntStream.concat(IntStream.range(0, idempotentProducers), bulkIds).boxed().toList();
+  }
+
+  /** The id of the bulk producer; it follows those of the idempotent and plain producers. */
+  int bulkProducer() {
+    return idempotentProducers + plainProducers;
   }
 }

@@ -28,6 +28,7 @@ final class Runs {
         1,
         300,
         256,
+        BulkLoad.NONE,
         1,
         2,
         true,

@@ -1,0 +1,89 @@
+package dev.funes.chaos.scenario;
+
+import dev.funes.chaos.history.RunInfo.TopicPlan;
+import dev.funes.chaos.workload.BulkLoad;
+import dev.funes.chaos.workload.WorkloadSettings;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The workloads of the scenarios. Each has a share of bulk load, in a topic whose retention keeps
+ * it from filling the disks.
+ */
+final class Loads {
+  private static final int KIB = 1 << 10;
+  private static final int MIB = 1 << 20;
+  private static final String BULK_TOPIC = "chaos-bulk";
+
+  /** One batch a second on average: as many bytes as the small records of the standard load. */
+  private static final BulkLoad BULK = new BulkLoad(BULK_TOPIC, 512 * KIB, 768 * KIB);
+
+  private static final BulkLoad LIGHT_BULK = new BulkLoad(BULK_TOPIC, 256 * KIB, 512 * KIB);
+
+  /** Well below what two CPU cores can take, so that a run shows faults and not overload. */
+  static final WorkloadSettings STANDARD =
+      standard(
+          BULK, TopicPlan.of("chaos-a", 4, 2 * MIB), TopicPlan.of("chaos-b", 4, 0), bulkTopic(32));
+
+  /** Retention trims all topics within minutes, so that disk use levels off before C13 looks. */
+  static final WorkloadSettings SHORT_RETENTION =
+      standard(
+          BULK,
+          TopicPlan.of("chaos-a", 4, MIB).keeping(3 * MIB),
+          TopicPlan.of("chaos-b", 4, 4 * MIB).keeping(16 * MIB),
+          bulkTopic(16));
+
+  /**
+   * A node copies the whole of a corrupt replica, so retention keeps that time from growing. A
+   * segment still has to live for longer than a node takes to notice its corruption.
+   */
+  static final WorkloadSettings BOUNDED_REPLICAS =
+      standard(
+          LIGHT_BULK,
+          TopicPlan.of("chaos-a", 4, 2 * MIB).keeping(64 * MIB),
+          TopicPlan.of("chaos-b", 4, 8 * MIB).keeping(64 * MIB),
+          bulkTopic(64));
+
+  /** For CI, where the cluster and the harness share two CPU cores. */
+  static final WorkloadSettings LIGHT =
+      fewClients(400, LIGHT_BULK, TopicPlan.of("chaos-a", 3, MIB), bulkTopic(32));
+
+  /**
+   * Rolls the Raft log of one raft group every two seconds. Small records are rare, so that the
+   * last entries that a follower receives before a pause are mostly large ones.
+   */
+  static final WorkloadSettings MOSTLY_BULK =
+      fewClients(
+          10,
+          new BulkLoad(BULK_TOPIC, 4 * MIB, 2 * MIB),
+          TopicPlan.of("chaos-a", 3, MIB),
+          TopicPlan.of(BULK_TOPIC, 1, 8 * MIB).keeping(64 * MIB));
+
+  /**
+   * For a build that loses bulk batches: the final read retries each unreadable replica for 30 s.
+   */
+  static final WorkloadSettings ONE_BULK_PARTITION =
+      fewClients(
+          400,
+          BULK,
+          TopicPlan.of("chaos-a", 3, MIB),
+          TopicPlan.of(BULK_TOPIC, 1, 4 * MIB).keeping(32 * MIB));
+
+  private Loads() {}
+
+  /** One partition for each raft group, so that every node both leads and follows bulk load. */
+  private static TopicPlan bulkTopic(long retentionMib) {
+    return TopicPlan.of(BULK_TOPIC, 3, 4 * MIB).keeping(retentionMib * MIB);
+  }
+
+  private static WorkloadSettings standard(BulkLoad bulk, TopicPlan... topics) {
+    return new WorkloadSettings(
+        List.of(topics), 4, 4, 2_000, 1_024, bulk, 2, 3, true, Duration.ofMinutes(5));
+  }
+
+  private static WorkloadSettings fewClients(
+      int recordsPerSecond, BulkLoad bulk, TopicPlan... topics) {
+    return new WorkloadSettings(
+        List.of(topics), 2, 1, recordsPerSecond, 512, bulk, 1, 2, true, Duration.ofMinutes(3));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.funes.chaos.workload;
+
+/**
+ * The share of a workload that one idempotent producer sends in large batches. Every batch is large
+ * enough for a direct append with the default configuration, and so for direct I/O on followers.
+ *
+ * @param topic one of the workload's topics; the other producers write to it too
+ * @param bytesPerSecond of values; 0 for no bulk load
+ * @param batchBytesMax of the values in one batch, from {@link #BATCH_BYTES_MIN} to 2 MiB
+ */
+public record BulkLoad(String topic, int bytesPerSecond, int batchBytesMax) {
+  /** The default of {@code direct-append-bytes}. */
+  public static final int BATCH_BYTES_MIN = 256 << 10;
+
+  /** Leaves a wide margin to the nodes' {@code batch-bytes-max}. */
+  private static final int BATCH_BYTES_LIMIT = 2 << 20;
+
+  public static final BulkLoad NONE = new BulkLoad("", 0, BATCH_BYTES_MIN);
+
+  public BulkLoad {
+    if (bytesPerSecond < 0) {
+      throw new IllegalArgumentException("bytesPerSecond: " + bytesPerSecond + " is negative");
+    }
+    if (batchBytesMax < BATCH_BYTES_MIN || batchBytesMax > BATCH_BYTES_LIMIT) {
+      throw new IllegalArgumentException(
+          "batchBytesMax: %d is not from %d to %d"
+              .formatted(batchBytesMax, BATCH_BYTES_MIN, BATCH_BYTES_LIMIT));
+    }
+  }
+
+  public boolean isEnabled() {
+    return bytesPerSecond > 0;
+  }
+}
