@@ -62,4 +62,37 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>no-server-dependencies</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Applications must not need the server's libraries or Java 25.</message>
+                  <excludes>
+                    <exclude>dev.funes</exclude>
+                    <exclude>dev.cel</exclude>
+                    <exclude>org.rocksdb</exclude>
+                  </excludes>
+                  <includes>
+                    <include>dev.funes:proto</include>
+                    <include>dev.funes:log-record</include>
+                  </includes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
