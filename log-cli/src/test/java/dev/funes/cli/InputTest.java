@@ -115,8 +115,9 @@ class InputTest {
         .asString()
         .contains("line 2", "--crlf");
     assertThat(produce("d\r\n\r\ne\rf\r\n", "--crlf").succeeded().err()).isEmpty();
+    assertThat(produce("g\rh\r").succeeded().err()).contains("no line feed, so it is one record");
 
-    assertThat(stored("%v|").text()).isEqualTo("a|b\r|c\r|d||e\rf|");
+    assertThat(stored("%v|").text()).isEqualTo("a|b\r|c\r|d||e\rf|g\rh\r|");
   }
 
   @ParameterizedTest
@@ -186,6 +187,7 @@ class InputTest {
         "{\"value\":\"a\" \"key\":\"b\"} | not JSON: expected a comma or a closing bracket",
         "{\"value\":\"C:\\dir\"} | not JSON: a string has an invalid escape; write a backslash as \\\\",
         "{\"value\":\"grüß\"} | not JSON: a character is misplaced or the input is not UTF-8",
+        "{\"timestamp\":NaN} | not JSON: NaN and Infinity are not JSON numbers",
         "// note | not JSON: comments are not allowed",
         "{\"value_base64\":\"a=b\"} | \"value_base64\" must be base64",
         "{\"value\":\"\\ud83d\"} | \"value\" has the unpaired surrogate U+D83D, which UTF-8 cannot hold",

@@ -32,8 +32,6 @@ public final class TextOptions {
       description = "Drop the carriage return of Windows line ends. By default it is kept.")
   private boolean crlf;
 
-  private boolean warned;
-
   /** Rejects options that contradict each other. */
   public void check() {
     if (raw && crlf) {
@@ -78,23 +76,35 @@ public final class TextOptions {
   }
 
   private LineEnds lineEnds() {
-    if (crlf) {
-      return LineEnds.DROP_CR;
-    }
-    return raw ? LineEnds.KEEP_CR : this::warnOnce;
+    return raw ? LineEnds.KEEP_CR : new TextLineEnds();
   }
 
-  private boolean warnOnce(long line) {
-    if (!warned) {
-      warned = true;
+  /** Applies {@code --crlf}, and warns once about carriage returns that stay in a value. */
+  private final class TextLineEnds implements LineEnds {
+    private boolean warned;
+
+    @Override
+    public boolean keepsCarriageReturn(long line) {
+      if (!crlf && !warned) {
+        warned = true;
+        warn(
+            "line "
+                + line
+                + " ends with CR LF, and the carriage return stays in the value; --crlf drops it");
+      }
+      return !crlf;
+    }
+
+    @Override
+    public void foundOnlyCarriageReturns() {
+      warn(
+          "the input has carriage returns but no line feed, so it is one record; tr '\\r' '\\n' splits it");
+    }
+
+    private void warn(String message) {
       PrintWriter err = spec.commandLine().getErr();
-      err.println(
-          "warning: line "
-              + line
-              + " ends with CR LF, and the carriage return stays in the value; --crlf drops it,"
-              + " --raw keeps it without this warning");
+      err.println("warning: " + message + ", --raw keeps it without this warning");
       err.flush();
     }
-    return true;
   }
 }

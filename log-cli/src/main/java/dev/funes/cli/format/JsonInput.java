@@ -29,6 +29,8 @@ public final class JsonInput {
           Map.entry(
               "Illegal unquoted character", "a string has a raw line break or control character"),
           Map.entry("escape", "a string has an invalid escape; write a backslash as \\\\"),
+          Map.entry("Non-standard token", "NaN and Infinity are not JSON numbers"),
+          Map.entry("'`'", "remove the Markdown code fence"),
           Map.entry("numeric value", "a number is malformed"),
           Map.entry("close marker", "a closing bracket does not match"),
           Map.entry("Unrecognized token", "text must be in double quotes"));

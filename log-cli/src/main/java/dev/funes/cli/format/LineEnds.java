@@ -6,9 +6,9 @@ public interface LineEnds {
   /** Keeps it as part of the line. */
   LineEnds KEEP_CR = _ -> true;
 
-  /** Drops it. */
-  LineEnds DROP_CR = _ -> false;
-
   /** Called for each line that ends with CR LF; lines count from 1. */
   boolean keepsCarriageReturn(long lineNumber);
+
+  /** Called if the input has no line feed but a carriage return in its middle. */
+  default void foundOnlyCarriageReturns() {}
 }

@@ -55,6 +55,9 @@ public final class LineSource implements RecordSource {
         if (from == to) {
           return null;
         }
+        if (lineNumber == 0 && indexOf(new byte[] {'\r'}, buffer, from, to - 1) >= 0) {
+          lineEnds.foundOnlyCarriageReturns();
+        }
         InputRecord record = record(from, to);
         from = to;
         return record;
