@@ -158,6 +158,18 @@ public final class Replica implements AutoCloseable {
     return group.append(new Append(id, batch.slice(), expectedOffset), oneFollows);
   }
 
+  /**
+   * Moves a partition's log start offset forward, to at most its end offset. {@link NotLeader} when
+   * this node does not lead the partition. Works on a full disk.
+   */
+  public CompletableFuture<Outcome> trim(PartitionId id, long startOffset) {
+    RaftGroupId raftGroup = placement().raftGroupOf(id);
+    DataGroup group = parts.dataGroup(raftGroup);
+    return group == null
+        ? notHere(raftGroup)
+        : group.propose(new Command.TrimBefore(id, startOffset));
+  }
+
   /** Whose disk has no room for what this raft group would take; null when all have. */
   private @Nullable Shortage shortage(RaftGroupId raftGroup) {
     return diskReserve().shortage(placement().replicas(raftGroup));

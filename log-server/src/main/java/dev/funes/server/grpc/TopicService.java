@@ -16,6 +16,8 @@ import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.ListTopicsResponse;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc.TopicServiceStub;
+import dev.funes.proto.v1.TrimTopicRequest;
+import dev.funes.proto.v1.TrimTopicResponse;
 import dev.funes.replication.Replica;
 import dev.funes.replication.TopicOutcome;
 import io.grpc.stub.StreamObserver;
@@ -32,6 +34,7 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   private final TopicDescriptions descriptions;
   private final PartitionReadiness readiness;
   private final TopicDeletions deletions;
+  private final TopicTrims trims;
   private CompletableFuture<?> lastAlteration = CompletableFuture.completedFuture(0);
 
   TopicService(Replica replica, Topics topics, Leaders leaders, Barriers barriers, Unary unary) {
@@ -42,6 +45,7 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
     this.descriptions = new TopicDescriptions(replica, leaders);
     this.readiness = new PartitionReadiness(replica, barriers);
     this.deletions = new TopicDeletions(replica);
+    this.trims = new TopicTrims(replica, topics, leaders, barriers);
   }
 
   @Override
@@ -132,6 +136,17 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
                           : deletions
                               .awaitHeard(request.getName(), peers)
                               .thenApply(_ -> response));
+        });
+  }
+
+  @Override
+  public void trimTopic(TrimTopicRequest request, StreamObserver<TrimTopicResponse> responses) {
+    Peers peers = ClientConnection.current().peers();
+    unary.answer(
+        responses,
+        () -> {
+          requireName(request.getName());
+          return trims.trim(request, peers);
         });
   }
 
