@@ -79,7 +79,7 @@ public record Placement(
         clusterId, nodes, replicationFactor, defaultDataRaftGroupCount(nodes.size()));
   }
 
-  /** How many a new cluster has: one for each node to lead, and at least 3 (ADR 34). */
+  /** How many a new cluster has: one for each node to lead, and at least 3 (ADR 2). */
   public static int defaultDataRaftGroupCount(int nodeCount) {
     return Math.max(3, nodeCount);
   }

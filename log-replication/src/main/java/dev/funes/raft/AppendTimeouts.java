@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The timeouts of what is sent to one follower, which are all equally long. Ratis keeps each until
- * it is over, answered or not, and wakes a thread for it (docs/adr/0050). Here those of entries go
+ * it is over, answered or not, and wakes a thread for it (docs/adr/0011). Here those of entries go
  * once all entries are answered, and only the oldest has a timer. Thread-safe.
  */
 final class AppendTimeouts implements TimeoutExecutor {

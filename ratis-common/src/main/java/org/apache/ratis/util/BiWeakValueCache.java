@@ -7,7 +7,7 @@ import org.apache.ratis.thirdparty.com.google.common.collect.MapMaker;
 /**
  * Makes a value of two keys each time it is asked, in the place of Ratis' class, which remembers
  * it. The one user is {@code TermIndex}, which is compared by its numbers; to remember one takes
- * three objects that outlive it (docs/adr/0050). Thread-safe.
+ * three objects that outlive it (docs/adr/0011). Thread-safe.
  */
 public final class BiWeakValueCache<A, B, V> {
 

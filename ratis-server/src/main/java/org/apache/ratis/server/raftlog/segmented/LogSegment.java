@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What is in memory of one file of a Raft log. Takes the place of Ratis' class, which keeps a dozen
- * objects for each entry as long as the file is there (docs/adr/0050); names and parameters are
+ * objects for each entry as long as the file is there (docs/adr/0011); names and parameters are
  * those that Ratis calls. Damage is an error, whatever the {@link CorruptionPolicy}.
  *
  * <p>Entries are added and cut off under the write lock of the Raft log. Any thread reads.
