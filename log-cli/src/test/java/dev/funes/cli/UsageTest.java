@@ -216,6 +216,10 @@ class UsageTest {
         "perf consume --rate 5 | unknown option '--rate'",
         "perf topics --topics 0 | --topics: 0 is less than 1",
         "dev --nodes 0 | --nodes: 0 is not between",
+        "dev --nodes 8 | --nodes: 8 is not between 1 and 7",
+        "dev --bind 127.0.0.1:7070 | --bind: '127.0.0.1:7070' is not a host name",
+        "dev --advertised-host 0.0.0.0 | clients cannot connect to 0.0.0.0",
+        "dev --advertised-port 65534 | --advertised-port: 65534 is not between 1 and 65533",
         "server --node 1 | --config",
       })
   void refusesWrongUseInOneLineAndBeforeItAsksTheCluster(String line, String message) {

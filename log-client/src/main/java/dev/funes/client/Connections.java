@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.ChannelTargets;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
@@ -200,7 +201,7 @@ final class Connections implements AutoCloseable {
   }
 
   private ManagedChannel connect(ServerAddress address) {
-    return NettyChannelBuilder.forAddress(address.host(), address.port())
+    return NettyChannelBuilder.forTarget(ChannelTargets.of(address.host(), address.port()))
         .channelType(NioSocketChannel.class)
         .eventLoopGroup(eventLoops)
         .usePlaintext()

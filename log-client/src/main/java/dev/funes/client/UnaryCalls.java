@@ -153,8 +153,8 @@ final class UnaryCalls {
           @Override
           public void onNext(DescribeClusterResponse response) {
             connections.learn(
-                ClusterCalls.members(response).stream()
-                    .map(member -> new ServerAddress(member.node().host(), member.node().port()))
+                response.getNodesList().stream()
+                    .map(node -> FromProto.nodeAddress(node.getAddress()).server())
                     .collect(Collectors.toSet()));
           }
 

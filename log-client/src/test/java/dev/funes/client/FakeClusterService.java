@@ -1,10 +1,10 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.ClusterMember;
-import dev.funes.proto.v1.ClusterNode;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.NodeAddress;
 import io.grpc.stub.StreamObserver;
 
 /** Which nodes a {@link FakeCluster} has. */
@@ -20,10 +20,10 @@ final class FakeClusterService extends ClusterServiceGrpc.ClusterServiceImplBase
       DescribeClusterRequest request, StreamObserver<DescribeClusterResponse> responses) {
     DescribeClusterResponse.Builder response = DescribeClusterResponse.newBuilder();
     for (FakeNode node : cluster.nodes) {
-      response.addMembers(
-          ClusterMember.newBuilder()
-              .setNode(
-                  ClusterNode.newBuilder()
+      response.addNodes(
+          Node.newBuilder()
+              .setAddress(
+                  NodeAddress.newBuilder()
                       .setNodeId(node.id)
                       .setHost(node.address().host())
                       .setPort(node.address().port())));

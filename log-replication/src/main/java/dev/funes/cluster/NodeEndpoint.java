@@ -4,7 +4,8 @@ package dev.funes.cluster;
  * Where a node is reached.
  *
  * @param id the node
- * @param host name or address, as the other nodes and the clients resolve it
+ * @param host name or address, as the other nodes resolve it; clients use it too unless the node
+ *     advertises another
  * @param clientPort port of the gRPC API, 1 to 65535
  * @param raftPort port on which the other nodes replicate, 1 to 65535
  * @param zone where it runs, such as a rack or a site; empty: unknown
@@ -48,8 +49,7 @@ public record NodeEndpoint(NodeId id, String host, int clientPort, int raftPort,
   }
 
   private String address(int port) {
-    boolean bareIpv6 = host.indexOf(':') >= 0 && !host.startsWith("[");
-    return (bareIpv6 ? "[" + host + "]" : host) + ":" + port;
+    return new HostPort(host, port).toString();
   }
 
   private static void requirePort(String name, NodeId id, int port) {

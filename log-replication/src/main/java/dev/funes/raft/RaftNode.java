@@ -102,7 +102,9 @@ public final class RaftNode implements AutoCloseable {
           new ConcurrentHashMap<>();
       entries =
           EntryListener.start(
-              endpoint.host(), settings.entriesPort(), RatisSettings.MESSAGE_BYTES_MAX);
+              settings.listenHost(endpoint),
+              settings.entriesPort(),
+              RatisSettings.MESSAGE_BYTES_MAX);
       boolean hasPeers = placements.get().nodes().size() > 1;
       server =
           RatisServer.build(

@@ -19,6 +19,7 @@ public final class RaftRpc implements RpcType {
 
   static {
     EntrySender.install();
+    RatisHostNames.install();
   }
 
   @Override

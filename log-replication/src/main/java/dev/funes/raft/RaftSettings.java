@@ -1,6 +1,8 @@
 package dev.funes.raft;
 
+import dev.funes.cluster.NodeEndpoint;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings of the raft groups of one node. The same on every node but for the directory.
@@ -19,6 +21,7 @@ import java.nio.file.Path;
  * @param freeBytesMin a node does not start with less free space than this
  * @param entriesPort where leaders connect to send entries, 0 to 65535; 0: any that is free, which
  *     they are told
+ * @param bindHost the local address of the Raft port and the entries port; null: the node's host
  */
 public record RaftSettings(
     Path directory,
@@ -29,7 +32,8 @@ public record RaftSettings(
     int checkpointMillis,
     int balanceMillis,
     long freeBytesMin,
-    int entriesPort) {
+    int entriesPort,
+    @Nullable String bindHost) {
 
   /** A command with what Ratis adds must fit into one entry of the Raft log. */
   public static final int COMMAND_BYTES_MAX = (5 << 20) - (64 << 10);
@@ -57,7 +61,7 @@ public record RaftSettings(
   /** The defaults, with everything under this directory. */
   public static RaftSettings in(Path directory) {
     return new RaftSettings(
-        directory, 1_500, 3_000, 10_000, SEGMENT_BYTES_MIN, 30_000, 5_000, 8L << 20, 0);
+        directory, 1_500, 3_000, 10_000, SEGMENT_BYTES_MIN, 30_000, 5_000, 8L << 20, 0, null);
   }
 
   public RaftSettings withElectionMillis(int min, int max) {
@@ -70,7 +74,8 @@ public record RaftSettings(
         checkpointMillis,
         balanceMillis,
         freeBytesMin,
-        entriesPort);
+        entriesPort,
+        bindHost);
   }
 
   public RaftSettings withProposalMillisMax(int millis) {
@@ -83,7 +88,8 @@ public record RaftSettings(
         checkpointMillis,
         balanceMillis,
         freeBytesMin,
-        entriesPort);
+        entriesPort,
+        bindHost);
   }
 
   public RaftSettings withSegmentBytes(int bytes) {
@@ -96,7 +102,8 @@ public record RaftSettings(
         checkpointMillis,
         balanceMillis,
         freeBytesMin,
-        entriesPort);
+        entriesPort,
+        bindHost);
   }
 
   public RaftSettings withCheckpointMillis(int millis) {
@@ -109,7 +116,8 @@ public record RaftSettings(
         millis,
         balanceMillis,
         freeBytesMin,
-        entriesPort);
+        entriesPort,
+        bindHost);
   }
 
   public RaftSettings withBalanceMillis(int millis) {
@@ -122,7 +130,8 @@ public record RaftSettings(
         checkpointMillis,
         millis,
         freeBytesMin,
-        entriesPort);
+        entriesPort,
+        bindHost);
   }
 
   public RaftSettings withEntriesPort(int port) {
@@ -135,7 +144,27 @@ public record RaftSettings(
         checkpointMillis,
         balanceMillis,
         freeBytesMin,
-        port);
+        port,
+        bindHost);
+  }
+
+  public RaftSettings withBindHost(String host) {
+    return new RaftSettings(
+        directory,
+        electionMillisMin,
+        electionMillisMax,
+        proposalMillisMax,
+        segmentBytes,
+        checkpointMillis,
+        balanceMillis,
+        freeBytesMin,
+        entriesPort,
+        host);
+  }
+
+  /** The local address that the node listens on for other nodes. */
+  String listenHost(NodeEndpoint self) {
+    return bindHost == null ? self.host() : bindHost;
   }
 
   private static void require(boolean holds, String rule, long was) {

@@ -46,7 +46,7 @@ final class RatisSettings {
     elections(properties, settings, hasPeers);
     membership(properties);
     requests(properties);
-    transport(properties, self);
+    transport(properties, settings.listenHost(self), self.raftPort());
     threads(properties);
     return properties;
   }
@@ -152,11 +152,11 @@ final class RatisSettings {
     Read.setTimeout(properties, millis(10_000));
   }
 
-  private static void transport(RaftProperties properties, NodeEndpoint self) {
+  private static void transport(RaftProperties properties, String host, int port) {
     RaftConfigKeys.Rpc.setType(properties, new RaftRpc());
     // The port takes commands from anyone who reaches it: listen where the cluster is, no wider.
-    GrpcConfigKeys.Server.setHost(properties, self.host());
-    GrpcConfigKeys.Server.setPort(properties, self.raftPort());
+    GrpcConfigKeys.Server.setHost(properties, host);
+    GrpcConfigKeys.Server.setPort(properties, port);
     // Ratis demands the greatest batch of entries and 1 MiB.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MESSAGE_BYTES_MAX));
     // With the default of 1 MiB the sender of a large entry sleeps and looks, again and again.

@@ -142,6 +142,11 @@ final class ConfigSection {
     return value == null || value.isNull() ? null : value;
   }
 
+  /** The value of a key, for a message. */
+  String shown(String key) {
+    return shown(values.path(key));
+  }
+
   private String name(String key) {
     return path.isEmpty() ? key : path + "." + key;
   }

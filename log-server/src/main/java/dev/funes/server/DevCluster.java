@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * are real ones, each with its data directory and its ports. One thread at a time uses it.
  */
 public final class DevCluster implements AutoCloseable {
+  /** The most nodes that a cluster can have. */
+  public static final int NODES_MAX = Placement.NODES_MAX;
+
   private static final String CLUSTER_ID = "dev";
   private static final String HOST = "127.0.0.1";
   private static final int RAFT_PORT_DISTANCE = 10;
@@ -33,6 +36,7 @@ public final class DevCluster implements AutoCloseable {
   private final ApiLimits limits;
   private final ReplicaLimits replicaLimits;
   private final FatalHandler fatal;
+  private final DevAddresses addresses;
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
@@ -41,12 +45,14 @@ public final class DevCluster implements AutoCloseable {
       Path data,
       ApiLimits limits,
       ReplicaLimits replicaLimits,
-      FatalHandler fatal) {
+      FatalHandler fatal,
+      DevAddresses addresses) {
     this.placement = placement;
     this.data = data;
     this.limits = limits;
     this.replicaLimits = replicaLimits;
     this.fatal = fatal;
+    this.addresses = addresses;
   }
 
   /**
@@ -57,18 +63,25 @@ public final class DevCluster implements AutoCloseable {
    * @throws StartException in one line, when something stands in the way
    */
   public static DevCluster start(int nodes, Path data, int firstPort) {
-    int raftDistance = Math.max(RAFT_PORT_DISTANCE, nodes);
+    return start(nodes, data, firstPort, DevAddresses.LOOPBACK);
+  }
+
+  /** As above, for clients outside this machine or container. */
+  public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       endpoints.add(
-          new NodeEndpoint(new NodeId(i + 1), HOST, firstPort + i, firstPort + raftDistance + i));
+          new NodeEndpoint(
+              new NodeId(i + 1), HOST, firstPort + i, firstPort + RAFT_PORT_DISTANCE + i));
     }
-    return start(
-        Placement.of(CLUSTER_ID, endpoints),
-        data,
-        ApiLimits.DEFAULTS,
-        ReplicaLimits.DEFAULTS,
-        FatalHandler.halt());
+    return new DevCluster(
+            Placement.of(CLUSTER_ID, endpoints),
+            data,
+            ApiLimits.DEFAULTS,
+            ReplicaLimits.DEFAULTS,
+            FatalHandler.halt(),
+            addresses)
+        .started();
   }
 
   /** As above, with everything to choose. */
@@ -78,12 +91,16 @@ public final class DevCluster implements AutoCloseable {
       ApiLimits limits,
       ReplicaLimits replicaLimits,
       FatalHandler fatal) {
-    DevCluster cluster = new DevCluster(placement, data, limits, replicaLimits, fatal);
+    return new DevCluster(placement, data, limits, replicaLimits, fatal, DevAddresses.LOOPBACK)
+        .started();
+  }
+
+  private DevCluster started() {
     try {
-      cluster.startAll();
-      return cluster;
+      startAll();
+      return this;
     } catch (RuntimeException e) {
-      cluster.close();
+      close();
       throw e;
     }
   }
@@ -92,9 +109,11 @@ public final class DevCluster implements AutoCloseable {
     return placement;
   }
 
-  /** {@code host:port} of every node, running or not. */
+  /** {@code host:port} of every node as clients reach it, running or not. */
   public List<String> addresses() {
-    return placement.nodes().stream().map(NodeEndpoint::clientAddress).toList();
+    return placement.nodes().stream()
+        .map(node -> addresses.clientAddress(node).toString())
+        .toList();
   }
 
   /** A running node; null when it does not run. */
@@ -212,16 +231,23 @@ public final class DevCluster implements AutoCloseable {
 
   private NodeConfig config(NodeId node) {
     NodeEndpoint newcomer = joined.get(node);
+    Placement known = newcomer == null ? placement : placement.with(newcomer);
+    NodeEndpoint self = known.node(node);
+    if (self == null) {
+      throw new IllegalStateException("expected node " + node + " in " + known);
+    }
     return new NodeConfig(
         node,
-        newcomer == null ? placement : placement.with(newcomer),
+        known,
         directory(node),
         directory(node).resolve(NodeConfig.RAFT_DATA_DEFAULT),
         limits,
         replicaLimits,
         newcomer != null,
         false,
-        0);
+        0,
+        self.host(),
+        addresses.of(self, known.nodes()));
   }
 
   /** A cluster that began with other nodes would be half of one and half of another. */

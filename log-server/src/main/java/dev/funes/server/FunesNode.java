@@ -8,9 +8,6 @@ import dev.funes.replication.Replica;
 import dev.funes.replication.ReplicaConfig;
 import dev.funes.server.grpc.ApiServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -68,8 +65,8 @@ public final class FunesNode implements AutoCloseable {
     DataDirectory directory = DataDirectory.open(config.data());
     Replica replica = null;
     try {
-      requireFree(endpoint, "port", endpoint.clientPort());
-      requireFree(endpoint, "raft-port", endpoint.raftPort());
+      ListenChecks.requireFreePorts(config);
+      ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
       NodeIdentity identity = NodeEntry.identity(config, contactMillis);
       directory.add(config.raftData());
       RaftData.claim(config, identity);
@@ -82,7 +79,9 @@ public final class FunesNode implements AutoCloseable {
                   config.replicaLimits(),
                   InstantSource.system(),
                   identity.isFounding()),
-              RaftSettings.in(config.raftData()).withEntriesPort(config.entriesPort()),
+              RaftSettings.in(config.raftData())
+                  .withEntriesPort(config.entriesPort())
+                  .withBindHost(config.raftBindHost()),
               fatal);
       if (!identity.started()) {
         identity.asStarted().write(config.data());
@@ -93,7 +92,7 @@ public final class FunesNode implements AutoCloseable {
       ApiServer api =
           ApiServer.start(
               replica,
-              endpoint,
+              config.apiAddresses(),
               config.limits(),
               identity.dataId(),
               (why, cause) -> {
@@ -106,7 +105,7 @@ public final class FunesNode implements AutoCloseable {
           "node {} of cluster {} serves {}, data in {}",
           config.self(),
           config.placement().clusterId(),
-          endpoint.clientAddress(),
+          config.apiAddresses().clientAddress(endpoint),
           config.data());
       return new FunesNode(config, directory, replica, api, fatal);
     } catch (IOException e) {
@@ -181,19 +180,6 @@ public final class FunesNode implements AutoCloseable {
       }
     } catch (IOException e) {
       LOG.warn("the lock of the data directory was not released", e);
-    }
-  }
-
-  /** Said here, where the key of the configuration is known, and before anything has begun. */
-  private static void requireFree(NodeEndpoint endpoint, String key, int port) throws IOException {
-    InetAddress host = InetAddress.getByName(endpoint.host());
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(host, port));
-    } catch (IOException e) {
-      throw new StartException(
-          "'%s' %d of node %d cannot be used on %s: %s"
-              .formatted(key, port, endpoint.id().value(), endpoint.host(), e.getMessage()),
-          e);
     }
   }
 }

@@ -6,12 +6,10 @@ import dev.funes.cluster.Placement;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
+import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * What one node of a cluster is to be: the configuration file, read for one node id.
@@ -27,6 +25,8 @@ import java.util.Map;
  * @param raftGroupsGiven whether the number of raft groups is written there, and not the default of
  *     a new cluster
  * @param entriesPort where leaders connect to send entries; 0: any that is free
+ * @param raftBindHost the local address of the Raft port and the entries port
+ * @param apiAddresses the local addresses of the client port, and the addresses given to clients
  */
 public record NodeConfig(
     NodeId self,
@@ -37,7 +37,9 @@ public record NodeConfig(
     ReplicaLimits replicaLimits,
     boolean join,
     boolean raftGroupsGiven,
-    int entriesPort) {
+    int entriesPort,
+    String raftBindHost,
+    ApiAddresses apiAddresses) {
 
   /** Name of the directory of the Raft logs in the data directory, unless it is elsewhere. */
   static final String RAFT_DATA_DEFAULT = "raft";
@@ -50,6 +52,31 @@ public record NodeConfig(
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
   private static final long YEARS_MILLIS = 100 * 365 * DAY_MILLIS;
+
+  /** A node that binds and advertises its own host. */
+  public NodeConfig(
+      NodeId self,
+      Placement placement,
+      Path data,
+      Path raftData,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      boolean join,
+      boolean raftGroupsGiven,
+      int entriesPort) {
+    this(
+        self,
+        placement,
+        data,
+        raftData,
+        limits,
+        replicaLimits,
+        join,
+        raftGroupsGiven,
+        entriesPort,
+        endpoint(self, placement).host(),
+        ApiAddresses.of(endpoint(self, placement)));
+  }
 
   /** Reads the file; throws {@link StartException} with one line at the first mistake. */
   public static NodeConfig load(Path file, int nodeId) {
@@ -75,8 +102,8 @@ public record NodeConfig(
     if (data.normalize().startsWith(raftData.normalize())) {
       throw top.problem("raft-data", "must not be the data directory, nor hold it");
     }
-    Map<NodeId, Integer> entriesPorts = new HashMap<>();
-    List<NodeEndpoint> nodes = nodes(top, entriesPorts);
+    ConfiguredNodes configured = ConfiguredNodes.read(top);
+    List<NodeEndpoint> nodes = configured.endpoints();
     int replicationFactor =
         top.integer("replication-factor", 1, Placement.NODES_MAX, Math.min(3, nodes.size()));
     boolean joins = top.flag("join", false) || join;
@@ -102,7 +129,8 @@ public record NodeConfig(
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();
 
-    if (nodes.stream().noneMatch(node -> node.id().value() == nodeId)) {
+    ConfiguredNodes.Node self = configured.find(nodeId);
+    if (self == null) {
       String ids = String.join(", ", nodes.stream().map(node -> "" + node.id().value()).toList());
       throw new StartException(file + ": no node with id " + nodeId + "; 'nodes' has " + ids);
     }
@@ -115,80 +143,26 @@ public record NodeConfig(
         replicaLimits,
         joins,
         raftGroupsGiven,
-        entriesPorts.getOrDefault(new NodeId(nodeId), 0));
+        self.entriesPort(),
+        self.bindHost(),
+        new ApiAddresses(List.of(self.bindHost()), configured.advertised()));
   }
 
   private static Path directory(String configured, int nodeId) {
     return Path.of(configured.replace("{id}", Integer.toString(nodeId))).toAbsolutePath();
   }
 
-  /** Where this node is reached. */
+  /** Where the other nodes reach this node. */
   public NodeEndpoint endpoint() {
+    return endpoint(self, placement);
+  }
+
+  private static NodeEndpoint endpoint(NodeId self, Placement placement) {
     NodeEndpoint endpoint = placement.node(self);
     if (endpoint == null) {
       throw new IllegalStateException("expected node " + self + " in " + placement);
     }
     return endpoint;
-  }
-
-  private static List<NodeEndpoint> nodes(ConfigSection top, Map<NodeId, Integer> entriesPorts) {
-    List<ConfigSection> sections = top.sections("nodes");
-    if (sections.size() > Placement.NODES_MAX) {
-      throw top.problem(
-          "nodes", "has " + sections.size() + " nodes; at most " + Placement.NODES_MAX);
-    }
-    List<NodeEndpoint> nodes = new ArrayList<>();
-    Map<NodeId, Integer> ids = new HashMap<>();
-    Map<String, Integer> addresses = new HashMap<>();
-    for (ConfigSection section : sections) {
-      NodeEndpoint node = node(section, entriesPorts);
-      Integer sameId = ids.putIfAbsent(node.id(), nodes.size());
-      if (sameId != null) {
-        throw section.problem(
-            "id", "is " + node.id().value() + ", the id of nodes[" + sameId + "] too");
-      }
-      rejectSharedAddress(section, "port", node.host(), node.clientPort(), addresses, nodes.size());
-      rejectSharedAddress(
-          section, "raft-port", node.host(), node.raftPort(), addresses, nodes.size());
-      int entriesPort = entriesPorts.getOrDefault(node.id(), 0);
-      if (entriesPort != 0) {
-        rejectSharedAddress(
-            section, "entries-port", node.host(), entriesPort, addresses, nodes.size());
-      }
-      nodes.add(node);
-    }
-    return List.copyOf(nodes);
-  }
-
-  private static NodeEndpoint node(ConfigSection section, Map<NodeId, Integer> entriesPorts) {
-    int id = section.integer("id", 1, NodeEndpoint.ID_MAX);
-    String host = section.text("host");
-    if (!host.matches(NodeEndpoint.HOST)) {
-      throw section.problem("host", "must be a host name or an IP address, was \"" + host + "\"");
-    }
-    int port = section.integer("port", 1, 65_535);
-    int raftPort = section.integer("raft-port", 1, 65_535);
-    entriesPorts.put(new NodeId(id), section.integer("entries-port", 0, 65_535, 0));
-    String zone = section.optionalText("zone");
-    if (zone != null && !zone.matches(NodeEndpoint.ZONE)) {
-      throw section.problem("zone", "must be 1 to 249 of [a-zA-Z0-9._-], was \"" + zone + "\"");
-    }
-    section.rejectUnknownKeys();
-    return new NodeEndpoint(new NodeId(id), host, port, raftPort, zone == null ? "" : zone);
-  }
-
-  private static void rejectSharedAddress(
-      ConfigSection section,
-      String key,
-      String host,
-      int port,
-      Map<String, Integer> addresses,
-      int index) {
-    String address = host + ":" + port;
-    Integer other = addresses.putIfAbsent(address, index);
-    if (other != null) {
-      throw section.problem(key, "makes " + address + ", an address of nodes[" + other + "] too");
-    }
   }
 
   private static ApiLimits apiLimits(ConfigSection section) {

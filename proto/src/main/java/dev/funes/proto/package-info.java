@@ -1,6 +1,6 @@
 /**
- * What node and client share beside the generated messages: how batches get out of a message
- * without being copied.
+ * Code that nodes and clients share in addition to the generated messages: zero-copy access to the
+ * batches in a message, and channel targets.
  */
 @NullMarked
 package dev.funes.proto;

@@ -3,6 +3,8 @@ package dev.funes.cli.node;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cluster.HostPort;
+import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
 import dev.funes.server.StartException;
 import java.io.IOException;
@@ -32,13 +34,14 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes dev",
       "  funes dev --nodes 1 --port 9000",
-      "  funes dev --data ~/funes-data"
+      "  funes dev --data ~/funes-data",
+      "  funes dev --bind 0.0.0.0 --advertised-port 17070    (in a container)"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class DevCommand implements Callable<Integer> {
-  private static final int NODES_MAX = 9;
+  private static final int NODES_MAX = DevCluster.NODES_MAX;
   private static final int DEFAULT_PORT = 7070;
-  private static final int PORT_MAX = 65_535 - 2 * (NODES_MAX + 1);
+  private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
   private static final long LEADERS_MILLIS_MAX = 60_000;
 
   @Spec private CommandSpec spec;
@@ -47,7 +50,7 @@ public final class DevCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many nodes, 1 to 9. Default: ${DEFAULT-VALUE}.")
+      description = "Number of nodes, 1 to " + NODES_MAX + ". Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
   @Option(
@@ -63,17 +66,31 @@ public final class DevCommand implements Callable<Integer> {
       description = "The port of the first node; the others have the next ones. Default: 7070.")
   private int port;
 
+  @Option(
+      names = "--bind",
+      paramLabel = "ADDRESS",
+      description =
+          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication. Default: loopback only.")
+  private @Nullable String bind;
+
+  @Option(
+      names = "--advertised-host",
+      paramLabel = "HOST",
+      description =
+          "The host that clients are told to connect to. Default: --bind if that is a single address, else 127.0.0.1.")
+  private @Nullable String advertisedHost;
+
+  @Option(
+      names = "--advertised-port",
+      paramLabel = "PORT",
+      description =
+          "The port that clients are told for the first node, if ports are mapped; the other nodes have the next ones. Default: --port.")
+  private @Nullable Integer advertisedPort;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     NodeLog.quieten();
-    if (nodes < 1 || nodes > NODES_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--nodes: " + nodes + " is not between 1 and " + NODES_MAX);
-    }
-    if (port < 1 || port > PORT_MAX) {
-      throw new ParameterException(
-          spec.commandLine(), "--port: " + port + " is not between 1 and " + PORT_MAX);
-    }
+    validate();
     CountDownLatch ended = new CountDownLatch(1);
     // Listens before the start and until the folder is gone, so that Ctrl-C leaves none behind.
     try (Interruption interruption = Interruption.listen(ended::countDown)) {
@@ -87,6 +104,38 @@ public final class DevCommand implements Callable<Integer> {
       }
     }
     return ExitCode.OK;
+  }
+
+  private void validate() {
+    requireRange("--nodes", nodes, NODES_MAX);
+    requireRange("--port", port, PORT_MAX);
+    if (advertisedPort != null) {
+      requireRange("--advertised-port", advertisedPort, 65_536 - nodes);
+    }
+    requireHost("--bind", bind);
+    requireHost("--advertised-host", advertisedHost);
+    if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--advertised-host: clients cannot connect to "
+              + advertisedHost
+              + "; to listen on all addresses, use --bind");
+    }
+  }
+
+  private void requireRange(String option, int value, int max) {
+    if (value < 1 || value > max) {
+      throw new ParameterException(
+          spec.commandLine(), option + ": " + value + " is not between 1 and " + max);
+    }
+  }
+
+  private void requireHost(String option, @Nullable String host) {
+    if (host != null && !HostPort.isHost(host)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          option + ": '" + host + "' is not a host name or an IP address without a port");
+    }
   }
 
   private void run(Path directory, Interruption interruption, CountDownLatch ended)
@@ -103,14 +152,20 @@ public final class DevCommand implements Callable<Integer> {
 
   private DevCluster start(Path directory) {
     try {
-      return DevCluster.start(nodes, directory, port);
+      return DevCluster.start(
+          nodes,
+          directory,
+          port,
+          new DevAddresses(bind, advertisedHost, advertisedPort == null ? 0 : advertisedPort));
     } catch (StartException e) {
       throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }
   }
 
   private void printWelcome(List<String> addresses, Path directory, PrintWriter out) {
-    String server = port == DEFAULT_PORT ? "" : "export FUNES_SERVER=localhost:" + port + "\n  ";
+    String first = addresses.getFirst().replaceFirst("^127\\.0\\.0\\.1:", "localhost:");
+    String server =
+        first.equals("localhost:" + DEFAULT_PORT) ? "" : "export FUNES_SERVER=" + first + "\n  ";
     out.printf(
         """
         %d node%s up: %s

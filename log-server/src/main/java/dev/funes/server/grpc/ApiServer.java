@@ -1,6 +1,5 @@
 package dev.funes.server.grpc;
 
-import dev.funes.cluster.NodeEndpoint;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.raft.FatalHandler;
 import dev.funes.record.BatchValidator;
@@ -11,6 +10,7 @@ import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
+import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Serves what a replica can do, on the node's own address.
+   * Serves what a replica can do, on the node's client port.
    *
    * @param dataId what the cluster is to know that directory by
    * @param fatal is told when the cluster knows this node with another one
@@ -69,7 +69,7 @@ public final class ApiServer implements AutoCloseable {
    */
   public static ApiServer start(
       Replica replica,
-      NodeEndpoint endpoint,
+      ApiAddresses addresses,
       ApiLimits limits,
       String dataId,
       FatalHandler fatal,
@@ -90,7 +90,7 @@ public final class ApiServer implements AutoCloseable {
     FetchContext fetches = new FetchContext(fetchExecutor, filterExecutor, load.fetches());
     HealthReporter health = new HealthReporter(replica);
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(new InetSocketAddress(endpoint.host(), endpoint.clientPort()))
+        listeningOn(addresses.bindHosts(), replica.endpoint().clientPort())
             .executor(executor)
             .callExecutor(produceAtOnce())
             .maxConcurrentCallsPerConnection(limits.connectionStreamsMax())
@@ -109,6 +109,9 @@ public final class ApiServer implements AutoCloseable {
     Coordinator coordinator = Coordinator.start(replica, clock);
     DiskStates disks = new DiskStates(replica, peers, new Unary(executor));
     builder.addService(disks);
+    AdvertisedAddresses advertised =
+        new AdvertisedAddresses(replica, peers, addresses.advertised());
+    builder.addService(advertised);
     ClusterChanges changes = new ClusterChanges(replica, new Barriers(replica, executor));
     NodeStatus node = new NodeStatus(replica, version());
     ClusterStatus cluster = new ClusterStatus(replica, node, peers);
@@ -122,6 +125,7 @@ public final class ApiServer implements AutoCloseable {
         executor,
         blocking,
         fetches,
+        new AddressRewriter(advertised),
         new ClusterService(replica, node, cluster, changes, new Unary(executor)));
     Server server;
     try {
@@ -135,6 +139,7 @@ public final class ApiServer implements AutoCloseable {
     health.start(timer);
     load.start(timer);
     disks.start(timer);
+    advertised.start(timer);
     RaftGroupPeers raftGroupPeers = new RaftGroupPeers();
     replica.connect(raftGroupPeers);
     ClusterWatch.start(
@@ -148,6 +153,15 @@ public final class ApiServer implements AutoCloseable {
         raftGroupPeers,
         coordinator,
         List.of(executor, fetchExecutor, filterExecutor, blocking, timer));
+  }
+
+  private static NettyServerBuilder listeningOn(List<String> hosts, int port) {
+    NettyServerBuilder builder =
+        NettyServerBuilder.forAddress(new InetSocketAddress(hosts.getFirst(), port));
+    hosts.stream()
+        .skip(1)
+        .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));
+    return builder;
   }
 
   /** {@link ProduceCall} never blocks and is quick, so that it needs no thread of its own. */
@@ -173,6 +187,7 @@ public final class ApiServer implements AutoCloseable {
       ExecutorService executor,
       ExecutorService blocking,
       FetchContext fetches,
+      AddressRewriter rewriter,
       ClusterService cluster) {
     ApiLimits limits = load.limits();
     Unary unary = new Unary(executor);
@@ -220,7 +235,10 @@ public final class ApiServer implements AutoCloseable {
             new ScrubService(replica, peers, unary),
             cluster,
             new RaftGroupService(replica, peers, unary, blocking));
-    services.forEach(service -> builder.addService(MalformedRequests.refused(service)));
+    for (BindableService service : services) {
+      builder.addService(
+          MalformedRequests.refused(() -> ServerInterceptors.intercept(service, rewriter)));
+    }
   }
 
   /** The port that it listens on. */

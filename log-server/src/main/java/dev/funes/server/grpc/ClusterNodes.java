@@ -2,6 +2,7 @@ package dev.funes.server.grpc;
 
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -33,8 +34,8 @@ final class ClusterNodes {
     if (node.getNodeId() > NodeEndpoint.ID_MAX) {
       throw invalid("node_id", "node_id must be 1 to 1,000,000, was " + node.getNodeId());
     }
-    if (!node.getHost().matches(NodeEndpoint.HOST)) {
-      throw invalid("host", "host must be a host name or an IP address");
+    if (!HostPort.isHost(node.getHost())) {
+      throw invalid("host", "host must be a host name or an IP address, without a port");
     }
     if (!node.getZone().isEmpty() && !node.getZone().matches(NodeEndpoint.ZONE)) {
       throw invalid("zone", "zone must be 1 to 249 of [a-zA-Z0-9._-]");

@@ -6,7 +6,6 @@ import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +52,7 @@ public final class FirstContact {
     List<CompletableFuture<?>> calls = new ArrayList<>();
     try {
       for (NodeEndpoint node : nodes) {
-        ManagedChannel channel =
-            NettyChannelBuilder.forAddress(node.host(), node.clientPort())
-                .usePlaintext()
-                .intercept(ClientConnection.namesThisNode())
-                .build();
+        ManagedChannel channel = Peers.channelTo(node).build();
         channels.add(channel);
         calls.add(
             call(channel, millisMax)

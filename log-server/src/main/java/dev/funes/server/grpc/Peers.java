@@ -3,6 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.proto.ChannelTargets;
 import dev.funes.proto.v1.Error;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -122,10 +123,15 @@ final class Peers implements AutoCloseable {
             : noAnswer.apply("node " + node + " did not answer: " + cause.getMessage()));
   }
 
-  private static ManagedChannel open(NodeEndpoint node) {
-    return NettyChannelBuilder.forAddress(node.host(), node.clientPort())
+  /** A builder for a channel to another node's internal address, never its advertised one. */
+  static NettyChannelBuilder channelTo(NodeEndpoint node) {
+    return NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
         .usePlaintext()
-        .intercept(ClientConnection.namesThisNode())
+        .intercept(ClientConnection.namesThisNode());
+  }
+
+  private static ManagedChannel open(NodeEndpoint node) {
+    return channelTo(node)
         .disableRetry() // a request that is sent twice would be two requests
         .maxInboundMessageSize(RESPONSE_BYTES_MAX)
         .keepAliveTime(10, TimeUnit.SECONDS)

@@ -12,7 +12,6 @@ import dev.funes.replication.ForgetOutcome;
 import dev.funes.replication.ReplicaPeers;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -76,14 +75,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
     if (closed) {
       throw new IllegalStateException("the node closes");
     }
-    ManagedChannel channel =
-        channels.computeIfAbsent(
-            to,
-            node ->
-                NettyChannelBuilder.forAddress(node.host(), node.clientPort())
-                    .usePlaintext()
-                    .intercept(ClientConnection.namesThisNode())
-                    .build());
+    ManagedChannel channel = channels.computeIfAbsent(to, node -> Peers.channelTo(node).build());
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }

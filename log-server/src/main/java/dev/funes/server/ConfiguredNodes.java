@@ -1,0 +1,142 @@
+package dev.funes.server;
+
+import dev.funes.cluster.HostPort;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code nodes} list of the configuration file. No id and no address occurs twice. */
+final class ConfiguredNodes {
+  private static final int PORT_MAX = 65_535;
+
+  /**
+   * One entry of the list.
+   *
+   * @param entriesPort 0: any free port
+   * @param advertised the address for clients; null if they use that of the endpoint
+   */
+  record Node(
+      NodeEndpoint endpoint, int entriesPort, String bindHost, @Nullable HostPort advertised) {}
+
+  private final List<Node> nodes = new ArrayList<>();
+
+  // Each maps a value to the index of the node that has it.
+  private final Map<NodeId, Integer> ids = new HashMap<>();
+  private final Map<HostPort, Integer> internalAddresses = new HashMap<>();
+  private final Map<HostPort, Integer> clientAddresses = new HashMap<>();
+
+  private ConfiguredNodes() {}
+
+  static ConfiguredNodes read(ConfigSection top) {
+    List<ConfigSection> sections = top.sections("nodes");
+    if (sections.size() > Placement.NODES_MAX) {
+      throw top.problem(
+          "nodes", "has " + sections.size() + " nodes; at most " + Placement.NODES_MAX);
+    }
+    String defaultBind = optionalHost(top, "bind");
+    ConfiguredNodes configured = new ConfiguredNodes();
+    sections.forEach(section -> configured.add(section, defaultBind));
+    return configured;
+  }
+
+  List<NodeEndpoint> endpoints() {
+    return nodes.stream().map(Node::endpoint).toList();
+  }
+
+  @Nullable Node find(int id) {
+    return nodes.stream().filter(node -> node.endpoint.id().value() == id).findAny().orElse(null);
+  }
+
+  Map<NodeId, HostPort> advertised() {
+    Map<NodeId, HostPort> advertised = new HashMap<>();
+    for (Node node : nodes) {
+      if (node.advertised != null) {
+        advertised.put(node.endpoint.id(), node.advertised);
+      }
+    }
+    return advertised;
+  }
+
+  private void add(ConfigSection section, @Nullable String defaultBind) {
+    NodeId id = new NodeId(section.integer("id", 1, NodeEndpoint.ID_MAX));
+    String host = checkedHost(section, "host", section.text("host"));
+    int port = section.integer("port", 1, PORT_MAX);
+    int raftPort = section.integer("raft-port", 1, PORT_MAX);
+    int entriesPort = section.integer("entries-port", 0, PORT_MAX, 0);
+    String zone = zone(section);
+    String bind = optionalHost(section, "bind");
+    HostPort advertised = advertised(section, host, port);
+    section.rejectUnknownKeys();
+
+    Integer sameId = ids.putIfAbsent(id, nodes.size());
+    if (sameId != null) {
+      throw section.problem("id", "is " + id.value() + ", the id of nodes[" + sameId + "] too");
+    }
+    claim(internalAddresses, section, "port", new HostPort(host, port));
+    claim(internalAddresses, section, "raft-port", new HostPort(host, raftPort));
+    if (entriesPort != 0) {
+      claim(internalAddresses, section, "entries-port", new HostPort(host, entriesPort));
+    }
+    if (advertised == null) {
+      claim(clientAddresses, section, "port", new HostPort(host, port));
+    } else {
+      String key = section.has("advertised-port") ? "advertised-port" : "advertised-host";
+      claim(clientAddresses, section, key, advertised);
+    }
+    String bindHost = bind != null ? bind : defaultBind != null ? defaultBind : host;
+    nodes.add(
+        new Node(
+            new NodeEndpoint(id, host, port, raftPort, zone), entriesPort, bindHost, advertised));
+  }
+
+  private void claim(
+      Map<HostPort, Integer> taken, ConfigSection section, String key, HostPort address) {
+    Integer other = taken.putIfAbsent(address, nodes.size());
+    if (other != null) {
+      throw section.problem(key, "makes " + address + ", an address of nodes[" + other + "] too");
+    }
+  }
+
+  private static @Nullable HostPort advertised(ConfigSection section, String host, int port) {
+    String advertisedHost = optionalHost(section, "advertised-host");
+    if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {
+      throw section.problem(
+          "advertised-host",
+          "must be an address that clients can connect to, was "
+              + advertisedHost
+              + "; to listen on all addresses, set 'bind'");
+    }
+    HostPort advertised =
+        new HostPort(
+            advertisedHost == null ? host : advertisedHost,
+            section.integer("advertised-port", 1, PORT_MAX, port));
+    return advertised.equals(new HostPort(host, port)) ? null : advertised;
+  }
+
+  private static String zone(ConfigSection section) {
+    String zone = section.optionalText("zone");
+    if (zone != null && !zone.matches(NodeEndpoint.ZONE)) {
+      throw section.problem(
+          "zone", "must be 1 to 249 of [a-zA-Z0-9._-], was " + section.shown("zone"));
+    }
+    return zone == null ? "" : zone;
+  }
+
+  private static @Nullable String optionalHost(ConfigSection section, String key) {
+    String host = section.optionalText(key);
+    return host == null ? null : checkedHost(section, key, host);
+  }
+
+  private static String checkedHost(ConfigSection section, String key, String host) {
+    if (!HostPort.isHost(host)) {
+      throw section.problem(
+          key, "must be a host name or an IP address, without a port, was " + section.shown(key));
+    }
+    return host;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.funes.server;
+
+import dev.funes.cluster.HostPort;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.server.grpc.ApiAddresses;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How clients outside the machine or container reach a {@link DevCluster}. The nodes always reach
+ * each other on loopback.
+ *
+ * @param bindHost a further local address for the client ports, or {@code 0.0.0.0} for all; null:
+ *     loopback only
+ * @param advertisedHost the host given to clients; null: {@code bindHost} if that is a single
+ *     address, else loopback
+ * @param advertisedFirstPort the port given to clients for node 1; the other nodes have the next
+ *     ones. 0: the ports that the nodes listen on
+ */
+public record DevAddresses(
+    @Nullable String bindHost, @Nullable String advertisedHost, int advertisedFirstPort) {
+
+  /** Listens on loopback and advertises it. */
+  public static final DevAddresses LOOPBACK = new DevAddresses(null, null, 0);
+
+  ApiAddresses of(NodeEndpoint self, List<NodeEndpoint> nodes) {
+    Map<NodeId, HostPort> advertised = new HashMap<>();
+    for (NodeEndpoint node : nodes) {
+      HostPort address = clientAddress(node);
+      if (!address.equals(new HostPort(node.host(), node.clientPort()))) {
+        advertised.put(node.id(), address);
+      }
+    }
+    return new ApiAddresses(bindHosts(self), advertised);
+  }
+
+  HostPort clientAddress(NodeEndpoint node) {
+    String host = bindHost == null || HostPort.isWildcard(bindHost) ? node.host() : bindHost;
+    return new HostPort(
+        advertisedHost == null ? host : advertisedHost,
+        advertisedFirstPort == 0 ? node.clientPort() : advertisedFirstPort + node.id().value() - 1);
+  }
+
+  private List<String> bindHosts(NodeEndpoint self) {
+    if (bindHost == null) {
+      return List.of(self.host());
+    }
+    try {
+      InetAddress bind = InetAddress.getByName(bindHost);
+      boolean coversHost =
+          bind.isAnyLocalAddress() || bind.equals(InetAddress.getByName(self.host()));
+      return coversHost ? List.of(bindHost) : List.of(self.host(), bindHost);
+    } catch (UnknownHostException e) {
+      throw new StartException("cannot listen on " + bindHost + ": the name does not resolve", e);
+    }
+  }
+}

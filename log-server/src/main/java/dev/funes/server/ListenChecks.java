@@ -1,0 +1,78 @@
+package dev.funes.server;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.util.Optional;
+
+/** Checks at startup the addresses that a node listens on. May block on name lookups. */
+final class ListenChecks {
+  private ListenChecks() {}
+
+  /** Runs before anything has started, so that the message can name the configuration key. */
+  static void requireFreePorts(NodeConfig config) {
+    for (String host : config.apiAddresses().bindHosts()) {
+      requireFree(config, host, "port", config.endpoint().clientPort());
+    }
+    requireFree(config, config.raftBindHost(), "raft-port", config.endpoint().raftPort());
+    if (config.entriesPort() != 0) {
+      requireFree(config, config.raftBindHost(), "entries-port", config.entriesPort());
+    }
+  }
+
+  /** A warning if the node listens on loopback only and a configured node is on another machine. */
+  static Optional<String> loopbackWarning(NodeConfig config) {
+    InetAddress bound = resolve(config, config.raftBindHost());
+    if (!bound.isLoopbackAddress()) {
+      return Optional.empty();
+    }
+    return config.placement().nodes().stream()
+        .filter(node -> !node.id().equals(config.self()) && !isLocal(node.host()))
+        .findFirst()
+        .map(
+            peer ->
+                "node %s listens on the loopback address %s, where node %s at %s cannot reach it; set 'bind' to 0.0.0.0 or to an external address of this machine"
+                    .formatted(config.self(), bound.getHostAddress(), peer.id(), peer.host()));
+  }
+
+  private static boolean isLocal(String host) {
+    try {
+      InetAddress address = InetAddress.getByName(host);
+      return address.isLoopbackAddress()
+          || address.isAnyLocalAddress()
+          || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException e) {
+      return false; // in a container network, a name resolves only while its node runs
+    }
+  }
+
+  private static void requireFree(NodeConfig config, String host, String key, int port) {
+    InetAddress address = resolve(config, host);
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(address, port));
+    } catch (IOException e) {
+      String hint =
+          isLocal(host)
+              ? ""
+              : "; it is not an address of this machine, so set 'bind' to one, or to 0.0.0.0";
+      throw new StartException(
+          "'%s' %d of node %s cannot be used on %s: %s%s"
+              .formatted(key, port, config.self(), host, e.getMessage(), hint),
+          e);
+    }
+  }
+
+  private static InetAddress resolve(NodeConfig config, String host) {
+    try {
+      return InetAddress.getByName(host);
+    } catch (UnknownHostException e) {
+      throw new StartException(
+          "node %s cannot listen on %s: the name does not resolve; correct it, or set 'bind' to an address of this machine or to 0.0.0.0"
+              .formatted(config.self(), host),
+          e);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package dev.funes.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.cluster.HostPort;
+import dev.funes.server.grpc.ApiAddresses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** No node starts here, and no name is resolved. */
+class NodeAddressConfigTest {
+  @TempDir Path directory;
+
+  @Test
+  void bindsAndAdvertisesTheHostByDefault() throws IOException {
+    NodeConfig config = load("", "host: a", "host: b");
+
+    assertThat(config.raftBindHost()).isEqualTo("a");
+    assertThat(config.apiAddresses()).isEqualTo(ApiAddresses.of(config.endpoint()));
+  }
+
+  @Test
+  void theBindAddressOfANodeOverridesTheCommonOne() throws IOException {
+    assertThat(load("bind: 0.0.0.0", "host: a", "host: b").raftBindHost()).isEqualTo("0.0.0.0");
+    NodeConfig own = load("bind: 0.0.0.0", "host: a, bind: '::1'", "host: b");
+    assertThat(own.raftBindHost()).isEqualTo("::1");
+    assertThat(own.apiAddresses().bindHosts()).containsExactly("::1");
+  }
+
+  @Test
+  void advertisedHostAndPortDefaultSeparately() throws IOException {
+    NodeConfig config = load("", "host: a, advertised-port: 17070", "host: b, advertised-host: c");
+
+    assertThat(config.placement().nodes())
+        .extracting(config.apiAddresses()::clientAddress)
+        .containsExactly(new HostPort("a", 17_070), new HostPort("c", 7_070));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "host: 'b:7070' | 'nodes[1].host' must be a host name or an IP address, without a port",
+        "host: b, bind: 'all of them' | 'nodes[1].bind' must be a host name or an IP address",
+        "host: b, advertised-host: 0.0.0.0 | to listen on all addresses, set 'bind'",
+        "host: b, advertised-host: '::' | to listen on all addresses, set 'bind'",
+        "host: b, advertised-host: a | 'nodes[1].advertised-host' makes a:7070, an address of nodes[0]",
+        "host: b, advertised-port: 0 | 'nodes[1].advertised-port' must be from 1 to 65535",
+      })
+  void rejectsAddressesThatCannotWork(String second, String message) {
+    assertThatThrownBy(() -> load("", "host: a", second))
+        .isInstanceOf(StartException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void warnsWhenANodeBindsLoopbackAndAPeerIsElsewhere() throws IOException {
+    assertThat(ListenChecks.loopbackWarning(load("", "host: 127.0.1.1", "host: 203.0.113.2")))
+        .get()
+        .asString()
+        .contains("loopback address 127.0.1.1", "node 2 at 203.0.113.2", "set 'bind'");
+    assertThat(ListenChecks.loopbackWarning(load("", "host: 127.0.1.1", "host: 127.0.0.1")))
+        .isEmpty();
+    assertThat(
+            ListenChecks.loopbackWarning(
+                load("bind: 0.0.0.0", "host: 127.0.1.1", "host: 203.0.113.2")))
+        .isEmpty();
+  }
+
+  private NodeConfig load(String top, String first, String second) throws IOException {
+    String yaml =
+        """
+        cluster: c
+        data: d
+        %s
+        nodes:
+          - {id: 1, port: 7070, raft-port: 7080, %s}
+          - {id: 2, port: 7070, raft-port: 7080, %s}
+        """
+            .formatted(top, first, second);
+    return NodeConfig.load(Files.writeString(directory.resolve("cluster.yaml"), yaml), 1);
+  }
+}
