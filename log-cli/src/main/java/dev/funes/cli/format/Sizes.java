@@ -1,13 +1,10 @@
 package dev.funes.cli.format;
 
-import java.util.List;
+import dev.funes.units.Quantities;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Numbers of bytes as users write and read them. */
 public final class Sizes {
-  private static final Pattern SIZE = Pattern.compile("(\\d+)\\s*(B|KiB|MiB|GiB|TiB|)");
   private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
   private Sizes() {}
@@ -19,17 +16,13 @@ public final class Sizes {
    * @throws IllegalArgumentException with one line for the user
    */
   public static long parse(String text) {
-    Matcher size = SIZE.matcher(text);
-    if (size.matches()) {
-      int power = Math.max(0, List.of(UNITS).indexOf(size.group(2)));
-      try {
-        return Math.multiplyExact(Long.parseLong(size.group(1)), 1L << (10 * power));
-      } catch (ArithmeticException | NumberFormatException e) {
-        // Too large for any disk: the same message.
-      }
-    }
-    throw new IllegalArgumentException(
-        "'" + text + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB");
+    return Quantities.bytes(text)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "'"
+                        + text
+                        + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB"));
   }
 
   /** Prints bytes for people: one decimal and the greatest unit that leaves at least 1. */

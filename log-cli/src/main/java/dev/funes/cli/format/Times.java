@@ -1,6 +1,7 @@
 package dev.funes.cli.format;
 
 import dev.funes.cli.format.TimeReadings.Reading;
+import dev.funes.units.Quantities;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.stream.Collectors;
 
 /** Points in time and durations as users write them. */
 public final class Times {
-  private static final Pattern DURATION_PART = Pattern.compile("(\\d+)(ms|s|m|h|d|w)");
   private static final long DAY_MILLIS = 86_400_000;
   private static final Pattern EPOCH = Pattern.compile("(\\d+)(ms)?");
   private static final Pattern EPOCH_SECONDS = Pattern.compile("(\\d+(?:\\.\\d+)?)s");
@@ -107,30 +107,14 @@ public final class Times {
    * @throws IllegalArgumentException with one line for the user
    */
   public static Duration parseDuration(String text) {
-    Matcher part = DURATION_PART.matcher(text);
-    long millis = 0;
-    int at = 0;
-    try {
-      while (part.find() && part.start() == at) {
-        long unit =
-            switch (part.group(2)) {
-              case "ms" -> 1;
-              case "s" -> 1_000;
-              case "m" -> 60_000;
-              case "h" -> 3_600_000;
-              case "d" -> DAY_MILLIS;
-              default -> 7 * DAY_MILLIS;
-            };
-        millis = Math.addExact(millis, Math.multiplyExact(Long.parseLong(part.group(1)), unit));
-        at = part.end();
-      }
-    } catch (ArithmeticException | NumberFormatException e) {
-      at = -1;
-    }
-    if (at != text.length() || text.isEmpty()) {
-      throw new IllegalArgumentException(
-          "'" + text + "' is not a duration: use a number with ms, s, m, h, d or w, such as 1h30m");
-    }
+    long millis =
+        Quantities.millis(text)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "'"
+                            + text
+                            + "' is not a duration: use a number with ms, s, m, h, d or w, such as 1h30m"));
     return Duration.ofMillis(millis);
   }
 

@@ -27,7 +27,7 @@ class TimesAndSizesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "1", "h", "1y", "1h ", "-1h", "1.5h", "99999999999999999d"})
+  @ValueSource(strings = {"", "1", "h", "1y", "1h ", "-1h", "1,5h", "99999999999999999d"})
   void refusesWhatIsNoDuration(String text) {
     assertThatThrownBy(() -> Times.parseDuration(text))
         .isInstanceOf(IllegalArgumentException.class)
@@ -43,7 +43,7 @@ class TimesAndSizesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "KiB", "1KB", "-1", "1.5MiB", "99999999999TiB"})
+  @ValueSource(strings = {"", "KiB", "1XB", "-1", "1,5MiB", "99999999999TiB"})
   void refusesWhatIsNoSize(String text) {
     assertThatThrownBy(() -> Sizes.parse(text))
         .isInstanceOf(IllegalArgumentException.class)
