@@ -74,6 +74,7 @@
     <re2j.version>1.8</re2j.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <snappy.version>1.1.10.12</snappy.version>
     <zstd.version>1.5.7-28</zstd.version>
   </properties>
@@ -160,6 +161,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -1,55 +1,105 @@
 package dev.funes.server;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.HexFormat;
+import java.util.List;
+import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Reads a YAML file into its top mapping; a key that stands twice is a mistake. */
+/** Reads and decodes a configuration file. Every error is one line that starts with its name. */
 final class ConfigFile {
   private static final int FILE_BYTES_MAX = 1 << 20;
 
   private ConfigFile() {}
 
   static ConfigSection read(Path file) {
-    if (!(parse(file) instanceof ObjectNode top)) {
+    if (!(YamlTree.parse(file, decode(file, bytes(file))) instanceof YamlValue.Mapping top)) {
       throw new StartException(file + ": must be a mapping with the keys cluster, data and nodes");
     }
-    return new ConfigSection(file, "", top);
+    return new ConfigSection(file, top);
   }
 
-  private static @Nullable JsonNode parse(Path file) {
-    try {
-      if (Files.size(file) > FILE_BYTES_MAX) {
+  /** An error at a line, counted from 1. */
+  static StartException problem(Path file, int line, String problem) {
+    return new StartException(file + ":" + line + ": " + problem);
+  }
+
+  private static byte[] bytes(Path file) {
+    if (Files.isDirectory(file)) {
+      throw new StartException(file + ": is a directory, not a configuration file");
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
+      if (bytes.length > FILE_BYTES_MAX) {
         throw new StartException(
             file + ": is larger than " + FILE_BYTES_MAX + " bytes; not a configuration file");
       }
-      return YAMLMapper.builder()
-          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-          .build()
-          .readTree(Files.readString(file));
-    } catch (JsonProcessingException e) {
-      throw new StartException(file + where(e.getLocation()) + ": " + firstLine(e), e);
+      return bytes;
     } catch (NoSuchFileException e) {
       throw new StartException(file + ": no such file", e);
+    } catch (AccessDeniedException e) {
+      throw new StartException(file + ": cannot be read: permission denied", e);
     } catch (IOException e) {
       throw new StartException(file + ": cannot be read: " + e.getMessage(), e);
     }
   }
 
-  private static String where(@Nullable JsonLocation location) {
-    return location == null ? "" : ":" + location.getLineNr();
+  /** Returns the text without byte order marks, and with a line feed for every line break. */
+  private static String decode(Path file, byte[] bytes) {
+    Charset charset = charset(bytes);
+    CharBuffer decoded = CharBuffer.allocate(bytes.length);
+    boolean malformed =
+        charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
+    String text =
+        decoded.flip().toString().replaceAll("\r\n?", "\n").replaceAll("(?m)^\uFEFF+", "");
+    List<String> lines = List.of(text.split("\n", -1));
+    for (int i = 0; i < lines.size(); i++) {
+      int control =
+          lines
+              .get(i)
+              .codePoints()
+              .filter(c -> !StreamReader.isPrintable(c))
+              .findFirst()
+              .orElse(-1);
+      if (control >= 0) {
+        throw problem(
+            file,
+            i + 1,
+            "contains the control character U+%04X; remove it, and save the file as UTF-8 text"
+                .formatted(control));
+      }
+    }
+    if (malformed) {
+      throw problem(file, lines.size(), "is not valid " + charset + "; save the file as UTF-8");
+    }
+    return text;
   }
 
-  private static String firstLine(JsonProcessingException e) {
-    String message = e.getOriginalMessage();
-    return message == null ? "not YAML" : message.lines().findFirst().orElse("not YAML");
+  /** By the byte order mark, or else by the zero bytes around a first ASCII character. */
+  private static Charset charset(byte[] bytes) {
+    String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
+    if (start.matches("0000feff|000000..")) {
+      return UTF_32BE;
+    }
+    if (start.matches("fffe0000|..000000")) {
+      return UTF_32LE;
+    }
+    if (start.matches("(feff|00..).*")) {
+      return UTF_16BE;
+    }
+    return start.matches("(fffe|..00).*") ? UTF_16LE : UTF_8;
   }
 }

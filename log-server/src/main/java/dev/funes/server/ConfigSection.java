@@ -1,29 +1,48 @@
 package dev.funes.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.funes.server.YamlValue.visible;
+
+import dev.funes.server.YamlValue.Entry;
+import dev.funes.server.YamlValue.Mapping;
+import dev.funes.server.YamlValue.Scalar;
+import dev.funes.server.YamlValue.Sequence;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One mapping of the configuration file, read key by key. Every complaint names the file, the key
- * with its path, and what is allowed. The keys that were asked for are the keys that exist: {@link
- * #rejectUnknownKeys()} comes last.
+ * One mapping of the configuration file, read key by key. Every error names the file, the line, the
+ * key with its path, and what is allowed. The valid keys are those that were read, so call {@link
+ * #rejectUnknownKeys()} last.
  */
 final class ConfigSection {
+  /** Top-level keys with this prefix are ignored; they are a place for anchors. */
+  private static final String EXTENSION_PREFIX = "x-";
+
   private final Path file;
   private final String path;
-  private final ObjectNode values;
+  private final Mapping mapping;
   private final Set<String> known = new LinkedHashSet<>();
 
-  ConfigSection(Path file, String path, ObjectNode values) {
+  /** The section in which each key of the file was first read; shared by all sections. */
+  private final Map<String, String> sectionOfKey;
+
+  ConfigSection(Path file, Mapping top) {
+    this(file, "", top, new HashMap<>());
+  }
+
+  private ConfigSection(Path file, String path, Mapping mapping, Map<String, String> sectionOfKey) {
     this.file = file;
     this.path = path;
-    this.values = values;
+    this.mapping = mapping;
+    this.sectionOfKey = sectionOfKey;
   }
 
   String text(String key) {
@@ -35,25 +54,18 @@ final class ConfigSection {
   }
 
   @Nullable String optionalText(String key) {
-    JsonNode value = value(key);
+    YamlValue value = value(key);
     if (value == null) {
       return null;
     }
-    if (!value.isTextual() || value.textValue().isBlank()) {
-      throw problem(key, "must be text, was " + shown(value));
+    if (!(value instanceof Scalar scalar)) {
+      throw problem(
+          key, "must be text, was " + value.shown() + "; quote text that starts with '[' or '{'");
     }
-    return value.textValue();
-  }
-
-  int integer(String key, int min, int max) {
-    if (value(key) == null) {
-      throw missing(key);
+    if (scalar.text().isBlank()) {
+      throw problem(key, "must not be blank");
     }
-    return (int) number(key, min, max, min);
-  }
-
-  int integer(String key, int min, int max, int absent) {
-    return (int) number(key, min, max, absent);
+    return scalar.text();
   }
 
   boolean has(String key) {
@@ -61,98 +73,178 @@ final class ConfigSection {
   }
 
   boolean flag(String key, boolean absent) {
-    JsonNode value = value(key);
+    YamlValue value = value(key);
     if (value == null) {
       return absent;
     }
-    if (!value.isBoolean()) {
-      throw problem(key, "must be true or false, was " + shown(value));
-    }
-    return value.booleanValue();
+    return switch (value instanceof Scalar scalar ? scalar.text().toLowerCase(Locale.ROOT) : "") {
+      case "true", "yes", "on" -> true;
+      case "false", "no", "off" -> false;
+      default -> throw problem(key, "must be true or false, was " + value.shown());
+    };
   }
 
-  long number(String key, long min, long max, long absent) {
-    JsonNode value = value(key);
+  int integer(String key, int min, int max) {
+    if (!has(key)) {
+      throw missing(key);
+    }
+    return integer(key, min, max, min);
+  }
+
+  int integer(String key, int min, int max, int absent) {
+    return (int) number(key, ConfigNumbers.COUNT, min, max, absent);
+  }
+
+  int bytes(String key, int min, int max, int absent) {
+    return (int) number(key, ConfigNumbers.BYTES, min, max, absent);
+  }
+
+  long bytes(String key, long min, long max, long absent) {
+    return number(key, ConfigNumbers.BYTES, min, max, absent);
+  }
+
+  long bytesPerSecond(String key, long min, long max, long absent) {
+    return number(key, ConfigNumbers.BYTES_PER_SECOND, min, max, absent);
+  }
+
+  long millis(String key, long min, long max, long absent) {
+    return number(key, ConfigNumbers.MILLIS, min, max, absent);
+  }
+
+  private long number(String key, ConfigNumbers kind, long min, long max, long absent) {
+    YamlValue value = value(key);
     if (value == null) {
       return absent;
     }
-    if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-      throw problem(
-          key, "must be a whole number from " + min + " to " + max + ", was " + shown(value));
+    String text = value instanceof Scalar scalar ? scalar.text() : "";
+    OptionalLong parsed = kind.parse(text);
+    String range = "from " + min + " to " + max;
+    if (parsed.isEmpty()) {
+      throw problem(key, "must be " + kind.expected + " " + range + ", was " + value.shown());
     }
-    long number = value.longValue();
+    long number = parsed.getAsLong();
+    OptionalLong octal = ConfigNumbers.octalReading(text);
+    if (octal.isPresent()) {
+      throw problem(
+          key,
+          "is %s, which may mean %d or, in octal, %d; write it without the leading zero"
+              .formatted(visible(text), number, octal.getAsLong()));
+    }
     if (number < min || number > max) {
-      throw problem(key, "must be from " + min + " to " + max + ", was " + number);
+      throw problem(key, "must be " + range + kind.unit + ", was " + visible(text));
     }
     return number;
   }
 
-  /** The mapping under a key; an empty one when it is absent. */
+  /** The mapping under a key; an empty one if the key is absent. */
   ConfigSection section(String key) {
-    JsonNode value = value(key);
-    if (value == null) {
-      return new ConfigSection(file, name(key), values.objectNode());
-    }
-    if (value instanceof ObjectNode mapping) {
-      return new ConfigSection(file, name(key), mapping);
-    }
-    throw problem(key, "must be a mapping of keys to values, was " + shown(value));
+    YamlValue value = value(key);
+    return child(key, value == null ? new Mapping(mapping.line(), Map.of()) : value, line(key));
   }
 
   /** The mappings of the list under a key; at least one. */
   List<ConfigSection> sections(String key) {
-    JsonNode value = value(key);
+    YamlValue value = value(key);
     if (value == null) {
       throw missing(key);
     }
-    if (!value.isArray() || value.isEmpty()) {
-      throw problem(key, "must be a list of at least one mapping, was " + shown(value));
+    if (!(value instanceof Sequence list) || list.items().isEmpty()) {
+      throw problem(
+          key,
+          "must be a list of at least one mapping, each starting with '- ', was " + value.shown());
     }
     List<ConfigSection> sections = new ArrayList<>();
-    for (JsonNode element : value) {
-      String elementKey = key + "[" + sections.size() + "]";
-      if (!(element instanceof ObjectNode mapping)) {
-        throw problem(elementKey, "must be a mapping of keys to values, was " + shown(element));
-      }
-      sections.add(new ConfigSection(file, name(elementKey), mapping));
+    for (YamlValue item : list.items()) {
+      sections.add(child(key + "[" + sections.size() + "]", item, item.line()));
     }
     return sections;
   }
 
+  private ConfigSection child(String key, YamlValue value, int line) {
+    if (!(value instanceof Mapping child)) {
+      throw ConfigFile.problem(
+          file,
+          line,
+          "'" + name(key) + "' must be a mapping of keys to values, was " + value.shown());
+    }
+    return new ConfigSection(file, name(key), child, sectionOfKey);
+  }
+
   void rejectUnknownKeys() {
-    for (String key : (Iterable<String>) values::fieldNames) {
-      if (!known.contains(key)) {
-        throw new StartException(
-            file + ": unknown key '" + name(key) + "'; allowed here: " + String.join(", ", known));
+    for (String key : unreadKeys()) {
+      String section = sectionOfKey.get(key);
+      if (section != null) {
+        String place =
+            section.isEmpty() ? "at the top level" : "under '" + section.replace("[0]", "") + "'";
+        throw unknown(key, "it belongs " + place);
       }
+      throw unknown(
+          key,
+          Spelling.closest(key, known)
+              .map(ConfigSection::suggestion)
+              .orElse("allowed here: " + String.join(", ", known)));
     }
   }
 
   StartException problem(String key, String problem) {
-    return new StartException(file + ": '" + name(key) + "' " + problem);
+    return ConfigFile.problem(file, line(key), "'" + name(key) + "' " + problem);
+  }
+
+  /** The value of a key, for an error message. */
+  String shown(String key) {
+    YamlValue value = value(key);
+    return value == null ? "empty" : value.shown();
   }
 
   private StartException missing(String key) {
-    return new StartException(file + ": missing '" + name(key) + "'");
+    Entry entry = mapping.entries().get(key);
+    if (entry != null) {
+      boolean written = entry.value() instanceof Scalar scalar && !scalar.text().isEmpty();
+      return problem(
+          key,
+          "has no value"
+              + (written ? "; quote " + entry.value().shown() + " to use it as text" : ""));
+    }
+    String missing = "missing '" + name(key) + "'";
+    return Spelling.closest(key, unreadKeys())
+        .map(misspelt -> unknown(misspelt, suggestion(key)))
+        .orElseGet(
+            () ->
+                path.isEmpty()
+                    ? new StartException(file + ": " + missing)
+                    : ConfigFile.problem(file, mapping.line(), missing));
   }
 
-  private @Nullable JsonNode value(String key) {
+  private StartException unknown(String key, String hint) {
+    return ConfigFile.problem(file, line(key), "unknown key '" + name(visible(key)) + "'; " + hint);
+  }
+
+  private static String suggestion(String key) {
+    return "did you mean '" + key + "'?";
+  }
+
+  private List<String> unreadKeys() {
+    return mapping.entries().keySet().stream()
+        .filter(
+            key -> !known.contains(key) && !(path.isEmpty() && key.startsWith(EXTENSION_PREFIX)))
+        .toList();
+  }
+
+  private @Nullable YamlValue value(String key) {
     known.add(key);
-    JsonNode value = values.get(key);
-    return value == null || value.isNull() ? null : value;
+    sectionOfKey.putIfAbsent(key, path);
+    Entry entry = mapping.entries().get(key);
+    return entry == null || (entry.value() instanceof Scalar scalar && scalar.isNull())
+        ? null
+        : entry.value();
   }
 
-  /** The value of a key, for a message. */
-  String shown(String key) {
-    return shown(values.path(key));
+  private int line(String key) {
+    Entry entry = mapping.entries().get(key);
+    return entry == null ? mapping.line() : entry.line();
   }
 
   private String name(String key) {
     return path.isEmpty() ? key : path + "." + key;
-  }
-
-  private static String shown(JsonNode value) {
-    String text = value.toString();
-    return text.length() <= 60 ? text : text.substring(0, 60) + "...";
   }
 }

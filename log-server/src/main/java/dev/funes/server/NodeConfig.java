@@ -89,15 +89,28 @@ public record NodeConfig(
    * @param join as if the file said {@code join: true}
    */
   public static NodeConfig load(Path file, int nodeId, boolean join) {
+    return read(file, ConfigFile.read(file), nodeId, join);
+  }
+
+  /** The configuration of every node of the file, in the file's order. */
+  public static List<NodeConfig> loadAll(Path file, boolean join) {
     ConfigSection top = ConfigFile.read(file);
+    return ConfiguredNodes.read(top).endpoints().stream()
+        .map(node -> read(file, top, node.id().value(), join))
+        .toList();
+  }
+
+  private static NodeConfig read(Path file, ConfigSection top, int nodeId, boolean join) {
     String cluster = top.text("cluster");
     if (!cluster.matches("[a-zA-Z0-9._-]{1,100}")) {
-      throw top.problem("cluster", "must be 1 to 100 of [a-zA-Z0-9._-]");
+      throw top.problem(
+          "cluster", "must be 1 to 100 of [a-zA-Z0-9._-], was " + top.shown("cluster"));
     }
-    Path data = directory(top.text("data"), nodeId);
+    ConfigPaths paths = ConfigPaths.ofThisProcess();
+    Path data = paths.directory(top, "data", nodeId);
     Path raftData =
         top.has("raft-data")
-            ? directory(top.text("raft-data"), nodeId)
+            ? paths.directory(top, "raft-data", nodeId)
             : data.resolve(RAFT_DATA_DEFAULT);
     if (data.normalize().startsWith(raftData.normalize())) {
       throw top.problem("raft-data", "must not be the data directory, nor hold it");
@@ -148,10 +161,6 @@ public record NodeConfig(
         new ApiAddresses(List.of(self.bindHost()), configured.advertised()));
   }
 
-  private static Path directory(String configured, int nodeId) {
-    return Path.of(configured.replace("{id}", Integer.toString(nodeId))).toAbsolutePath();
-  }
-
   /** Where the other nodes reach this node. */
   public NodeEndpoint endpoint() {
     return endpoint(self, placement);
@@ -167,11 +176,10 @@ public record NodeConfig(
 
   private static ApiLimits apiLimits(ConfigSection section) {
     ApiLimits absent = ApiLimits.DEFAULTS;
-    int record =
-        section.integer("record-bytes-max", 1_024, BATCH_BYTES_MAX, absent.recordBytesMax());
-    int batch = section.integer("batch-bytes-max", record, BATCH_BYTES_MAX, absent.batchBytesMax());
+    int record = section.bytes("record-bytes-max", 1_024, BATCH_BYTES_MAX, absent.recordBytesMax());
+    int batch = section.bytes("batch-bytes-max", record, BATCH_BYTES_MAX, absent.batchBytesMax());
     int connection =
-        section.integer(
+        section.bytes(
             "connection-bytes-max", batch, 1 << 30, Math.max(batch, absent.connectionBytesMax()));
     int streams =
         section.integer("connection-streams-max", 1, 100_000, absent.connectionStreamsMax());
@@ -181,9 +189,9 @@ public record NodeConfig(
         connection,
         streams,
         section.integer("connections-max", 1, 1_000_000, absent.connectionsMax()),
-        section.number(
+        section.bytes(
             "in-flight-bytes-max", batch, MIB << 14, Math.max(batch, absent.inFlightBytesMax())),
-        section.number("fetch-bytes-max", MIB, MIB << 14, absent.fetchBytesMax()));
+        section.bytes("fetch-bytes-max", MIB, MIB << 14, absent.fetchBytesMax()));
   }
 
   private static ReplicaLimits replicaLimits(ConfigSection top, ConfigSection limits) {
@@ -193,16 +201,17 @@ public record NodeConfig(
         absent.entryBytesMax(),
         absent.entriesInFlightMax(),
         absent.proposalMillisMax(),
-        top.number("checkpoint-bytes", MIB, MIB << 20, absent.checkpointBytes()),
-        top.number("checkpoint-millis", 1_000, DAY_MILLIS, 10 * 60_000),
-        top.number("raft-log-keep-millis", 1, 7 * DAY_MILLIS, absent.raftLogKeepMillis()),
-        top.number("raft-log-keep-bytes", MIB, MIB << 24, absent.raftLogKeepBytes()),
-        top.number("retention-check-millis", 100, DAY_MILLIS, 60_000),
+        top.bytes("checkpoint-bytes", MIB, MIB << 20, absent.checkpointBytes()),
+        top.millis("checkpoint-millis", 1_000, DAY_MILLIS, 10 * 60_000),
+        top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, absent.raftLogKeepMillis()),
+        top.bytes("raft-log-keep-bytes", MIB, MIB << 24, absent.raftLogKeepBytes()),
+        top.millis("retention-check-millis", 100, DAY_MILLIS, 60_000),
         absent.producerExpiryMillis(),
         limits.integer("partitions-max", 1, 1_000_000, absent.partitionsMax()),
-        top.number("disk-reserve-bytes", 0, MIB << 24, absent.diskReserveBytes()),
-        top.number("catch-up-bytes-per-second", MIB, MIB << 14, absent.catchUpBytesPerSecond()),
-        top.integer("direct-append-bytes", 0, 1 << 30, absent.directAppendBytes()),
+        top.bytes("disk-reserve-bytes", 0, MIB << 24, absent.diskReserveBytes()),
+        top.bytesPerSecond(
+            "catch-up-bytes-per-second", MIB, MIB << 14, absent.catchUpBytesPerSecond()),
+        top.bytes("direct-append-bytes", 0, 1 << 30, absent.directAppendBytes()),
         groupLimits(top, limits),
         scrubLimits(top));
   }
@@ -210,9 +219,9 @@ public record NodeConfig(
   private static ScrubLimits scrubLimits(ConfigSection top) {
     ScrubLimits absent = ScrubLimits.DEFAULTS;
     return new ScrubLimits(
-        top.number("scrub-bytes-per-second", 1_024, MIB << 14, absent.bytesPerSecond()),
-        top.number("scrub-interval-millis", 0, 365 * DAY_MILLIS, absent.intervalMillis()),
-        top.number("read-check-millis", 0, DAY_MILLIS, absent.readCheckMillis()));
+        top.bytesPerSecond("scrub-bytes-per-second", 1_024, MIB << 14, absent.bytesPerSecond()),
+        top.millis("scrub-interval-millis", 0, 365 * DAY_MILLIS, absent.intervalMillis()),
+        top.millis("read-check-millis", 0, DAY_MILLIS, absent.readCheckMillis()));
   }
 
   private static GroupLimits groupLimits(ConfigSection top, ConfigSection limits) {
@@ -221,7 +230,7 @@ public record NodeConfig(
         limits.integer("group-members-max", 1, 20_000, absent.membersMax()),
         limits.integer("bookmarks-max", 1, 100_000, absent.bookmarksMax()),
         limits.integer("offset-history-max", 1, 100_000_000, absent.historyMax()),
-        top.number("offset-history-millis", 1_000, YEARS_MILLIS, absent.historyMillis()),
-        top.number("offsets-retention-millis", 1_000, YEARS_MILLIS, absent.offsetsMillis()));
+        top.millis("offset-history-millis", 1_000, YEARS_MILLIS, absent.historyMillis()),
+        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, absent.offsetsMillis()));
   }
 }

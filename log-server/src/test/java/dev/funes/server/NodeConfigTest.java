@@ -136,9 +136,9 @@ class NodeConfigTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "cluster: demo | cluter: demo | missing 'cluster'",
+        "cluster: demo | cluter: demo | cluster.yaml:1: unknown key 'cluter'; did you mean 'cluster'?",
         "cluster: demo | cluster: de/mo | 'cluster' must be 1 to 100 of [a-zA-Z0-9._-]",
-        "cluster: demo | cluster: [1] | 'cluster' must be text, was [1]",
+        "cluster: demo | cluster: [1] | 'cluster' must be text, was a list",
         "replication-factor: 3 | replication-factor: 4 | 'replication-factor' is 4, more than the 3"
             + " nodes",
         "replication-factor: 3 | replication-factor: 0 | 'replication-factor' must be from 1 to",
@@ -151,11 +151,11 @@ class NodeConfigTest {
         "replication-factor: 3 | limits: {record-bytes-max: 3000000, batch-bytes-max: 2000000} |"
             + " 'limits.batch-bytes-max' must be from 3000000 to 4194304",
         "replication-factor: 3 | limits: {bookmarks-max: 0} | 'limits.bookmarks-max' must be from 1",
-        "replication-factor: 3 | offset-history-millis: 7d | 'offset-history-millis' must be a whole",
+        "replication-factor: 3 | offset-history-millis: soon | 'offset-history-millis' must be a duration",
         "replication-factor: 3 | offsets-retention-millis: 999 | 'offsets-retention-millis' must be"
             + " from 1000 to",
         "replication-factor: 3 | join: maybe | 'join' must be true or false, was",
-        "data: | dato: | missing 'data'",
+        "data: | dato: | unknown key 'dato'; did you mean 'data'?",
         "id: 2 | id: 1 | 'nodes[1].id' is 1, the id of nodes[0] too",
         "id: 2 | id: 0 | 'nodes[1].id' must be from 1 to 1000000, was 0",
         "id: 2, | | missing 'nodes[1].id'",
@@ -167,7 +167,7 @@ class NodeConfigTest {
             + " 70000",
         "raft-port: 7081 | raft-port: 7081, entries-port: 7070 | 'nodes[1].entries-port' makes",
         "raft-port: 7081 | raft-port: 7081, entries-port: -1 | 'nodes[1].entries-port' must be from 0",
-        "raft-port: 7081 | raft_port: 7081 | missing 'nodes[1].raft-port'",
+        "raft-port: 7081 | raft_port: 7081 | cluster.yaml:6: unknown key 'nodes[1].raft_port'; did you mean 'raft-port'?",
         "raft-port: 7081 | raft-port: 7081, rack: a | unknown key 'nodes[1].rack'; allowed here:"
             + " id, host, port, raft-port",
         "raft-port: 7081 | raft-port: 7081, zone: a/b | 'nodes[1].zone' must be 1 to 249 of",
@@ -192,7 +192,10 @@ class NodeConfigTest {
 
   @Test
   void refusesAKeyThatStandsTwice() {
-    assertRefused(THREE_NODES + "cluster: other\n", 1, "uplicate field 'cluster'");
+    assertRefused(
+        THREE_NODES + "cluster: other\n",
+        1,
+        ":8: duplicate key 'cluster'; it is already set on line 1");
   }
 
   @Test

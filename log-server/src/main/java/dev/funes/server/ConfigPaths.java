@@ -1,0 +1,76 @@
+package dev.funes.server;
+
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Resolves the directories of a configuration file. */
+final class ConfigPaths {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigPaths.class);
+
+  private final Path workingDirectory;
+  private final Path home;
+
+  ConfigPaths(Path workingDirectory, Path home) {
+    this.workingDirectory = workingDirectory;
+    this.home = home;
+  }
+
+  static ConfigPaths ofThisProcess() {
+    String home = Objects.requireNonNullElse(System.getenv("HOME"), "");
+    return new ConfigPaths(
+        Path.of("").toAbsolutePath(),
+        Path.of(home.isEmpty() ? System.getProperty("user.home") : home));
+  }
+
+  /**
+   * The absolute directory under a key, with {@code {id}} and a leading {@code ~} replaced.
+   *
+   * <p>A directory that exists under the literal name is always used. Version 0.1.0 took every path
+   * literally, and a node that overlooked its data would start empty.
+   */
+  Path directory(ConfigSection section, String key, int nodeId) {
+    String text = section.text(key).replace("{id}", Integer.toString(nodeId));
+    Path literal;
+    try {
+      literal = workingDirectory.resolve(text);
+    } catch (InvalidPathException e) {
+      throw section.problem(
+          key,
+          "has a character that this system or locale does not allow in a path: "
+              + section.shown(key));
+    }
+    boolean inHome = text.equals("~") || text.startsWith("~/");
+    String mistake = mistake(text);
+    if (Files.isDirectory(literal)) {
+      if (inHome) {
+        LOG.warn("'{}' is {}, which exists, and not a path in the home directory", key, literal);
+      }
+      return literal;
+    }
+    if (mistake != null) {
+      throw section.problem(key, mistake + ", was " + section.shown(key));
+    }
+    return inHome ? workingDirectory.resolve(home + text.substring(1)) : literal;
+  }
+
+  private static @Nullable String mistake(String path) {
+    if (path.matches("(?s)~[^/].*")) {
+      return "may start with ~/ but not with ~user";
+    }
+    if (path.matches("(?s)(.*/)?\\$[A-Z_].*|.*\\$\\{.*")) {
+      return "must not use environment variables, which are not expanded";
+    }
+    if (path.matches("(?s)[\\p{Pi}\\p{Pf}\u201E].*")) {
+      return "must not be in typographic quotes";
+    }
+    if (path.matches("(?s)[\\p{Z}\\p{C}].*|.*[\\p{Z}\\p{C}]")) {
+      return "must not start or end with a space or an invisible character";
+    }
+    return null;
+  }
+}
