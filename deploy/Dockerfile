@@ -15,7 +15,8 @@ ENV PATH=/opt/funes/bin:$PATH
 USER funes
 VOLUME /var/lib/funes
 EXPOSE 7070 7080
-# Is the port open? A node listens at its own name only, not at localhost.
+# Checks that the client port is open at the container's own address. That holds for a node whose
+# `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
 # Asking with the funes command would start a JVM each time.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/$HOSTNAME/7070"]

@@ -28,7 +28,7 @@ services:
     command: [server, --config, /cluster.yaml, --node, "3"]
     volumes: [node-3:/var/lib/funes]
 
-  # Clients are told who leads by the names below, so they run inside the network.
+  # The nodes advertise their service names, so this client runs inside the network.
   funes:
     image: funes:0.1.0
     profiles: [cli]
@@ -42,6 +42,7 @@ configs:
     content: |
       cluster: compose
       data: /var/lib/funes/node-{id}
+      bind: 0.0.0.0
       nodes:
         - {id: 1, host: node-1, port: 7070, raft-port: 7080}
         - {id: 2, host: node-2, port: 7070, raft-port: 7080}

@@ -20,3 +20,15 @@ nodes:
   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080}
   - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080}
   - {id: 3, host: funes-3.example.net, port: 7070, raft-port: 7080}
+
+# A node listens on its host and gives that address to clients. Behind NAT, in a container, or where
+# the host name resolves to 127.0.1.1, set the local address to listen on:
+#
+#   bind: 0.0.0.0
+#
+# If clients need another address than the nodes use, add it to the node's entry:
+#
+#   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080,
+#      advertised-host: funes.example.com, advertised-port: 17071}
+#
+# "funes server --config cluster.yaml --check" validates this file.

@@ -17,7 +17,7 @@ final class NodeOptions {
       names = "--host",
       required = true,
       paramLabel = "HOST",
-      description = "Its host, as the other nodes and the clients resolve it.")
+      description = "Its host, as the other nodes resolve it; not its advertised host.")
   private String host;
 
   @Option(

@@ -3,6 +3,8 @@ package dev.funes.cli.node;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.Table;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalErrors;
 import dev.funes.raft.FatalHandler;
 import dev.funes.server.FunesNode;
@@ -10,9 +12,14 @@ import dev.funes.server.NodeConfig;
 import dev.funes.server.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code funes server}. */
 @Command(
@@ -25,10 +32,13 @@ import picocli.CommandLine.Option;
       "%nExamples:",
       "  funes server --config cluster.yaml --node 1",
       "  funes server --config cluster.yaml --node 4 --join",
+      "  funes server --config cluster.yaml --check",
       "  FUNES_JAVA_OPTS=-Xmx4g funes server --config /etc/funes/cluster.yaml --node 2"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ServerCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
   @Option(
       names = "--config",
       required = true,
@@ -38,10 +48,12 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--node",
-      required = true,
       paramLabel = "ID",
-      description = "Which of its nodes to run.")
-  private int node;
+      description = "The node to run. Required unless --check is given.")
+  private @Nullable Integer node;
+
+  @Option(names = "--check", description = "Validate FILE and list its nodes. Starts nothing.")
+  private boolean check;
 
   @Option(
       names = "--join",
@@ -54,23 +66,52 @@ public final class ServerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     NodeLog.quieten();
+    if (node == null && !check) {
+      throw new ParameterException(
+          spec.commandLine(), "--node is required unless --check is given");
+    }
     if (!Files.exists(config)) {
       throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + config);
     }
-    FunesNode running = start();
-    try (Interruption _ = Interruption.listen(running::close)) {
-      running.awaitTermination();
+    try {
+      List<NodeConfig> nodes =
+          node == null
+              ? NodeConfig.loadAll(config, join)
+              : List.of(NodeConfig.load(config, node, join));
+      if (check) {
+        print(nodes);
+      } else {
+        run(nodes.getFirst());
+      }
+    } catch (StartException e) {
+      throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }
     return ExitCode.OK;
   }
 
-  private FunesNode start() {
+  /** The script deploy/cluster/cluster reads the first two columns. */
+  private void print(List<NodeConfig> nodes) {
+    Table table = new Table("NODE", "ADDRESS", "ADVERTISED", "RAFT", "BIND", "ZONE", "DATA");
+    for (NodeConfig each : nodes) {
+      NodeEndpoint endpoint = each.endpoint();
+      table.row(
+          each.self(),
+          endpoint.clientAddress(),
+          each.apiAddresses().clientAddress(endpoint),
+          endpoint.raftAddress(),
+          each.raftBindHost(),
+          endpoint.zone().isEmpty() ? "-" : endpoint.zone(),
+          each.data());
+    }
+    table.print(spec.commandLine().getOut());
+  }
+
+  private static void run(NodeConfig config) throws InterruptedException {
     FatalHandler halt = FatalHandler.halt();
     Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt));
-    try {
-      return FunesNode.start(NodeConfig.load(config, node, join), halt);
-    } catch (StartException e) {
-      throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
+    FunesNode running = FunesNode.start(config, halt);
+    try (Interruption _ = Interruption.listen(running::close)) {
+      running.awaitTermination();
     }
   }
 }

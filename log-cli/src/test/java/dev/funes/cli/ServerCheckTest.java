@@ -1,0 +1,53 @@
+package dev.funes.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cli.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerCheckTest {
+  @TempDir Path directory;
+
+  @Test
+  void listsTheNodesAndCreatesNothing() throws IOException {
+    Path data = directory.resolve("data");
+    String file =
+        write(
+            """
+            cluster: c
+            data: %s/{id}
+            nodes:
+              - &first {id: 1, host: 127.0.0.1, port: 7070, raft-port: 7080}
+              - {<<: *first, id: 2, host: '::1', advertised-host: out, zone: z}
+            """
+                .formatted(data));
+
+    String table =
+        Cli.runExactly(new byte[0], "server", "--config", file, "--check").succeeded().text();
+
+    assertThat(table.lines().map(line -> line.replaceAll(" +", " ").strip()))
+        .containsExactly(
+            "NODE ADDRESS ADVERTISED RAFT BIND ZONE DATA",
+            "1 127.0.0.1:7070 127.0.0.1:7070 127.0.0.1:7080 127.0.0.1 - " + data.resolve("1"),
+            "2 [::1]:7070 out:7070 [::1]:7080 ::1 z " + data.resolve("2"));
+    assertThat(data).doesNotExist();
+  }
+
+  @Test
+  void reportsAMistakeAndNeedsANodeWithoutCheck() throws IOException {
+    String file = write("nodes:\n\t- id: 1\n");
+
+    Cli.runExactly(new byte[0], "server", "--config", file, "--check")
+        .failedWith(ExitCode.FAILED, ":2: contains a tab");
+    Cli.runExactly(new byte[0], "server", "--config", file)
+        .failedWith(ExitCode.USAGE, "--node is required");
+  }
+
+  private String write(String yaml) throws IOException {
+    return Files.writeString(directory.resolve("cluster.yaml"), yaml).toString();
+  }
+}
