@@ -270,9 +270,15 @@ final class Scenarios {
         bulkOnly ? Scenarios::bulkOnlyDirect : UnaryOperator.identity());
   }
 
-  /** With the default threshold, a red run also proves that the bulk load is appended directly. */
+  /**
+   * The defaults of a node. A checkpoint fsyncs the segments, so frequent ones would hide a missing
+   * fsync; and with this threshold a red run proves that the bulk load is appended directly.
+   */
   private static ClusterOptions bulkOnlyDirect(ClusterOptions options) {
-    return options.withSetting("direct-append-bytes", Integer.toString(BulkLoad.BATCH_BYTES_MIN));
+    return options
+        .withSetting("checkpoint-bytes", Integer.toString(256 << 20))
+        .withSetting("checkpoint-millis", "600000")
+        .withSetting("direct-append-bytes", Integer.toString(BulkLoad.BATCH_BYTES_MIN));
   }
 
   /** For dozens of faults: the load keeps everything, a megabyte a second. */
