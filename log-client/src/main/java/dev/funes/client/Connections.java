@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.ChannelTargets;
+import dev.funes.proto.RotatingChannel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
@@ -73,7 +74,7 @@ final class Connections implements AutoCloseable {
     if (closed) {
       throw new FunesException(ErrorCode.CLOSED, "the client is closed");
     }
-    return channels.computeIfAbsent(address, this::connect);
+    return channels.computeIfAbsent(address, absent -> new RotatingChannel(() -> connect(address)));
   }
 
   /** Runs things on the network thread; they must be quick. Ends with the connections. */

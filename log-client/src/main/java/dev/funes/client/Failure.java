@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.proto.v1.Error;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
+import io.netty.handler.codec.http2.Http2Exception;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
@@ -73,7 +74,7 @@ record Failure(
 
   private static Failure ofStatus(Status status, Throwable failure) {
     ErrorCode code =
-        switch (status.getCode()) {
+        switch (isClosedConnection(status) ? Status.Code.UNAVAILABLE : status.getCode()) {
           // What a peer that is no node of Funes looks like is "unknown", too.
           case UNAVAILABLE, UNKNOWN, CANCELLED, ABORTED -> ErrorCode.UNREACHABLE;
           case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
@@ -83,6 +84,17 @@ record Failure(
         };
     return new Failure(
         code, describe(status), "", 0, false, isConnectFailure(failure), 0, null, failure);
+  }
+
+  /**
+   * True when the connection or stream was closed under the call. gRPC derives the status code from
+   * the HTTP/2 error, so only the description tells this from an oversized message or a bug.
+   */
+  private static boolean isClosedConnection(Status status) {
+    String description = String.valueOf(status.getDescription());
+    return description.contains("HTTP/2 error code")
+        || description.contains("end-of-stream mid-frame")
+        || status.getCause() instanceof Http2Exception;
   }
 
   private static String describe(Status status) {

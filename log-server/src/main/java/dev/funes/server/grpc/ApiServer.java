@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.raft.FatalHandler;
 import dev.funes.record.BatchValidator;
@@ -34,8 +36,6 @@ public final class ApiServer implements AutoCloseable {
    */
   private static final int FLOW_CONTROL_BYTES = 512 << 10;
 
-  private static final int RESETS_MAX = 200;
-  private static final int RESETS_SECONDS = 30;
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
   private final Server server;
@@ -97,7 +97,7 @@ public final class ApiServer implements AutoCloseable {
             .maxInboundMessageSize(limits.messageBytesMax())
             .maxInboundMetadataSize(METADATA_BYTES_MAX)
             .initialFlowControlWindow(FLOW_CONTROL_BYTES)
-            .maxRstFramesPerWindow(RESETS_MAX, RESETS_SECONDS)
+            .maxRstFramesPerWindow(RotatingChannel.RESETS_MAX, RotatingChannel.RESET_WINDOW_SECONDS)
             .keepAliveTime(30, TimeUnit.SECONDS)
             .keepAliveTimeout(10, TimeUnit.SECONDS)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)

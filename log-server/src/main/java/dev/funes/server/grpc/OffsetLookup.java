@@ -15,6 +15,7 @@ import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.Replica;
+import io.grpc.Context;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -140,7 +141,10 @@ final class OffsetLookup {
         .<LogServiceGrpc.LogServiceStub, ListOffsetsResponse>read(
             node,
             LogServiceGrpc::newStub,
-            (stub, answer) -> stub.listOffsets(request.build(), answer))
+            // Not cancelled with the client's call: a wide fetch makes one lookup per partition,
+            // and cancelling them all would exceed the other node's limit on stream resets.
+            (stub, answer) ->
+                Context.current().fork().run(() -> stub.listOffsets(request.build(), answer)))
         .handle(
             (response, failure) -> {
               for (int i = 0; i < indexes.size(); i++) {

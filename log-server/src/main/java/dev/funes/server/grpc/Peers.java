@@ -4,6 +4,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.proto.ChannelTargets;
+import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.Error;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -51,7 +52,7 @@ final class Peers implements AutoCloseable {
       if (known != null) {
         known.channel.shutdown(); // it has moved
       }
-      known = new PeerChannel(node, open(node));
+      known = new PeerChannel(node, new RotatingChannel(() -> open(node)));
       channels.put(id, known);
     }
     ManagedChannel channel = known.channel;

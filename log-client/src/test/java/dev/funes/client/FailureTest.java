@@ -1,0 +1,35 @@
+package dev.funes.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FailureTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          RESOURCE_EXHAUSTED | Connection closed after GOAWAY. HTTP/2 error code: ENHANCE_YOUR_CALM
+          INTERNAL           | Abrupt GOAWAY closed sent stream. HTTP/2 error code: PROTOCOL_ERROR
+          INTERNAL           | RST_STREAM closed stream. HTTP/2 error code: INTERNAL_ERROR
+          INTERNAL           | Encountered end-of-stream mid-frame
+          UNAVAILABLE        | Network closed for unknown reason
+          """)
+  void aClosedConnectionIsTransientAndItsOutcomeUnknown(Status.Code code, String description) {
+    Failure failure = Failure.of(code.toStatus().withDescription(description).asException());
+
+    assertThat(failure.isTransient()).isTrue();
+    assertThat(failure.isAmbiguous()).isTrue();
+  }
+
+  @Test
+  void anOversizedMessageIsPermanent() {
+    Status status = Status.RESOURCE_EXHAUSTED.withDescription("gRPC message exceeds maximum size");
+
+    assertThat(Failure.of(status.asException()).code()).isEqualTo(ErrorCode.LIMIT_EXCEEDED);
+  }
+}
