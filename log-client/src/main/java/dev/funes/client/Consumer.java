@@ -91,6 +91,20 @@ public final class Consumer implements AutoCloseable {
     session.start();
   }
 
+  /**
+   * Waits until the group has accepted this member. Optional: without it, {@link #poll} returns no
+   * records until then, and fails only after {@link ClientConfig#deliveryTimeout()}.
+   *
+   * @throws FunesException when the join is rejected, or no coordinator responds within the timeout
+   * @throws IllegalStateException before {@link #subscribe}
+   */
+  public void awaitJoined(Duration timeout) {
+    if (membership == null) {
+      throw new IllegalStateException("awaitJoined() needs subscribe() first");
+    }
+    membership.awaitJoined(timeout);
+  }
+
   /** Stores how far it came, as the delivery says, and leaves the group. */
   public void unsubscribe() {
     try {

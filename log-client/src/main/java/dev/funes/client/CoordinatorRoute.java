@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where the coordinator of a consumer group is thought to be, and how long it has not been found.
- * One thread at a time uses it.
+ * When the client cannot reach the coordinator, another node is asked to forward the stream. One
+ * thread at a time uses it.
  */
 final class CoordinatorRoute {
   private static final long PAUSE_MILLIS_MIN = 20;
@@ -15,6 +16,8 @@ final class CoordinatorRoute {
   private final Connections connections;
   private final Duration giveUp;
   private @Nullable ServerAddress coordinator;
+  private @Nullable NodeAddress named; // the coordinator according to the last redirect
+  private @Nullable NodeAddress unreachable;
   private @Nullable Failure lastTrouble;
   private int troubles; // in a row
   private int redirects;
@@ -32,9 +35,18 @@ final class CoordinatorRoute {
         : connections.next();
   }
 
+  /** The coordinator that this client could not reach; null when there is none. */
+  @Nullable NodeAddress forwardTo() {
+    return unreachable;
+  }
+
   void found(ServerAddress address) {
+    if (unreachable != null && unreachable.server().equals(address)) {
+      unreachable = null;
+    }
     connections.succeeded(address);
     coordinator = address;
+    named = null;
     troubles = 0;
     redirects = 0;
     lastTrouble = null;
@@ -54,9 +66,14 @@ final class CoordinatorRoute {
     if (!failure.fromNode()) {
       coordinator = null;
       connections.failed(address);
+      if (named != null && named.server().equals(address)) {
+        unreachable = named;
+      }
     } else if (failure.code() == ErrorCode.NOT_LEADER || failure.code() == ErrorCode.UNAVAILABLE) {
-      coordinator = failure.leader() == null ? null : failure.leader().server();
+      named = failure.leader();
+      coordinator = named == null ? null : named.server();
       if (coordinator == null || !connections.isUsable(coordinator)) {
+        unreachable = named == null ? unreachable : named;
         connections.passOver(address); // It may be cut off from those who know more.
       } else if (redirects++ < REDIRECTS_MAX) {
         connections.learn(coordinator);
@@ -73,13 +90,18 @@ final class CoordinatorRoute {
    */
   void check(String group) {
     if (lastTrouble != null && System.nanoTime() - troubledSinceNanos > giveUp.toNanos()) {
-      Failure trouble = lastTrouble;
       troubledSinceNanos = System.nanoTime(); // Who asks again waits again.
-      throw new FunesException(
-          trouble.code(),
-          "no coordinator of consumer group %s could be reached: %s"
-              .formatted(group, trouble.message()),
-          trouble.cause());
+      throw notFound(group, giveUp);
     }
+  }
+
+  /** The error for a coordinator that was not found within this time, with the last cause. */
+  FunesException notFound(String group, Duration waited) {
+    Failure cause = lastTrouble == null ? Failure.lost("no response") : lastTrouble;
+    return new FunesException(
+        cause.code(),
+        "no coordinator of consumer group %s could be reached within %d ms: %s"
+            .formatted(group, waited.toMillis(), cause.message()),
+        cause.cause());
   }
 }

@@ -45,6 +45,14 @@ final class FetchStreams {
     return stream.partitions.stream().filter(each -> isReader(stream, each)).toList();
   }
 
+  /** The partitions whose streams were opened before this time and are still open. */
+  List<TopicPartition> readSince(long nanos) {
+    return open.stream()
+        .filter(stream -> stream.openedNanos - nanos < 0)
+        .flatMap(stream -> readBy(stream).stream())
+        .toList();
+  }
+
   /** The stream has ended; returns what it was the reader of. */
   List<TopicPartition> remove(FetchStream stream) {
     List<TopicPartition> read = readBy(stream);

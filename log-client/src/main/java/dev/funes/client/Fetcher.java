@@ -101,6 +101,8 @@ final class Fetcher implements FetchStream.Events {
     if (streams.count() > 0 && !positions.isBounded() && routes.isLookDue(now)) {
       List<TopicPartition> read = positions.unread();
       read = read.stream().filter(streams::hasReader).toList();
+      // An idle stream delivers nothing that would end an earlier failure of its partitions.
+      troubles.over(streams.readSince(now - STEADY_NANOS));
       streams.cancelUnlike(routes.lookAgain(read, now));
       mayMissStreams = true;
     }
@@ -361,6 +363,9 @@ final class Fetcher implements FetchStream.Events {
       throw failure.exception();
     }
     connections.failed(from.address);
+    if (failure.surelyUnsent()) {
+      routes.unreachable(from.address);
+    }
     if (now - from.openedNanos > STEADY_NANOS) {
       troubles.over(unread);
     }

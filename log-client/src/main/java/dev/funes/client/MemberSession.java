@@ -9,6 +9,7 @@ import dev.funes.proto.v1.MemberCommit;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.ReleasePartitions;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -98,7 +99,12 @@ final class MemberSession implements MemberStream.Events {
   }
 
   private MemberRequest joinRequest() {
-    return MemberRequest.newBuilder().setJoin(join.toBuilder().setMemberId(memberId)).build();
+    JoinGroup.Builder request = join.toBuilder().setMemberId(memberId);
+    NodeAddress forwardTo = route.forwardTo();
+    if (forwardTo != null) {
+      request.setForwardToNodeId(forwardTo.nodeId());
+    }
+    return MemberRequest.newBuilder().setJoin(request).build();
   }
 
   private synchronized void open() {
@@ -151,6 +157,19 @@ final class MemberSession implements MemberStream.Events {
       throw failed.exception();
     }
     route.check(join.getGroup());
+  }
+
+  /** Waits until the coordinator has accepted the member; throws FunesException otherwise. */
+  synchronized void awaitJoined(Duration timeout) throws InterruptedException {
+    long started = System.nanoTime();
+    while (memberId.isEmpty() && removed == null && failed == null) {
+      long leftNanos = timeout.toNanos() - (System.nanoTime() - started);
+      if (leftNanos <= 0) {
+        throw route.notFound(join.getGroup(), timeout);
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+    }
+    check();
   }
 
   synchronized String memberId() {
@@ -383,6 +402,7 @@ final class MemberSession implements MemberStream.Events {
       if (leaving && failed != null) {
         left.countDown();
       }
+      notifyAll();
     }
     changed.run();
   }

@@ -2,6 +2,7 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,6 +61,18 @@ final class Membership {
 
   boolean isPaused() {
     return paused;
+  }
+
+  void awaitJoined(Duration timeout) {
+    session.pollStarts(); // Waiting counts as polling: the member is not stuck.
+    try {
+      session.awaitJoined(timeout);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new FunesException(ErrorCode.TIMEOUT, "interrupted while joining the group", e);
+    } finally {
+      session.pollEnds();
+    }
   }
 
   void pollStarts() {

@@ -2,6 +2,7 @@ package dev.funes.client;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ final class ReadRoutes {
 
   private final TopicRoutes routes;
   private final Connections connections;
+  // Avoided until the next look, however long the consumer takes to open its next stream.
+  private final Set<ServerAddress> unreachable = new HashSet<>();
   private long lookedAtNanos = System.nanoTime();
   private long lookAgainAtNanos = lookedAtNanos + LOOK_AGAIN_NANOS;
   private @Nullable ServerAddress standIn; // Where what has no known leader is read.
@@ -53,6 +56,11 @@ final class ReadRoutes {
     return byNode;
   }
 
+  /** No connection to this node could be opened. */
+  void unreachable(ServerAddress address) {
+    unreachable.add(address);
+  }
+
   /** What was read came from a node that does not lead, or not any more. */
   void readFromFollower() {
     lookAgainBy(lookedAtNanos + LOOK_AGAIN_SOON_NANOS);
@@ -77,6 +85,7 @@ final class ReadRoutes {
     if (standIn != null) {
       connections.passOver(standIn); // It may be cut off, and know of no leader for that reason.
     }
+    unreachable.clear();
     forget(partitions);
     return of(partitions, now);
   }
@@ -88,7 +97,9 @@ final class ReadRoutes {
 
   private @Nullable ServerAddress usableLeader(TopicPartition partition) {
     ServerAddress leader = routes.leader(partition);
-    return leader != null && connections.isUsable(leader) ? leader : null;
+    return leader != null && connections.isUsable(leader) && !unreachable.contains(leader)
+        ? leader
+        : null;
   }
 
   private void load(String topic) {

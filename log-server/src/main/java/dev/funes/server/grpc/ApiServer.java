@@ -227,6 +227,7 @@ public final class ApiServer implements AutoCloseable {
                 replica::placement,
                 coordinator,
                 commits,
+                routing,
                 new GroupAdmin(replica, coordinator, routing, states),
                 new GroupDescriptions(
                     replica, coordinator, routing, states, lookup, clock, executor),

@@ -59,6 +59,11 @@ final class ClientConnection {
     return peers;
   }
 
+  /** True when another node opened the connection. */
+  boolean isFromNode() {
+    return fromNode;
+  }
+
   /** The address at the other end; empty when it has none. */
   String host() {
     return host;

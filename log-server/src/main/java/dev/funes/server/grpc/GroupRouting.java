@@ -2,10 +2,12 @@ package dev.funes.server.grpc;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.Error;
 import dev.funes.replication.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Takes a request to where the offsets of its consumer group live. */
 final class GroupRouting {
@@ -21,6 +23,17 @@ final class GroupRouting {
 
   RaftGroupId raftGroup(String group) {
     return replica.placement().raftGroupOfConsumerGroup(group);
+  }
+
+  /** The node that probably coordinates the group; null when it is this node or unknown. */
+  @Nullable NodeId remoteCoordinator(String group) {
+    NodeId leader = leaders.of(raftGroup(group));
+    return leaders.isSelf(leader) ? null : leader;
+  }
+
+  /** Records that the presumed coordinator rejected a call or did not respond. */
+  void learn(String group, NodeId asked, Error error) {
+    leaders.learn(raftGroup(group), asked, error);
   }
 
   /** Here when this node leads; otherwise to the leader, but not a second step. */

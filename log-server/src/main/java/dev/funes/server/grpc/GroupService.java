@@ -25,6 +25,7 @@ final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
   private final Supplier<Placement> placements;
   private final Coordinator coordinator;
   private final OffsetCommits commits;
+  private final GroupRouting routing;
   private final GroupAdmin groups;
   private final GroupDescriptions descriptions;
   private final Unary unary;
@@ -34,6 +35,7 @@ final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
       Supplier<Placement> placements,
       Coordinator coordinator,
       OffsetCommits commits,
+      GroupRouting routing,
       GroupAdmin groups,
       GroupDescriptions descriptions,
       Unary unary,
@@ -41,6 +43,7 @@ final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
     this.placements = placements;
     this.coordinator = coordinator;
     this.commits = commits;
+    this.routing = routing;
     this.groups = groups;
     this.descriptions = descriptions;
     this.unary = unary;
@@ -49,12 +52,11 @@ final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
 
   @Override
   public StreamObserver<MemberRequest> member(StreamObserver<MemberResponse> responses) {
-    return MemberCall.open(
-        coordinator,
-        commits,
-        placements,
-        (ServerCallStreamObserver<MemberResponse>) responses,
-        executor);
+    var stream = (ServerCallStreamObserver<MemberResponse>) responses;
+    return MemberRouter.open(
+        routing,
+        stream,
+        new MemberCall(coordinator, commits, routing, placements, stream, executor));
   }
 
   @Override

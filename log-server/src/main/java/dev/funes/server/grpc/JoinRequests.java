@@ -29,6 +29,7 @@ final class JoinRequests {
     requireText("member_id", memberId, MEMBER_ID_LENGTH_MAX);
     requireText("instance_id", join.getInstanceId(), NAME_LENGTH_MAX);
     requireText("client_id", join.getClientId(), NAME_LENGTH_MAX);
+    requireText("forwarded_host", join.getForwardedHost(), NAME_LENGTH_MAX);
     requireText("zone", join.getZone(), NAME_LENGTH_MAX);
     return new Joining(
         memberId,

@@ -21,7 +21,6 @@ import dev.funes.server.coordinator.GroupProblem.Kind;
 import dev.funes.server.coordinator.MemberSink;
 import dev.funes.state.GroupOffset;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,11 +37,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>gRPC calls the observer methods one at a time; the coordinator calls the sink on its thread.
  */
-final class MemberCall implements StreamObserver<MemberRequest>, MemberSink {
+final class MemberCall implements MemberRouter.Handler, MemberSink {
   private static final int COMMITS_IN_FLIGHT_MAX = 100;
 
   private final Coordinator coordinator;
   private final OffsetCommits commits;
+  private final GroupRouting routing;
   private final Supplier<Placement> placements;
   private final ServerCallStreamObserver<MemberResponse> responses;
   private final Outbox<MemberResponse> outbox;
@@ -60,32 +60,20 @@ final class MemberCall implements StreamObserver<MemberRequest>, MemberSink {
   /** Done when all commits so far have been handed on, so that none overtakes another. */
   private CompletableFuture<Void> handed = CompletableFuture.completedFuture(null);
 
-  private MemberCall(
+  MemberCall(
       Coordinator coordinator,
       OffsetCommits commits,
+      GroupRouting routing,
       Supplier<Placement> placements,
       ServerCallStreamObserver<MemberResponse> responses,
       Executor executor) {
     this.coordinator = coordinator;
     this.commits = commits;
+    this.routing = routing;
     this.placements = placements;
     this.responses = responses;
     this.outbox = new Outbox<>(responses, executor);
     this.connection = ClientConnection.current();
-  }
-
-  static StreamObserver<MemberRequest> open(
-      Coordinator coordinator,
-      OffsetCommits commits,
-      Supplier<Placement> placements,
-      ServerCallStreamObserver<MemberResponse> responses,
-      Executor executor) {
-    MemberCall call = new MemberCall(coordinator, commits, placements, responses, executor);
-    responses.disableAutoRequest();
-    responses.setOnReadyHandler(call::requestMore);
-    responses.setOnCancelHandler(call::broken);
-    call.wantMore();
-    return call;
   }
 
   @Override
@@ -132,7 +120,9 @@ final class MemberCall implements StreamObserver<MemberRequest>, MemberSink {
           Errors.invalid("group", "group must stay " + group + " for the life of the stream"));
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
-    var joining = JoinRequests.checked(join, id, connection.host());
+    boolean forwarded = connection.isFromNode() && !join.getForwardedHost().isEmpty();
+    var joining =
+        JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {
       throw new RequestProblem(
           Errors.invalid("join", "join must not come again before the first one is answered"));
@@ -272,7 +262,12 @@ final class MemberCall implements StreamObserver<MemberRequest>, MemberSink {
 
   @Override
   public void ended(GroupProblem problem) {
-    Error error = GroupProblems.error(placements.get(), problem);
+    // A node without a replica of the group's raft group knows no leader, but it can name a
+    // replica.
+    Error error =
+        problem.kind() instanceof Kind.NotCoordinator(var leader) && leader == null
+            ? Errors.notLeader(placements.get(), routing.remoteCoordinator(group))
+            : GroupProblems.error(placements.get(), problem);
     boolean removed =
         switch (problem.kind()) {
           case Kind.UnknownMember(), Kind.Kicked(), Kind.Replaced() -> true;
@@ -302,10 +297,11 @@ final class MemberCall implements StreamObserver<MemberRequest>, MemberSink {
 
   private void wantMore() {
     wantsMore.set(true);
-    requestMore();
+    onReady();
   }
 
-  private void requestMore() {
+  @Override
+  public void onReady() {
     if (responses.isReady() && wantsMore.compareAndSet(true, false)) {
       responses.request(1);
     }
