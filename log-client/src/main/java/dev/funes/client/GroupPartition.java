@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param metadata free text that was stored beside it
  * @param logStartOffset the first offset still there
  * @param endOffset the next offset to be written
- * @param lagRecords how many are left to read; null without a stored offset
+ * @param lagRecords how many records can still be read, so not counting deleted ones; null without
+ *     a stored offset, or while the partition has no leader
  * @param lagMillis how long the oldest of them has been waiting; 0 without lag, null when unknown
  * @param recordsPerSecond how many were committed a second over the last minute
  */
@@ -51,5 +52,15 @@ public record GroupPartition(
     this.lagRecords = lagRecords;
     this.lagMillis = lagMillis;
     this.recordsPerSecond = recordsPerSecond;
+  }
+
+  /**
+   * True when the committed offset is outside the log, usually because retention deleted records
+   * that the group had not read. False when the lag is unknown.
+   */
+  public boolean isOffsetOutOfRange() {
+    return storedOffset != null
+        && lagRecords != null
+        && (storedOffset < logStartOffset || storedOffset > endOffset);
   }
 }

@@ -9,6 +9,7 @@ import dev.funes.cli.console.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupDescription;
+import dev.funes.client.GroupPartition;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
           + " it, how far it is read, and how far that is behind."
     },
     footer = {
-      "%nLAG is in records; BEHIND is how long the oldest of them has been waiting; RATE is records"
+      "%nLAG counts the records that can still be read; BEHIND is how long the oldest of them has been waiting; RATE is records"
           + " committed a second, over the last minute. A partition in parentheses is to be let go"
           + " of.",
       "%nExamples:",
@@ -79,6 +80,9 @@ final class DescribeCommand implements Callable<Integer> {
 
   private static String hint(GroupDescription description) {
     String name = description.name();
+    if (description.partitions().stream().anyMatch(GroupPartition::isOffsetOutOfRange)) {
+      return "funes offsets reset " + name + " --to start --dry-run";
+    }
     return switch (description.state()) {
       case PAUSED -> "funes group resume " + name;
       case EMPTY -> "funes consume TOPIC -g " + name + ", or funes offsets history " + name;

@@ -2,6 +2,7 @@ package dev.funes.cli.group;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.Lags;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
@@ -85,6 +86,7 @@ final class GroupJson {
     json.writeNumberField("recordsPerSecond", partition.recordsPerSecond());
     JsonOut.number("commitTimeMillis", partition.commitTimeMillis(), json);
     json.writeStringField("metadata", partition.metadata());
+    Lags.writeOutOfRange(partition, json);
     json.writeEndObject();
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.cli.group;
 
+import dev.funes.cli.console.Lags;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
@@ -10,7 +11,6 @@ import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** A consumer group as people read it. */
 final class GroupTables {
@@ -27,6 +27,7 @@ final class GroupTables {
     if (!group.partitions().isEmpty()) {
       out.println();
       printPartitions(group, out);
+      Lags.printOutOfRange(group.partitions(), out);
     }
     out.flush();
   }
@@ -49,7 +50,7 @@ final class GroupTables {
               .formatted(
                   Sizes.count(lag.records()),
                   lag.records() == 1 ? "" : "s",
-                  duration(lag.millis()),
+                  Lags.duration(lag.millis()),
                   rate(lag.recordsPerSecond())));
     }
   }
@@ -81,7 +82,7 @@ final class GroupTables {
           each.storedOffset() == null ? "-" : each.storedOffset(),
           each.endOffset(),
           each.lagRecords() == null ? "-" : each.lagRecords(),
-          duration(each.lagMillis()),
+          Lags.duration(each.lagMillis()),
           rate(each.recordsPerSecond()),
           each.revoking() ? "(" + each.memberId() + ")" : orDash(each.memberId()));
     }
@@ -90,15 +91,6 @@ final class GroupTables {
 
   private static String orDash(String text) {
     return text.isEmpty() ? "-" : text;
-  }
-
-  /** Whole seconds from a second on: more would only flicker. */
-  private static String duration(@Nullable Long millis) {
-    if (millis == null) {
-      return "-";
-    }
-    return Times.printDuration(
-        millis < SECOND_MILLIS ? millis : millis / SECOND_MILLIS * SECOND_MILLIS);
   }
 
   private static String rate(double recordsPerSecond) {

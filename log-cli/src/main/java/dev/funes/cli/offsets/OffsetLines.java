@@ -21,7 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class OffsetLines {
   /** What other commands print beside an offset. It says nothing about where to go. */
   private static final Set<String> PASSED_OVER =
-      Set.of("group", "timestamp", "endOffset", "lag", "lagMillis", "commitTimeMillis", "metadata");
+      Set.of(
+          "group",
+          "timestamp",
+          "startOffset",
+          "endOffset",
+          "outOfRange",
+          "lag",
+          "lagMillis",
+          "commitTimeMillis",
+          "metadata");
 
   private final JsonParser json;
   private long line = 1;

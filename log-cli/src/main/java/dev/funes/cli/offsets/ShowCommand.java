@@ -4,14 +4,13 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.OutputFormat;
+import dev.funes.cli.console.Lags;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Times;
 import dev.funes.client.Admin;
-import dev.funes.client.CommittedOffset;
 import dev.funes.client.GroupInfo;
+import dev.funes.client.GroupPartition;
 import java.io.PrintWriter;
-import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -69,53 +68,56 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private void show(Admin admin, String name) {
-    List<CommittedOffset> offsets = admin.committedOffsets(name);
-    if (offsets.isEmpty()) {
-      throw new GroupCalls(admin, name).unknown();
+    GroupCalls calls = new GroupCalls(admin, name);
+    List<GroupPartition> committed =
+        calls.ask(() -> admin.describeGroup(name)).partitions().stream()
+            .filter(partition -> partition.storedOffset() != null)
+            .toList();
+    if (committed.isEmpty()) {
+      throw calls.unknown();
     }
-    Lags lags = Lags.of(admin, offsets, Clock.systemUTC());
     PrintWriter out = spec.commandLine().getOut();
-    Table table = new Table("PARTITION", "OFFSET", "END", "LAG", "BEHIND", "COMMITTED");
-    for (CommittedOffset offset : offsets) {
-      Long end = lags.end(offset);
-      Long lag = lags.records(offset);
-      Long lagMillis = lags.millis(offset);
-      switch (format.value()) {
-        case JSON -> printJson(name, offset, end, lag, lagMillis, out);
-        case TABLE ->
-            table.row(
-                PartitionName.print(offset.partition()),
-                offset.offset(),
-                Moves.orDash(end),
-                Moves.orDash(lag),
-                lagMillis == null ? "-" : Lags.print(lagMillis),
-                Times.printTimestamp(offset.commitTimeMillis()));
-      }
-    }
-    if (format.value() == OutputFormat.TABLE) {
-      table.print(out);
+    switch (format.value()) {
+      case JSON -> committed.forEach(partition -> printJson(name, partition, out));
+      case TABLE -> printTable(committed, out);
     }
   }
 
-  private static void printJson(
-      String group,
-      CommittedOffset offset,
-      @Nullable Long end,
-      @Nullable Long lag,
-      @Nullable Long lagMillis,
-      PrintWriter out) {
+  private static void printTable(List<GroupPartition> committed, PrintWriter out) {
+    Table table = new Table("PARTITION", "OFFSET", "END", "LAG", "BEHIND", "COMMITTED");
+    for (GroupPartition each : committed) {
+      table.row(
+          PartitionName.print(each.partition()),
+          Moves.orDash(each.storedOffset()),
+          Moves.orDash(ifCurrent(each, each.endOffset())),
+          Moves.orDash(each.lagRecords()),
+          Lags.duration(each.lagMillis()),
+          each.commitTimeMillis() == null ? "-" : Times.printTimestamp(each.commitTimeMillis()));
+    }
+    table.print(out);
+    Lags.printOutOfRange(committed, out);
+  }
+
+  private static void printJson(String group, GroupPartition each, PrintWriter out) {
     JsonOut.print(
         out,
         json -> {
           json.writeStringField("group", group);
-          json.writeStringField("topic", offset.partition().topic());
-          json.writeNumberField("partition", offset.partition().partition());
-          json.writeNumberField("offset", offset.offset());
-          JsonOut.number("endOffset", end, json);
-          JsonOut.number("lag", lag, json);
-          JsonOut.number("lagMillis", lagMillis, json);
-          json.writeNumberField("commitTimeMillis", offset.commitTimeMillis());
-          json.writeStringField("metadata", offset.metadata());
+          json.writeStringField("topic", each.partition().topic());
+          json.writeNumberField("partition", each.partition().partition());
+          JsonOut.number("offset", each.storedOffset(), json);
+          JsonOut.number("endOffset", ifCurrent(each, each.endOffset()), json);
+          JsonOut.number("lag", each.lagRecords(), json);
+          JsonOut.number("lagMillis", each.lagMillis(), json);
+          JsonOut.number("commitTimeMillis", each.commitTimeMillis(), json);
+          json.writeStringField("metadata", each.metadata());
+          JsonOut.number("startOffset", ifCurrent(each, each.logStartOffset()), json);
+          Lags.writeOutOfRange(each, json);
         });
+  }
+
+  /** Null for a partition without a leader: its lag is unknown and its bounds may be stale. */
+  private static @Nullable Long ifCurrent(GroupPartition partition, long bound) {
+    return partition.lagRecords() == null ? null : bound;
   }
 }
