@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.StoredOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +180,11 @@ public final class Admin implements AutoCloseable {
 
   /** Stores offsets: all or, when it fails, none. Durable on a majority when it returns. */
   public void commitOffsets(String group, Collection<CommittedOffset> offsets) {
-    this.offsets.commit(group, offsets);
+    commitMessages(group, offsets.stream().map(ToProto::stored).toList());
+  }
+
+  void commitMessages(String group, List<StoredOffset> messages) {
+    offsets.commit(group, messages);
   }
 
   /**

@@ -40,8 +40,8 @@ public final class Consumer implements AutoCloseable {
     this.options = options;
     this.connections = new Connections(config.servers(), System::nanoTime);
     this.admin = Admin.over(connections, config);
-    this.offsets = new GroupOffsets(admin, group);
     this.positions = new ReadPositions(admin, group);
+    this.offsets = new GroupOffsets(admin, positions, group);
     this.fetcher = new Fetcher(config, connections, positions, admin);
     this.polls = new Polls(fetcher, positions);
   }
@@ -180,7 +180,7 @@ public final class Consumer implements AutoCloseable {
     if (offset < 0) {
       throw new IllegalArgumentException("offset: " + offset + " is negative");
     }
-    positions.of(partition).moveTo(offset);
+    positions.of(partition).seek(offset);
     fetcher.moved(partition);
   }
 
@@ -202,7 +202,7 @@ public final class Consumer implements AutoCloseable {
 
   private void seekTo(Collection<TopicPartition> partitions, LogPosition place) {
     for (TopicPartition partition : partitions) {
-      positions.of(partition).moveTo(new ReadPosition.Unresolved.At(place));
+      positions.of(partition).seek(place);
       fetcher.moved(partition);
     }
   }
@@ -221,7 +221,8 @@ public final class Consumer implements AutoCloseable {
    * <p>Of a member of a consumer group it is the call in which everything happens: partitions are
    * taken over and given away, listeners are called, and what earlier polls returned is committed.
    *
-   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}; the position stays: seek
+   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, when the position is outside
+   *     the log or its topic was deleted and re-created; the position stays until you seek
    * @throws FunesException MEMBER_KICKED or MEMBER_REPLACED when somebody sent the member away or
    *     took its place for good; else when reading has failed for good, or no node could be reached
    *     for {@link ClientConfig#deliveryTimeout()}
@@ -260,13 +261,14 @@ public final class Consumer implements AutoCloseable {
    * lifts the bound.
    *
    * @return those ends
+   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, when a topic that was read
+   *     has been deleted and re-created
    * @throws IllegalStateException when it has subscribed: what it reads may change
    */
   public Map<TopicPartition, Long> stopAtEnd() {
     requireManual("stopAtEnd()");
-    Map<TopicPartition, Long> ends = positions.stopAtEnd();
     fetcher.restart();
-    return ends;
+    return positions.stopAtEnd(config.offsetReset());
   }
 
   /**

@@ -26,6 +26,7 @@ final class CopyLane {
   private final String id;
   private final Producer producer;
   private final CopyTail tail;
+  private final CopyTopics topics;
   // What of each partition of the source is in the target, or not for this partition of it.
   private final SortedMap<TopicPartition, Long> done = new TreeMap<>();
   private List<ConsumedRecord> gathered = new ArrayList<>();
@@ -39,11 +40,12 @@ final class CopyLane {
   private long skipped;
 
   /** Looks for what an earlier copy of this id has left. */
-  CopyLane(TopicPartition target, String id, Producer producer, CopyTail tail) {
+  CopyLane(TopicPartition target, String id, Producer producer, CopyTail tail, CopyTopics topics) {
     this.target = target;
     this.id = id;
     this.producer = producer;
     this.tail = tail;
+    this.topics = topics;
     this.end = tail.offset(target, new LogPosition.Start());
     lookFor();
   }
@@ -118,6 +120,7 @@ final class CopyLane {
           LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS_MAX));
         }
         lookFor();
+        topics.checkTarget();
         appendRest();
       }
     }
@@ -143,7 +146,8 @@ final class CopyLane {
     List<ProducerRecord> records = new ArrayList<>(sent.size());
     for (int i = 0; i < sent.size(); i++) {
       boolean isLast = i == sent.size() - 1;
-      records.add(CopyMark.copy(sent.get(i), target, id, isLast ? sentPosition : null));
+      records.add(
+          CopyMark.copy(sent.get(i), target, id, isLast ? sentPosition : null, topics.sourceIds()));
     }
     underWay = producer.appendAt(target, end, records);
   }

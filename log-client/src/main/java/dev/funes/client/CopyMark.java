@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +26,11 @@ final class CopyMark {
    */
   private static final String POSITION = "funes-replay-position";
 
+  /** Beside the position: the ids of the source topics that its offsets belong to. */
+  private static final String TOPIC_IDS = "funes-replay-topic-ids";
+
   private static final List<String> OURS =
-      List.of(REPLAY, TOPIC, PARTITION, OFFSET, TIMESTAMP, POSITION);
+      List.of(REPLAY, TOPIC, PARTITION, OFFSET, TIMESTAMP, POSITION, TOPIC_IDS);
 
   private CopyMark() {}
 
@@ -39,12 +43,14 @@ final class CopyMark {
    * The record as it is copied: the same, with its origin instead of what an earlier copy said.
    *
    * @param position of the last record of a batch; otherwise null
+   * @param topicIds of the source topics; written together with the position
    */
   static ProducerRecord copy(
       ConsumedRecord source,
       TopicPartition target,
       String id,
-      @Nullable SortedMap<TopicPartition, Long> position) {
+      @Nullable SortedMap<TopicPartition, Long> position,
+      Map<String, Long> topicIds) {
     LogRecord record = source.record();
     List<Header> headers = new ArrayList<>(record.headers());
     headers.removeIf(header -> OURS.contains(header.name()));
@@ -54,7 +60,8 @@ final class CopyMark {
     headers.add(header(TIMESTAMP, Long.toString(record.timestampMillis())));
     headers.add(header(REPLAY, id));
     if (position != null) {
-      headers.add(header(POSITION, print(position)));
+      headers.add(header(POSITION, print(position, each -> each.topic() + "/" + each.partition())));
+      headers.add(header(TOPIC_IDS, print(topicIds, name -> name)));
     }
     return new ProducerRecord(
         target.topic(),
@@ -67,41 +74,50 @@ final class CopyMark {
 
   /** The position that a record carries; null when it carries none that can be read. */
   static @Nullable SortedMap<TopicPartition, Long> position(LogRecord record) {
+    return parse(record, POSITION, CopyMark::partition);
+  }
+
+  /** The source topic ids that a record carries; empty when an earlier version wrote it. */
+  static Map<String, Long> topicIds(LogRecord record) {
+    SortedMap<String, Long> ids = parse(record, TOPIC_IDS, name -> name);
+    return ids == null ? Map.of() : ids;
+  }
+
+  private static <K> String print(Map<K, Long> numbers, Function<K, String> key) {
+    return numbers.entrySet().stream()
+        .map(entry -> key.apply(entry.getKey()) + "=" + entry.getValue())
+        .collect(Collectors.joining(","));
+  }
+
+  private static <K> @Nullable SortedMap<K, Long> parse(
+      LogRecord record, String name, Function<String, K> key) {
     for (Header header : record.headers().reversed()) {
       byte[] value = header.value();
-      if (header.name().equals(POSITION) && value != null) {
-        return parse(new String(value, UTF_8));
+      if (header.name().equals(name) && value != null) {
+        return parse(new String(value, UTF_8), key);
       }
     }
     return null;
   }
 
-  private static String print(Map<TopicPartition, Long> position) {
-    return position.entrySet().stream()
-        .map(
-            entry ->
-                entry.getKey().topic() + "/" + entry.getKey().partition() + "=" + entry.getValue())
-        .collect(Collectors.joining(","));
+  private static <K> @Nullable SortedMap<K, Long> parse(String text, Function<String, K> key) {
+    SortedMap<K, Long> numbers = new TreeMap<>();
+    try {
+      for (String part : text.split(",", -1)) {
+        int equals = part.lastIndexOf('=');
+        numbers.put(
+            key.apply(part.substring(0, equals)), Long.parseLong(part.substring(equals + 1)));
+      }
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      return null; // Another program wrote this header.
+    }
+    return numbers;
   }
 
-  private static @Nullable SortedMap<TopicPartition, Long> parse(String text) {
-    SortedMap<TopicPartition, Long> position = new TreeMap<>();
-    for (String part : text.split(",", -1)) {
-      int slash = part.lastIndexOf('/');
-      int equals = part.lastIndexOf('=');
-      if (slash < 0 || equals < slash) {
-        return null;
-      }
-      try {
-        position.put(
-            new TopicPartition(
-                part.substring(0, slash), Integer.parseInt(part.substring(slash + 1, equals))),
-            Long.parseLong(part.substring(equals + 1)));
-      } catch (IllegalArgumentException e) {
-        return null; // somebody else's
-      }
-    }
-    return position;
+  private static TopicPartition partition(String text) {
+    int slash = text.lastIndexOf('/');
+    return new TopicPartition(
+        text.substring(0, slash), Integer.parseInt(text.substring(slash + 1)));
   }
 
   private static Header header(String name, String value) {

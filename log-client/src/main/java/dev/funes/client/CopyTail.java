@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.record.LogRecord;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,11 @@ final class CopyTail {
 
   private final ClientConfig config;
   private final Admin admin;
+  private final CopyTopics topics;
   private final String filter;
 
-  CopyTail(ClientConfig config, Admin admin, String id) {
+  CopyTail(ClientConfig config, Admin admin, CopyTopics topics, String id) {
+    this.topics = topics;
     this.config = config;
     this.admin = admin;
     this.filter = CopyMark.filter(id);
@@ -55,7 +58,9 @@ final class CopyTail {
     SortedMap<TopicPartition, Long> last = null;
     try (Replay replay = Replay.open(config, range)) {
       while (replay.hasNext()) {
-        SortedMap<TopicPartition, Long> position = CopyMark.position(replay.next().record());
+        LogRecord record = replay.next().record();
+        topics.checkSources(CopyMark.topicIds(record));
+        SortedMap<TopicPartition, Long> position = CopyMark.position(record);
         last = position == null ? last : position;
       }
     }

@@ -176,7 +176,11 @@ final class Fetcher implements FetchStream.Events {
       restart();
       all = positions.unread();
     }
+    List<TopicPartition> unidentified =
+        all.stream().filter(each -> positions.of(each).topicId() == 0).toList();
+    routes.forget(unidentified); // A cached id may be that of a deleted topic.
     Map<ServerAddress, List<TopicPartition>> nodes = routes.of(all, now);
+    unidentified.forEach(each -> positions.of(each).identify(routes.topicId(each)));
     long ahead =
         config.prefetchBytes() / config.fetchResponseBytesMax() / (nodes.size() + streams.count());
     nodes.forEach(
@@ -241,6 +245,7 @@ final class Fetcher implements FetchStream.Events {
     if (position == null || !streams.isReader(from, partition)) {
       return List.of(); // Of a partition that went, or that another stream reads.
     }
+    position.identify(response.getTopicId());
     if (response.getFromFollower()) {
       routes.readFromFollower();
     }
@@ -257,6 +262,7 @@ final class Fetcher implements FetchStream.Events {
         position.readUpTo(response.getNextOffset(), -1);
       }
       case OUT_OF_RANGE -> outOfRange(from, position, response);
+      case TOPIC_RECREATED -> topicRecreated(from, position);
       case ERROR -> partitionFailed(from, partition, Failure.of(response.getError()));
       // Bounded reading only; whether it is the end that we want shows when the stream completes.
       case END_REACHED -> troubles.over(partition);
@@ -328,6 +334,22 @@ final class Fetcher implements FetchStream.Events {
       case END -> position.moveTo(new ReadPosition.Unresolved.At(new LogPosition.End()));
       case ERROR -> throw new OffsetOutOfRangeException(partition, requested, start, end);
     }
+  }
+
+  private void topicRecreated(FetchStream from, ReadPosition position) {
+    TopicPartition partition = position.partition;
+    leave(partition);
+    routes.forget(List.of(partition));
+    if (waitsForTopics) {
+      // The coordinator takes the partition away and assigns those of the new topic.
+      Failure failure = Failure.lost("topic " + partition.topic() + " was deleted and re-created");
+      troubles.failed(List.of(partition), from.address, failure, System.nanoTime());
+      return;
+    }
+    troubles.over(partition);
+    // The stop offsets of a bounded read belong to the deleted topic, so it cannot continue.
+    positions.topicRecreated(
+        position, positions.isBounded() ? OffsetReset.ERROR : config.offsetReset());
   }
 
   /** Nothing more comes for this partition; it may be tried again. */

@@ -139,7 +139,7 @@ final class GroupCommits {
         stored.put(position, offset.offset());
       }
     }
-    CompletableFuture<Void> done = session.commit(generation, offsets);
+    CompletableFuture<Void> done = session.commit(generation, positions.withTopicIds(offsets));
     underWay = new UnderWay(done, stored);
     var unused = done.whenComplete((response, thrown) -> onAnswer.run());
   }

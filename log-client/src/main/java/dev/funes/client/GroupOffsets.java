@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group null: none, and everything throws IllegalStateException
  */
-record GroupOffsets(Admin admin, @Nullable String group) {
-  GroupOffsets(Admin admin, @Nullable String group) {
+record GroupOffsets(Admin admin, ReadPositions positions, @Nullable String group) {
+  GroupOffsets(Admin admin, ReadPositions positions, @Nullable String group) {
     this.admin = admin;
+    this.positions = positions;
     this.group = group;
   }
 
@@ -25,7 +26,7 @@ record GroupOffsets(Admin admin, @Nullable String group) {
 
   void commit(Collection<CommittedOffset> offsets) {
     if (!offsets.isEmpty()) {
-      admin.commitOffsets(groupName(), offsets);
+      admin.commitMessages(groupName(), positions.withTopicIds(offsets));
     }
   }
 

@@ -2,7 +2,7 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.MemberCommit;
 import dev.funes.proto.v1.MemberCommitted;
-import java.util.Collection;
+import dev.funes.proto.v1.StoredOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class MemberCommits {
   }
 
   /** Fails with a {@link FunesException}. */
-  CompletableFuture<Void> add(long generation, Collection<CommittedOffset> offsets) {
+  CompletableFuture<Void> add(long generation, List<StoredOffset> offsets) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     MemberCommit commit;
     synchronized (this) {
@@ -51,7 +51,7 @@ final class MemberCommits {
           MemberCommit.newBuilder()
               .setCorrelationId(id)
               .setGeneration(generation)
-              .addAllOffsets(offsets.stream().map(ToProto::stored).toList())
+              .addAllOffsets(offsets)
               .build();
       ScheduledFuture<?> timeout =
           timer.schedule(() -> timedOut(id), timeoutMillis, TimeUnit.MILLISECONDS);

@@ -9,9 +9,11 @@ import dev.funes.proto.v1.MemberCommit;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.ReleasePartitions;
+import dev.funes.proto.v1.StoredOffset;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -228,7 +230,7 @@ final class MemberSession implements MemberStream.Events {
   }
 
   /** Fails with a {@link FunesException}; at once when it is no member any more. */
-  CompletableFuture<Void> commit(long generation, Collection<CommittedOffset> offsets) {
+  CompletableFuture<Void> commit(long generation, List<StoredOffset> offsets) {
     Failure sentAway;
     synchronized (this) {
       sentAway = gone;

@@ -255,6 +255,7 @@ final class Membership {
     LogPosition place =
         offsetReset == OffsetReset.END ? new LogPosition.End() : new LogPosition.Start();
     ReadPosition position = new ReadPosition(partition, new ReadPosition.Unresolved.At(place));
+    position.identify(grant.getTopicId());
     position.granted(
         grant.getGrantedGeneration(), grant.hasStoredOffset() ? grant.getStoredOffset() : -1);
     if (grant.hasStoredOffset()) {

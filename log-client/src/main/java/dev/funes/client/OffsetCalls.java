@@ -11,6 +11,7 @@ import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
+import dev.funes.proto.v1.StoredOffset;
 import java.util.Collection;
 import java.util.List;
 
@@ -36,7 +37,7 @@ final class OffsetCalls {
         .toList();
   }
 
-  void commit(String group, Collection<CommittedOffset> offsets) {
+  void commit(String group, List<StoredOffset> offsets) {
     var unused =
         calls.call(OffsetServiceGrpc.getCommitOffsetsMethod(), ToProto.commit(group, offsets));
   }

@@ -1,6 +1,9 @@
 package dev.funes.client;
 
-/** A consumer asked for an offset before the start or beyond the end of a partition. */
+/**
+ * A consumer's offset is before the start or beyond the end of a partition, or belongs to a topic
+ * that was deleted and re-created.
+ */
 public final class OffsetOutOfRangeException extends FunesException {
   private static final long serialVersionUID = 1L;
 
@@ -8,20 +11,53 @@ public final class OffsetOutOfRangeException extends FunesException {
   private final long requestedOffset;
   private final long logStartOffset;
   private final long endOffset;
+  private final boolean topicRecreated;
 
   OffsetOutOfRangeException(
       TopicPartition partition, long requestedOffset, long logStartOffset, long endOffset) {
-    super(
-        ErrorCode.OFFSET_OUT_OF_RANGE,
+    this(
         "offset %d of %s is out of range: the log starts at %d and ends at %d"
             .formatted(requestedOffset, partition, logStartOffset, endOffset),
-        "offset",
-        0,
-        null);
+        partition,
+        requestedOffset,
+        logStartOffset,
+        endOffset,
+        false);
+  }
+
+  private OffsetOutOfRangeException(
+      String message,
+      TopicPartition partition,
+      long requestedOffset,
+      long logStartOffset,
+      long endOffset,
+      boolean topicRecreated) {
+    super(ErrorCode.OFFSET_OUT_OF_RANGE, message, "offset", 0, null);
     this.partition = partition;
     this.requestedOffset = requestedOffset;
     this.logStartOffset = logStartOffset;
     this.endOffset = endOffset;
+    this.topicRecreated = topicRecreated;
+  }
+
+  static OffsetOutOfRangeException topicRecreated(
+      TopicPartition partition, long requestedOffset, long logStartOffset, long endOffset) {
+    return new OffsetOutOfRangeException(
+        "topic %s was deleted and re-created: offset %d of %s belongs to the deleted topic; the new log starts at %d and ends at %d"
+            .formatted(partition.topic(), requestedOffset, partition, logStartOffset, endOffset),
+        partition,
+        requestedOffset,
+        logStartOffset,
+        endOffset,
+        true);
+  }
+
+  /**
+   * True when the offset belongs to a deleted topic. {@link #logStartOffset()} and {@link
+   * #endOffset()} then describe the new topic of the same name.
+   */
+  public boolean isTopicRecreated() {
+    return topicRecreated;
   }
 
   public TopicPartition partition() {

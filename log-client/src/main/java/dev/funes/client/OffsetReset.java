@@ -1,6 +1,9 @@
 package dev.funes.client;
 
-/** What a consumer does when its position lies outside the log, because of retention say. */
+/**
+ * What a consumer does when its position is outside the log, for example because of retention, or
+ * when its topic was deleted and re-created.
+ */
 public enum OffsetReset {
   /** {@link Consumer#poll} throws an {@link OffsetOutOfRangeException}. */
   ERROR,

@@ -15,6 +15,9 @@ final class ReadPosition {
   final TopicPartition partition;
   private @Nullable Unresolved unresolved;
   private long offset;
+  // The topic that the offsets belong to; 0 until it is known. A re-created topic has another id.
+  private long topicId;
+  private boolean recreationReported;
   private int leaderEpoch = -1;
   private long stopAt = Long.MAX_VALUE;
   private boolean leaving;
@@ -57,6 +60,48 @@ final class ReadPosition {
     unresolved = place;
     leaderEpoch = -1;
     handedOut = -1;
+  }
+
+  /** Moves at the application's request. Offset 0 is valid in any topic of this name. */
+  void seek(long newOffset) {
+    if (recreationReported || (newOffset == 0 && !isTiedToTopic())) {
+      forgetTopic();
+    }
+    moveTo(newOffset);
+  }
+
+  /** Moves to a place in the topic that has the name now. */
+  void seek(LogPosition place) {
+    if (recreationReported || !isTiedToTopic()) {
+      forgetTopic();
+    }
+    moveTo(new Unresolved.At(place));
+  }
+
+  /** A group's grant and a stop offset hold for one topic only, wherever the position moves. */
+  private boolean isTiedToTopic() {
+    return grantedGeneration > 0 || stopAt != Long.MAX_VALUE;
+  }
+
+  private void forgetTopic() {
+    topicId = 0;
+    recreationReported = false;
+  }
+
+  long topicId() {
+    return topicId;
+  }
+
+  /** Sets the topic id unless one is known already. */
+  void identify(long id) {
+    if (topicId == 0) {
+      topicId = id;
+    }
+  }
+
+  /** The topic was deleted and re-created: the next seek moves to the new one. */
+  void topicRecreated() {
+    recreationReported = true;
   }
 
   /** Everything before this offset, and before the stop, has been read. */

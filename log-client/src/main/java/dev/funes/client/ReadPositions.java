@@ -2,7 +2,10 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchRequest;
+import dev.funes.proto.v1.StoredOffset;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +92,11 @@ final class ReadPositions {
     if (positions.values().stream().allMatch(ReadPosition::isResolved)) {
       return;
     }
+    // Ids before offsets: a re-creation in between then shows as a mismatch at the first fetch.
+    List<ReadPosition> unidentified =
+        all().stream().filter(each -> !each.isResolved() && each.topicId() == 0).toList();
+    Map<String, Long> ids = topicIds(unidentified);
+    unidentified.forEach(each -> each.identify(ids.getOrDefault(each.partition.topic(), 0L)));
     resolveStored();
     Map<TopicPartition, LogPosition> places = new LinkedHashMap<>();
     for (ReadPosition position : positions.values()) {
@@ -103,6 +111,38 @@ final class ReadPositions {
             ErrorCode.INTERNAL, "the cluster did not tell an offset of " + position.partition);
       }
     }
+  }
+
+  private Map<String, Long> topicIds(Collection<ReadPosition> of) {
+    Map<String, Long> ids = new HashMap<>();
+    for (ReadPosition position : of) {
+      ids.computeIfAbsent(position.partition.topic(), topic -> admin.topic(topic).topicId());
+    }
+    return ids;
+  }
+
+  /**
+   * Handles a position whose topic was deleted and re-created: moves it as the policy says.
+   *
+   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}
+   */
+  void topicRecreated(ReadPosition position, OffsetReset policy) {
+    position.topicRecreated();
+    switch (policy) {
+      case START -> position.seek(new LogPosition.Start());
+      case END -> position.seek(new LogPosition.End());
+      case ERROR ->
+          throw OffsetOutOfRangeException.topicRecreated(
+              position.partition,
+              position.isResolved() ? position.offset() : 0,
+              offsetAt(position.partition, new LogPosition.Start()),
+              offsetAt(position.partition, new LogPosition.End()));
+    }
+  }
+
+  private long offsetAt(TopicPartition partition, LogPosition place) {
+    ListedOffset listed = admin.listOffsets(Map.of(partition, place)).get(partition);
+    return listed == null ? 0 : listed.offset();
   }
 
   private void resolveStored() {
@@ -136,7 +176,16 @@ final class ReadPositions {
     return offsets;
   }
 
-  Map<TopicPartition, Long> stopAtEnd() {
+  Map<TopicPartition, Long> stopAtEnd(OffsetReset policy) {
+    // An offset of a deleted topic may be past the new end, and then no fetch would notice.
+    Map<String, Long> ids = topicIds(all());
+    for (ReadPosition position : all()) {
+      long id = ids.getOrDefault(position.partition.topic(), 0L);
+      if (position.topicId() != 0 && position.topicId() != id) {
+        topicRecreated(position, policy);
+      }
+      position.identify(id);
+    }
     Map<TopicPartition, Long> ends = list(new LogPosition.End());
     ends.forEach((partition, end) -> of(partition).stopAt(end));
     bounded = true;
@@ -163,6 +212,17 @@ final class ReadPositions {
         .filter(ReadPosition::isResolved)
         .map(ReadPosition::toCommit)
         .toList();
+  }
+
+  /** These offsets as they are sent in a commit, each with the id of the topic that was read. */
+  List<StoredOffset> withTopicIds(Collection<CommittedOffset> offsets) {
+    List<StoredOffset> messages = new ArrayList<>();
+    for (CommittedOffset offset : offsets) {
+      ReadPosition position = find(offset.partition());
+      long topicId = position == null ? 0 : position.topicId();
+      messages.add(ToProto.stored(offset).toBuilder().setExpectedTopicId(topicId).build());
+    }
+    return messages;
   }
 
   /** The partitions that are not read to where they stop. */
@@ -201,6 +261,7 @@ final class ReadPositions {
               .addPartitionsBuilder()
               .setTopic(each.topic())
               .setPartition(each.partition())
+              .setTopicId(position.topicId())
               .setOffset(position.offset());
       if (bounded) {
         partition.setUntilOffset(position.stopAt());

@@ -56,6 +56,11 @@ final class ReadRoutes {
     return byNode;
   }
 
+  /** The id of the topic at the last lookup; 0 when it is unknown. */
+  long topicId(TopicPartition partition) {
+    return routes.topicId(partition.topic());
+  }
+
   /** No connection to this node could be opened. */
   void unreachable(ServerAddress address) {
     unreachable.add(address);

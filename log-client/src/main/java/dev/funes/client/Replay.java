@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
@@ -53,17 +55,19 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private record Head(ConsumedRecord record, ReplayReader reader) {}
 
   private final Connections connections;
+  private final Admin admin;
   private final ReplayRange range;
   private final List<ReplayReader> readers = new ArrayList<>();
   private final PriorityQueue<Head> heads = new PriorityQueue<>(BY_TIME);
   // Those without a head here. By time, nothing can be said before this is empty.
   private final Deque<ReplayReader> waiting = new ArrayDeque<>();
+  private boolean started;
   private volatile boolean stopped;
 
   private Replay(ClientConfig config, ReplayRange range) {
     this.connections = new Connections(config.servers(), System::nanoTime);
     this.range = range;
-    Admin admin = Admin.over(connections, config);
+    this.admin = Admin.over(connections, config);
     int count = range.from().offsets().size();
     ClientConfig each = shareOf(config, range.order() == ReplayRange.Order.BY_TIME ? count : 1);
     for (TopicPartition partition : range.from().offsets().keySet()) {
@@ -95,7 +99,8 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   /**
    * Whether there is another record; waits until that is known, or until {@link #stop()}.
    *
-   * @throws OffsetOutOfRangeException when a part of the range is not there any more
+   * @throws OffsetOutOfRangeException when a part of the range is not there any more, or a topic
+   *     was deleted and re-created during the replay
    * @throws FunesException when reading has failed for good: a wrong filter (INVALID_ARGUMENT), or
    *     no node could be reached for {@link ClientConfig#deliveryTimeout()}
    */
@@ -117,7 +122,26 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     return head.record;
   }
 
+  /** Some readers start much later than others, and must not read a re-created topic then. */
+  private void identifyTopics() {
+    Map<String, Long> ids = new HashMap<>();
+    try {
+      for (ReplayReader reader : readers) {
+        if (!reader.isAtEnd() && !stopped) {
+          reader.expectTopic(
+              ids.computeIfAbsent(reader.partition.topic(), name -> admin.topic(name).topicId()));
+        }
+      }
+    } catch (FunesException e) {
+      // The readers retry for the delivery timeout, and then report the failure.
+    }
+  }
+
   private @Nullable Head head() {
+    if (!started) {
+      started = true;
+      identifyTopics();
+    }
     switch (range.order()) {
       case BY_TIME -> fillAll();
       case BY_PARTITION -> fillFirst();

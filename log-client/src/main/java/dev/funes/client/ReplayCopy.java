@@ -32,12 +32,13 @@ import java.util.regex.Pattern;
 public final class ReplayCopy implements AutoCloseable {
   private static final Pattern ID = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
 
-  /** More than the longest name of a topic: what a partition takes in a header, at most. */
-  private static final int SLACK_BYTES = 512;
+  /** The most that a partition takes in the headers: its topic's name twice, and numbers. */
+  private static final int SLACK_BYTES = 640;
 
   private final int recordBytesMax;
   private final Producer producer;
   private final Admin admin;
+  private final CopyTopics topics;
   private final List<CopyLane> lanes = new ArrayList<>();
   private final SortedMap<TopicPartition, Long> position = new TreeMap<>();
 
@@ -48,11 +49,12 @@ public final class ReplayCopy implements AutoCloseable {
     this.recordBytesMax = config.recordBytesMax();
     this.producer = Producer.open(config);
     this.admin = Admin.open(config);
-    CopyTail tail = new CopyTail(config, admin, id);
     try {
-      int count = admin.topic(topic).partitionCount();
-      for (int partition = 0; partition < count; partition++) {
-        lanes.add(new CopyLane(new TopicPartition(topic, partition), id, producer, tail));
+      TopicInfo target = admin.topic(topic);
+      this.topics = new CopyTopics(admin, id, target);
+      CopyTail tail = new CopyTail(config, admin, topics, id);
+      for (int partition = 0; partition < target.partitionCount(); partition++) {
+        lanes.add(new CopyLane(new TopicPartition(topic, partition), id, producer, tail, topics));
       }
     } catch (RuntimeException e) {
       close();
@@ -72,10 +74,16 @@ public final class ReplayCopy implements AutoCloseable {
     return new ReplayCopy(config, topic, id);
   }
 
-  /** The part of a range that is not known to be copied; what is copied of it is passed over. */
+  /**
+   * The part of a range that is not known to be copied; what is copied of it is passed over.
+   *
+   * @throws FunesException INVALID_ARGUMENT when a source topic was deleted and re-created since an
+   *     earlier run of this copy
+   */
   public ReplayRange remaining(ReplayRange range) {
     SortedMap<TopicPartition, Long> from = new TreeMap<>();
     for (TopicPartition source : range.from().offsets().keySet()) {
+      topics.checkSource(source.topic());
       long first = range.from().offset(source);
       long next = Long.MAX_VALUE;
       for (CopyLane lane : lanes) {
@@ -96,6 +104,7 @@ public final class ReplayCopy implements AutoCloseable {
    *     after which this copy is of no use: open another one with the same id
    */
   public void add(ConsumedRecord record) {
+    topics.checkSource(record.topic());
     requireRoom(record);
     position.put(record.topicPartition(), record.offset() + 1);
     byte[] key = record.record().key();
@@ -111,7 +120,8 @@ public final class ReplayCopy implements AutoCloseable {
       return;
     }
     ProducerRecord copy =
-        CopyMark.copy(record, new TopicPartition(record.topic(), 0), "", position);
+        CopyMark.copy(
+            record, new TopicPartition(record.topic(), 0), "", position, topics.sourceIds());
     long bytes = RecordSize.bytes(copy.key(), copy.value(), copy.headers());
     if (bytes > recordBytesMax) {
       throw new FunesException(

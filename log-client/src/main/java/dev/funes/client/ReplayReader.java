@@ -40,6 +40,11 @@ final class ReplayReader {
     positions.stopAt(Map.of(partition, range.to().offset(partition)));
   }
 
+  /** Reads only the topic with this id; 0 accepts the first that it finds. */
+  void expectTopic(long topicId) {
+    position.identify(topicId);
+  }
+
   /** Opens the stream, so that it fills while others are waited for. */
   void begin() {
     if (keepsStream && records.isEmpty() && !positions.isAtEnd()) {

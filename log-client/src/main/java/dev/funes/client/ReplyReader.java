@@ -28,7 +28,7 @@ final class ReplyReader implements AutoCloseable {
 
   /** Blocks until it is sure that no reply from now on is missed. */
   static ReplyReader start(ClientConfig config, String topic) {
-    Consumer consumer = Consumer.open(config, null);
+    Consumer consumer = Consumer.open(config.withOffsetReset(OffsetReset.ERROR), null);
     try {
       List<TopicPartition> partitions = consumer.partitions(topic);
       consumer.assign(partitions);
@@ -80,8 +80,10 @@ final class ReplyReader implements AutoCloseable {
     FunesException reason = closedFailure();
     try (consumer) {
       while (!closed) {
-        for (ConsumedRecord consumed : consumer.poll(POLL)) {
-          take(consumed);
+        try {
+          consumer.poll(POLL).forEach(this::take);
+        } catch (OffsetOutOfRangeException e) {
+          restart(e);
         }
       }
     } catch (FunesException e) {
@@ -89,6 +91,17 @@ final class ReplyReader implements AutoCloseable {
     } finally {
       closed = true;
       failAll(reason);
+    }
+  }
+
+  /** Continues with the oldest reply. A re-created topic may have other partitions. */
+  private void restart(OffsetOutOfRangeException e) {
+    if (e.isTopicRecreated()) {
+      List<TopicPartition> partitions = consumer.partitions(e.partition().topic());
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+    } else {
+      consumer.seek(e.partition(), e.logStartOffset());
     }
   }
 

@@ -5,7 +5,7 @@ import dev.funes.proto.v1.JoinGroup;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.StoredOffset;
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /** Turns values of this package into messages of the API. */
@@ -48,11 +48,8 @@ final class ToProto {
     return request.build();
   }
 
-  static CommitOffsetsRequest commit(String group, Collection<CommittedOffset> offsets) {
-    return CommitOffsetsRequest.newBuilder()
-        .setGroup(group)
-        .addAllOffsets(offsets.stream().map(ToProto::stored).toList())
-        .build();
+  static CommitOffsetsRequest commit(String group, List<StoredOffset> offsets) {
+    return CommitOffsetsRequest.newBuilder().setGroup(group).addAllOffsets(offsets).build();
   }
 
   static StoredOffset stored(CommittedOffset offset) {

@@ -15,12 +15,14 @@ final class TopicRoutes {
 
   /** One topic. */
   static final class Route {
+    private final long topicId;
     private final AtomicReferenceArray<@Nullable ServerAddress> leaders;
     private volatile int sticky;
     private volatile long stickySinceNanos = System.nanoTime();
     private final AtomicLong stickyBytes = new AtomicLong();
 
-    private Route(int partitionCount) {
+    private Route(long topicId, int partitionCount) {
+      this.topicId = topicId;
       this.leaders = new AtomicReferenceArray<>(partitionCount);
       this.sticky = ThreadLocalRandom.current().nextInt(partitionCount);
     }
@@ -81,13 +83,19 @@ final class TopicRoutes {
   }
 
   private static Route route(TopicDescription description) {
-    Route route = new Route(description.topic().partitionCount());
+    Route route = new Route(description.topic().topicId(), description.topic().partitionCount());
     for (PartitionDescription partition : description.partitions()) {
       if (partition.leader() != null && partition.partition() < route.partitionCount()) {
         route.leaders.set(partition.partition(), partition.leader().server());
       }
     }
     return route;
+  }
+
+  /** The id of the topic at the last lookup; 0 when it is unknown. */
+  long topicId(String topic) {
+    Route route = routes.get(topic);
+    return route == null ? 0 : route.topicId;
   }
 
   @Nullable ServerAddress leader(TopicPartition partition) {

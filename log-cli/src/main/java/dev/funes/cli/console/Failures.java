@@ -1,6 +1,7 @@
 package dev.funes.cli.console;
 
 import dev.funes.client.FunesException;
+import dev.funes.client.OffsetOutOfRangeException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,7 +81,9 @@ public final class Failures {
           case DISK_FULL ->
               "'funes cluster describe' shows the disks; reading, trimming and deleting topics go on";
           case OFFSET_OUT_OF_RANGE ->
-              "funes offsets reset GROUP --to start moves a group to what is still there";
+              failure instanceof OffsetOutOfRangeException range && range.isTopicRecreated()
+                  ? "run the command again to read the new topic"
+                  : "funes offsets reset GROUP --to start moves a group to what is still there";
           default -> null;
         };
     return new CommandFailure(exitCode, oneLine(failure), hint, failure);

@@ -23,12 +23,21 @@ public record Assigned(
    * @param storedOffset as stored now; null when nothing is
    */
   public record Granted(
-      String topic, int partition, long grantedGeneration, @Nullable Long storedOffset) {
+      String topic,
+      long topicId,
+      int partition,
+      long grantedGeneration,
+      @Nullable Long storedOffset) {
 
     // Written out, so that callers see what may be null.
     public Granted(
-        String topic, int partition, long grantedGeneration, @Nullable Long storedOffset) {
+        String topic,
+        long topicId,
+        int partition,
+        long grantedGeneration,
+        @Nullable Long storedOffset) {
       this.topic = topic;
+      this.topicId = topicId;
       this.partition = partition;
       this.grantedGeneration = grantedGeneration;
       this.storedOffset = storedOffset;

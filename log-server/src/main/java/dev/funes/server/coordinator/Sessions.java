@@ -204,6 +204,7 @@ final class Sessions {
                 granted.add(
                     new Assigned.Granted(
                         topic.name(),
+                        partition.topicId(),
                         partition.partition(),
                         held.grantedGeneration(),
                         store.offset(group, partition)));

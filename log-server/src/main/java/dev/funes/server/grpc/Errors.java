@@ -37,6 +37,12 @@ final class Errors {
         .build();
   }
 
+  static Error topicRecreated(ErrorCode code, String topic) {
+    String message =
+        "topic " + topic + " was deleted and re-created; the offset belongs to the deleted topic";
+    return of(code, message).toBuilder().setField("expected_topic_id").build();
+  }
+
   static Error unknownPartition(String topic, int partition, int partitionCount) {
     String message =
         "partition %d of topic %s does not exist; it has partitions 0 to %d"

@@ -7,12 +7,12 @@ import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
-import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.TopicRecreated;
 import dev.funes.replication.Replica;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayList;
@@ -185,7 +185,8 @@ final class FetchCall {
           try {
             proxies.add(proxy(node, part.build()));
           } catch (RequestProblem e) {
-            part.getPartitionsList().forEach(asked -> known.add(failed(asked, e.error())));
+            part.getPartitionsList()
+                .forEach(asked -> known.add(FetchProxy.failed(asked, e.error())));
           }
         });
     stream.start(known, local, proxies, this::goOn);
@@ -215,13 +216,17 @@ final class FetchCall {
   /** Never fails: what goes wrong is known, and the client hears it in the stream. */
   private CompletableFuture<Source> find(FetchPartition asked) {
     return log.topics()
-        .find(asked.getTopic())
+        .find(asked.getTopic(), asked.getTopicId())
         .thenCompose(topic -> find(asked, topic))
-        .exceptionally(failure -> new Source.Known(failed(asked, ErrorMapping.error(failure))));
+        .exceptionally(
+            failure -> new Source.Known(FetchProxy.failed(asked, ErrorMapping.error(failure))));
   }
 
   private CompletableFuture<Source> find(FetchPartition asked, Topic topic) {
     PartitionId id = Topics.partition(topic, asked.getPartition());
+    if (Topics.isRecreated(topic, asked.getTopicId())) {
+      return CompletableFuture.completedFuture(new Source.Known(recreated(asked)));
+    }
     RaftGroupId group = log.topics().raftGroup(id);
     Replica replica = log.replica();
     if (!replica.isHere(group)) {
@@ -268,7 +273,8 @@ final class FetchCall {
     NodeId node = log.leaders().of(group);
     return node == null || request.getForwarded()
         ? new Source.Known(
-            failed(asked, Errors.unavailable("this node has no replica of the partition")))
+            FetchProxy.failed(
+                asked, Errors.unavailable("this node has no replica of the partition")))
         : new Source.Remote(asked, node);
   }
 
@@ -287,11 +293,11 @@ final class FetchCall {
     return code == ErrorCode.NOT_LEADER || code == ErrorCode.UNAVAILABLE;
   }
 
-  private static FetchResponse failed(FetchPartition asked, Error error) {
+  private static FetchResponse recreated(FetchPartition asked) {
     return FetchResponse.newBuilder()
         .setTopic(asked.getTopic())
         .setPartition(asked.getPartition())
-        .setError(error)
+        .setTopicRecreated(TopicRecreated.getDefaultInstance())
         .build();
   }
 }

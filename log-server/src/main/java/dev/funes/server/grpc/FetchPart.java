@@ -286,7 +286,10 @@ final class FetchPart {
 
   private FetchResponse.Builder response() {
     FetchResponse.Builder response =
-        FetchResponse.newBuilder().setTopic(asked.getTopic()).setPartition(asked.getPartition());
+        FetchResponse.newBuilder()
+            .setTopic(asked.getTopic())
+            .setPartition(asked.getPartition())
+            .setTopicId(id.topicId());
     PartitionLog open = openLog();
     return open == null
         ? response

@@ -232,6 +232,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
           AssignedPartition.newBuilder()
               .setTopic(each.topic())
               .setPartition(each.partition())
+              .setTopicId(each.topicId())
               .setGrantedGeneration(each.grantedGeneration());
       Long stored = each.storedOffset();
       if (stored != null) {

@@ -5,6 +5,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.OffsetServiceGrpc;
@@ -39,26 +40,27 @@ final class OffsetCommits {
   CompletableFuture<CommitOffsetsResponse> commit(CommitOffsetsRequest request, Peers peers) {
     GroupRouting.requireName(request.getGroup());
     // The node that was asked first has looked at the ends of the logs.
-    return check(request.getOffsetsList(), !request.getForwarded(), peers)
+    return check(request.getOffsetsList(), !request.getForwarded(), ErrorCode.UNKNOWN_TOPIC, peers)
         .thenCompose(offsets -> store(request, offsets, peers));
   }
 
   /** What a member asks to store, once it has been checked; fails with {@link RequestProblem}. */
   CompletableFuture<List<GroupOffset>> check(List<StoredOffset> asked, Peers peers) {
     try {
-      return check(asked, true, peers);
+      // To a member, a partition of a deleted topic is one that it has lost.
+      return check(asked, true, ErrorCode.NOT_OWNER, peers);
     } catch (RequestProblem e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   private CompletableFuture<List<GroupOffset>> check(
-      List<StoredOffset> asked, boolean withinLogs, Peers peers) {
+      List<StoredOffset> asked, boolean withinLogs, ErrorCode ifRecreated, Peers peers) {
     requireCount(asked);
     return findTopics(asked)
         .thenCompose(
             found -> {
-              List<GroupOffset> offsets = offsets(asked, found);
+              List<GroupOffset> offsets = offsets(asked, found, ifRecreated);
               return withinLogs
                   ? requireWithinLogs(asked, found, peers).thenApply(_ -> offsets)
                   : CompletableFuture.completedFuture(offsets);
@@ -76,7 +78,9 @@ final class OffsetCommits {
 
   private CompletableFuture<List<Topic>> findTopics(List<StoredOffset> asked) {
     List<CompletableFuture<Topic>> found =
-        asked.stream().map(offset -> topics.find(offset.getTopic())).toList();
+        asked.stream()
+            .map(offset -> topics.find(offset.getTopic(), offset.getExpectedTopicId()))
+            .toList();
     return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> found.stream().map(CompletableFuture::join).toList());
   }
@@ -111,12 +115,16 @@ final class OffsetCommits {
     }
   }
 
-  private static List<GroupOffset> offsets(List<StoredOffset> all, List<Topic> found) {
+  private static List<GroupOffset> offsets(
+      List<StoredOffset> all, List<Topic> found, ErrorCode ifRecreated) {
     List<GroupOffset> offsets = new ArrayList<>();
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
       StoredOffset asked = all.get(i);
       String field = "offsets[" + i + "]";
+      if (Topics.isRecreated(found.get(i), asked.getExpectedTopicId())) {
+        throw new RequestProblem(Errors.topicRecreated(ifRecreated, asked.getTopic()));
+      }
       PartitionId partition = Topics.partition(found.get(i), asked.getPartition());
       require(seen.add(partition), field, field + " names a partition again");
       require(

@@ -23,12 +23,20 @@ final class Topics {
    * Fails with a {@link RequestProblem} when there is none; throws it when the name cannot be one.
    */
   CompletableFuture<Topic> find(String name) {
+    return find(name, 0);
+  }
+
+  /**
+   * The same, for a client that knows the topic by this id. Ids only grow, so a lower id here means
+   * that this node has not yet applied the topic's re-creation. The result may have any id.
+   */
+  CompletableFuture<Topic> find(String name, long expectedId) {
     String problem = TopicName.problem(name);
     if (problem != null) {
       throw new RequestProblem(Errors.invalid("topic", problem));
     }
     Topic known = replica.view().topic(name);
-    if (known != null) {
+    if (known != null && known.topicId() >= expectedId) {
       return CompletableFuture.completedFuture(known);
     }
     return barriers
@@ -41,6 +49,11 @@ final class Topics {
               }
               return found;
             });
+  }
+
+  /** True when a client expects a deleted topic of the same name; 0 expects any topic. */
+  static boolean isRecreated(Topic topic, long expectedId) {
+    return expectedId != 0 && topic.topicId() != expectedId;
   }
 
   /** The id of a partition that the topic has. */
