@@ -43,6 +43,7 @@ final class MemberSession implements MemberStream.Events {
   // All below: guarded by this.
   private final CoordinatorRoute route;
   private final MemberPulse pulse;
+  private final WaitReporter waits;
   private JoinGroup join;
   private String memberId = "";
   private @Nullable MemberStream stream;
@@ -74,6 +75,7 @@ final class MemberSession implements MemberStream.Events {
     this.changed = changed;
     this.timer = connections.timer();
     this.route = new CoordinatorRoute(connections, config.deliveryTimeout());
+    this.waits = new WaitReporter(config.waitListener());
     this.pulse = new MemberPulse(options, config.requestTimeout().toMillis());
     this.commits = new MemberCommits(timer, config.requestTimeout().toMillis(), this::sendCommit);
   }
@@ -299,6 +301,8 @@ final class MemberSession implements MemberStream.Events {
     if (closed || leaving) {
       return;
     }
+    boolean isJoining = !joined && failed == null && removed == null && !pulse.isStuck();
+    waits.update(isJoining ? "the coordinator of group " + join.getGroup() : null);
     MemberStream current = stream;
     if (current != null && !pulse.isStuck()) {
       var unused = pulse.doubt(joined);

@@ -17,6 +17,7 @@ import dev.funes.client.Consumer;
 import dev.funes.client.TopicPartition;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -60,6 +61,9 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ConsumeCommand implements Callable<Integer> {
+  /** How long reading retries after a failure, unless {@code --timeout} is given. */
+  private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
+
   private final StandardStreams streams;
 
   @Spec private CommandSpec spec;
@@ -168,6 +172,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
         consumer.subscribe(chosen.subscription(), written);
+        consumer.awaitJoined(connection.timeout(Connection.DEFAULT_TIMEOUT));
       } else {
         starting.assign(partitions);
         if (exitAtEnd) {
@@ -203,7 +208,8 @@ public final class ConsumeCommand implements Callable<Integer> {
   }
 
   private Consumer open() {
-    ClientConfig config = connection.config().build();
+    ClientConfig config =
+        connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
     return group != null && isMember()
         ? Consumer.open(config, group, member.options())
         : Consumer.open(config, group);
