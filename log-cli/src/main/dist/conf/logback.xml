@@ -2,6 +2,8 @@
 <!-- What a node logs: one line an event, on standard output, for whatever runs the node to keep. -->
 <configuration>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+    <!-- Logs the same warning or error of Ratis at most twice a minute. -->
+    <filter class="dev.funes.server.RepeatedLogFilter"/>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %replace(%msg %ex){'\s*[\r\n]+\s*', ' | '}%nopex%n</pattern>
     </encoder>
