@@ -6,7 +6,8 @@ import java.util.List;
  * What the cluster is made of and how it fares.
  *
  * @param nodeId the node that answered
- * @param healthy every node answers, every raft group has a leader, no replica is far behind
+ * @param healthy every node answers, every raft group has a leader, no replica is far behind or
+ *     stalled
  * @param problems why it is not healthy, a line each
  * @param members what is stored of the nodes
  * @param replicationFactor nodes that have each data raft group

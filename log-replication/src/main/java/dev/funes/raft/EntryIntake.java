@@ -75,9 +75,19 @@ final class EntryIntake implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
     try {
       RaftServer.Division division = division(request.getServerRequest());
-      if (request.getEntriesCount() == 0) {
-        return append(division, request);
-      }
+      LeaderRequests requests = adapter(division).leaderRequests();
+      requests.received(request);
+      return request.getEntriesCount() == 0
+          ? append(division, request)
+          : takeEntries(division, request).whenComplete((_, failure) -> requests.ended(failure));
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static CompletableFuture<AppendEntriesReplyProto> takeEntries(
+      RaftServer.Division division, AppendEntriesRequestProto request) {
+    try {
       adapter(division).data().leaderCommitted(request.getLeaderCommit());
       Lock turn = turn(division);
       turn.lock();

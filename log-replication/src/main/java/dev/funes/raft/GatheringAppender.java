@@ -37,6 +37,7 @@ final class GatheringAppender extends LastingAppender {
     this.data = !adapter.group().equals(RaftGroupId.METADATA);
     this.entries = new Gathering(adapter::proposedBytes, System::nanoTime);
     this.commits = new Gathering(adapter::proposedBytes, System::nanoTime);
+    adapter.appenders().put(follower.getId(), this);
   }
 
   /** When to look again at the entries that this follower lacks; 0 when they are to go now. */

@@ -66,9 +66,28 @@ class LastingAppender extends GrpcLogAppender {
   private @Nullable Refusal first;
   private long firstNanos;
   private long toldNanos = System.nanoTime() - TELL_NANOS;
+  private volatile boolean needsCheckpoint;
+  private final long term;
 
   LastingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
+    this.term = server.getInfo().getCurrentTerm();
+  }
+
+  /** The term of the leadership that this appender belongs to. */
+  long term() {
+    return term;
+  }
+
+  /** A response to a heartbeat has no match index, so the commit index counts as well. */
+  ReplicaProgress.Follower follower() {
+    FollowerInfo follower = getFollower();
+    return new ReplicaProgress.Follower(
+        RatisIds.node(follower.getId().toString()),
+        Math.max(follower.getMatchIndex(), follower.getCommitIndex()),
+        follower.getLastRpcResponseTime().elapsedTimeMs()
+            >= getServer().properties().maxRpcTimeoutMs(),
+        needsCheckpoint);
   }
 
   /**
@@ -114,6 +133,7 @@ class LastingAppender extends GrpcLogAppender {
   @Override
   public @Nullable TermIndex shouldNotifyToInstallSnapshot() {
     TermIndex first = firstToSend();
+    needsCheckpoint = first != null;
     if (first != null) {
       LockSupport.parkNanos(toldNanos + TELL_NANOS - System.nanoTime());
       toldNanos = System.nanoTime();

@@ -86,6 +86,10 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     return id;
   }
 
+  RaftServer.Division division() {
+    return division;
+  }
+
   /** The leader said that this node is not a voter any more. */
   boolean hasLeft() {
     return left;

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -67,6 +69,8 @@ final class StateMachineAdapter extends BaseStateMachine {
   private volatile @Nullable Checkpoint checkpoint;
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
+  private final LeaderRequests leaderRequests = new LeaderRequests();
+  private final Map<RaftPeerId, LastingAppender> appenders = new ConcurrentHashMap<>();
   private final DataBesideLog data;
   private final PurgeableFiles purgeable = new PurgeableFiles(this::where, this::raftLog);
 
@@ -102,6 +106,15 @@ final class StateMachineAdapter extends BaseStateMachine {
   /** Held while entries come in, and while this replica begins to ask for the lead. */
   Lock turn() {
     return turn;
+  }
+
+  LeaderRequests leaderRequests() {
+    return leaderRequests;
+  }
+
+  /** The newest appender of each follower; Ratis does not expose them. */
+  Map<RaftPeerId, LastingAppender> appenders() {
+    return appenders;
   }
 
   @Override

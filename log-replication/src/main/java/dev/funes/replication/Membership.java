@@ -8,8 +8,10 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftNode;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +49,8 @@ final class Membership implements AutoCloseable {
   private final ScheduledExecutorService thread;
   private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
   private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
+  // Replicas whose files are still in use, until the node restarts. Its own thread only.
+  private final Set<RaftGroupId> notStopped = new HashSet<>();
   private volatile @Nullable ReplicaPeers peers;
   private volatile boolean metadataRuns;
 
@@ -123,6 +127,38 @@ final class Membership implements AutoCloseable {
     Upkeep.execute(thread, this::look);
   }
 
+  /**
+   * Stops a stalled data replica and starts it again from its files. If it is to be new, or does
+   * not start, it stays stopped and joins as any missing replica does: its files stay in place
+   * until the raft group has removed this node from its voters. Any thread.
+   *
+   * @return the failure, if the replica did not stop
+   */
+  CompletableFuture<Optional<IOException>> restartStalled(RaftGroupId id, boolean asNew) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          if (!dataGroups.has(id)) {
+            return Optional.empty();
+          }
+          try {
+            dataGroups.stop(id);
+          } catch (IOException e) {
+            notStopped.add(id);
+            return Optional.of(e);
+          }
+          questions.remove(id);
+          try {
+            if (!asNew) {
+              dataGroups.start(id, List.of());
+            }
+          } catch (IOException | RuntimeException e) {
+            LOG.error("raft group {}: its replica does not start again, and joins as new", id, e);
+          }
+          return Optional.empty();
+        },
+        thread);
+  }
+
   /** What is done about a raft group here; empty when nothing is. Any thread. */
   String doing(RaftGroupId id) {
     Question question = questions.get(id);
@@ -140,6 +176,9 @@ final class Membership implements AutoCloseable {
     Placement placement = view.placement();
     for (RaftGroupId id : placement.dataRaftGroups()) {
       boolean wished = placement.replicas(id).contains(config.self());
+      if (notStopped.contains(id)) {
+        continue;
+      }
       if (marks.mustRejoin(id)) {
         come(id, "rejoining");
       } else if (isLeaving(id) || (dataGroups.has(id) && (toldToLeave.contains(id) || !wished))) {

@@ -237,10 +237,16 @@ public final class Replica implements AutoCloseable {
 
   /** The copy of a raft group's checkpoint that is under way here; null when none is. */
   public @Nullable CopyProgress copying(RaftGroupId id) {
-    DataGroup group = parts.dataGroup(id);
-    return id.isMetadata()
-        ? parts.metadata().groupState().copying()
-        : group == null ? null : group.groupState().copying();
+    return parts.copying(id);
+  }
+
+  /** The replicas of a raft group that have work to do and make no progress. */
+  public Stalls stalls(RaftGroupId id) {
+    return parts.stalls(id);
+  }
+
+  ReplicaParts parts() {
+    return parts;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.funes.replication;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftNode;
@@ -16,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link Replica} is made of, and the order in which it goes down. */
@@ -30,8 +32,13 @@ final class ReplicaParts {
   private final ExecutorService background;
   private final DiskWatch disk;
   private final CatchUp catchUp;
+  private final StallRecovery recovery;
+  private final StallWatch stalls;
+  private volatile @Nullable ReplicaPeers peers;
 
   private ReplicaParts(
+      NodeId self,
+      FatalHandler fatal,
       ReplicaStart start,
       ScheduledExecutorService upkeep,
       ExecutorService background,
@@ -45,6 +52,10 @@ final class ReplicaParts {
     this.background = background;
     this.disk = disk;
     this.catchUp = start.catchUp();
+    Supplier<Placement> placements = () -> metadata.view().placement();
+    this.recovery =
+        new StallRecovery(self, raft, placements, membership, this::appliedIndex, fatal);
+    this.stalls = new StallWatch(self, raft, placements, this::copying, recovery);
   }
 
   static ReplicaParts start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
@@ -58,7 +69,7 @@ final class ReplicaParts {
     boolean started = false;
     try {
       ReplicaStart start = ReplicaStart.run(config, settings, fatal, upkeep, background, disk);
-      ReplicaParts parts = new ReplicaParts(start, upkeep, background, disk);
+      ReplicaParts parts = new ReplicaParts(config.self(), fatal, start, upkeep, background, disk);
       disk.begin(
           parts::dataGroups,
           group -> {
@@ -82,6 +93,7 @@ final class ReplicaParts {
     var _ = Upkeep.every(upkeep, Founding.LOOK_MILLIS, founding::look);
     metadata.addListener(_ -> dataGroups.topicsChanged());
     membership.start();
+    stalls.start();
   }
 
   CatchUp catchUp() {
@@ -116,16 +128,42 @@ final class ReplicaParts {
     return dataGroups.leadershipListeners();
   }
 
-  void connect(ReplicaPeers peers) {
+  @Nullable CopyProgress copying(RaftGroupId id) {
+    DataGroup group = dataGroups.get(id);
+    return id.isMetadata()
+        ? metadata.groupState().copying()
+        : group == null ? null : group.groupState().copying();
+  }
+
+  Stalls stalls(RaftGroupId id) {
+    return stalls.stalls(id);
+  }
+
+  StallRecovery recovery() {
+    return recovery;
+  }
+
+  void connect(ReplicaPeers reached) {
+    peers = reached;
+    // A stalled follower gets no leadership and replaces no voter, however small its lag is.
     raft.askAppliedIndexes(
-        (node, id) -> {
-          NodeEndpoint endpoint = metadata.view().placement().node(node);
-          return endpoint == null
-              ? CompletableFuture.failedFuture(
-                  new IOException("node " + node + " is not in the cluster"))
-              : peers.appliedIndex(endpoint, id);
-        });
-    membership.connect(peers);
+        (node, id) ->
+            stalls(id).followers().containsKey(node)
+                ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))
+                : appliedIndex(node, id));
+    membership.connect(reached);
+  }
+
+  private CompletableFuture<Long> appliedIndex(NodeId node, RaftGroupId id) {
+    ReplicaPeers reached = peers;
+    NodeEndpoint endpoint = metadata.view().placement().node(node);
+    if (endpoint == null) {
+      return CompletableFuture.failedFuture(
+          new IOException("node " + node + " is not in the cluster"));
+    }
+    return reached == null
+        ? CompletableFuture.failedFuture(new IOException("this node is still starting"))
+        : reached.appliedIndex(endpoint, id);
   }
 
   CompletableFuture<ForgetOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
@@ -138,6 +176,7 @@ final class ReplicaParts {
   }
 
   void close() {
+    stalls.close();
     disk.close();
     membership.close();
     upkeep.shutdownNow();

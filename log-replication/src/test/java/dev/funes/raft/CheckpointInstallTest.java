@@ -218,7 +218,7 @@ class CheckpointInstallTest {
     await().atMost(PATIENCE).until(() -> cluster.state(node, GROUP).applied().contains(command));
   }
 
-  private Lock intake(NodeId node) throws ReflectiveOperationException {
+  private Lock intake(NodeId node) {
     return ((StateMachineAdapter) cluster.division(node, GROUP).getStateMachine()).turn();
   }
 

@@ -9,7 +9,6 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,10 +201,8 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** The Ratis side of a replica. */
-  RaftServer.Division division(NodeId id, RaftGroupId group) throws ReflectiveOperationException {
-    Field division = LocalRaftGroup.class.getDeclaredField("division");
-    division.setAccessible(true);
-    return (RaftServer.Division) division.get(node(id).local(group));
+  RaftServer.Division division(NodeId id, RaftGroupId group) {
+    return node(id).local(group).division();
   }
 
   RaftNode node(NodeId id) {

@@ -8,10 +8,14 @@ import dev.funes.cli.console.Wait;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.FunesException;
+import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Asks the cluster how it fares, once or until it is healthy. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
@@ -21,14 +25,17 @@ final class HealthOptions {
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
   private static final String HEALTH = "the cluster to be healthy";
 
+  @Spec private CommandSpec spec;
   @Mixin private Connection connection;
 
   @Option(
       names = "--wait-healthy",
       description =
           "Wait until the cluster is healthy and all replicas have caught up (none is more than 50 Raft"
-              + " entries behind), for as long as --timeout says, here 60s by default.")
+              + " entries behind, and each has applied what was committed when the wait began), for as long as --timeout says, here 60s by default.")
   private boolean waitHealthy;
+
+  private List<String> pending = List.of();
 
   /** The last answer: healthy and caught up, unless the wait was too short or not asked for. */
   ClusterDescription ask() throws InterruptedException {
@@ -40,12 +47,14 @@ final class HealthOptions {
     long deadlineNanos = System.nanoTime() + connection.timeout(DEFAULT_WAIT).toNanos();
     ClusterDescription last = null;
     FunesException failure = null;
+    CatchUpCheck catchUp = new CatchUpCheck();
     try (Admin admin = Admin.open(connection.config().requestTimeout(ASK_TIMEOUT).build());
         Wait wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
           last = admin.describeCluster();
-          if (last.isCaughtUp()) {
+          pending = catchUp.pending(last);
+          if (last.isCaughtUp() && pending.isEmpty()) {
             return last;
           }
           wait.on(
@@ -79,9 +88,14 @@ final class HealthOptions {
         : new CommandFailure(ExitCode.UNREACHABLE, "the cluster did not answer in time");
   }
 
-  /** The exit code for this answer. */
+  /** The exit code for this answer. Names the replicas that alone kept the wait from ending. */
   int exitCode(ClusterDescription cluster) {
-    boolean good = waitHealthy ? cluster.isCaughtUp() : cluster.healthy();
+    if (cluster.isCaughtUp()) {
+      PrintWriter err = spec.commandLine().getErr();
+      pending.forEach(err::println);
+      err.flush();
+    }
+    boolean good = waitHealthy ? cluster.isCaughtUp() && pending.isEmpty() : cluster.healthy();
     return good ? ExitCode.OK : ExitCode.UNHEALTHY;
   }
 }

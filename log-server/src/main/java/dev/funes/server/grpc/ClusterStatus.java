@@ -260,6 +260,11 @@ final class ClusterStatus {
           described.setCopying(answered.getCopying());
           problems.add(copying(group, node, answered.getCopying()));
         }
+        String stall = stall(node, answered, leading);
+        if (!stall.isEmpty()) {
+          described.setStall(stall);
+          problems.add(NodeStatus.stalled(group, node, stall));
+        }
         if (leading != null && leading.getReplicasCount() > 0) {
           RaftReplica most = leading.getReplicas(0);
           long lag = Math.max(0, most.getAppliedIndex() + most.getLagEntries() - applied);
@@ -274,6 +279,13 @@ final class ClusterStatus {
       merged.addReplicas(described);
     }
     return behind;
+  }
+
+  /** The replica's own reason is more precise; the leader cannot see the progress of a copy. */
+  private static String stall(NodeId node, RaftReplica replica, @Nullable RaftGroup leading) {
+    return !replica.getStall().isEmpty() || replica.hasCopying() || leading == null
+        ? replica.getStall()
+        : leading.getStalledFollowersOrDefault(node.value(), "");
   }
 
   private static @Nullable DescribeClusterResponse answer(

@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CheckpointCopy;
@@ -15,6 +16,7 @@ import dev.funes.replication.DiskReserve;
 import dev.funes.replication.Movement;
 import dev.funes.replication.Replica;
 import dev.funes.replication.ScrubStatus;
+import dev.funes.replication.Stalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 
@@ -43,6 +45,11 @@ final class NodeStatus {
         continue; // it has nothing to do with this node
       }
       response.addRaftGroups(described);
+      if (described.getReplicasCount() > 0 && !described.getReplicas(0).getStall().isEmpty()) {
+        response
+            .setHealthy(false)
+            .addProblems(stalled(group, replica.self(), described.getReplicas(0).getStall()));
+      }
       if (!described.hasLeader()) {
         response
             .setHealthy(false)
@@ -51,6 +58,11 @@ final class NodeStatus {
     }
     ClusterNodes.describe(replica.view(), response);
     return response.build();
+  }
+
+  /** The problem line for a stalled replica. */
+  static String stalled(RaftGroupId group, NodeId node, String reason) {
+    return "raft group " + group + ": node " + node + " is stalled: " + reason;
   }
 
   private Node node() {
@@ -116,6 +128,11 @@ final class NodeStatus {
             .setAddress(address())
             .setAppliedIndex(status.appliedIndex())
             .setLagEntries(Math.max(0, status.committedIndex() - status.appliedIndex()));
+    Stalls stalls = replica.stalls(group);
+    if (stalls.own() != null) {
+      here.setStall(stalls.own());
+    }
+    stalls.followers().forEach((node, why) -> described.putStalledFollowers(node.value(), why));
     CopyProgress copying = replica.copying(group);
     if (copying != null) {
       here.setCopying(

@@ -4,6 +4,7 @@ import java.io.File;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,15 @@ public final class CachedEntries {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("expected access to " + WORKER, e);
     }
+  }
+
+  /** Raft index of the last entry; does not wait for the lock that a blocked append holds. */
+  public static long lastIndex(RaftLog log) {
+    TermIndex last =
+        log instanceof SegmentedRaftLog files
+            ? files.getRaftLogCache().getLastTermIndex()
+            : log.getLastEntryTermIndex();
+    return last == null ? RaftLog.INVALID_LOG_INDEX : last.getIndex();
   }
 
   /** Raft index of the first entry of the file that has this one; the index itself without one. */

@@ -1,0 +1,76 @@
+package dev.funes.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cli.console.ExitCode;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.ClusterDescription;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.server.testing.FunesCluster;
+import java.lang.reflect.Field;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What the commands and the Java client report of a replica that is stuck a few entries behind. */
+@Tag("slow")
+class StalledReplicaTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String PROBLEM = "raft group 0: node 3 is stalled: it has ";
+
+  @Test
+  void clusterIsUnhealthyUntilTheReplicaAdvances() throws Exception {
+    Cli cli = new Cli(CLUSTER.address(1));
+    await().atMost(PATIENCE).until(() -> CLUSTER.node(1).replica().metadata().leads());
+    cli.run("cluster", "status", "--wait-healthy").succeeded();
+    Lock intake = metadataIntake(3);
+    intake.lock();
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.address(1)).build())) {
+      cli.run("topic", "create", "events").succeeded();
+
+      // The wait does not depend on the stall having been detected already.
+      assertThat(cli.run("cluster", "status", "--wait-healthy", "--timeout", "1s").exitCode())
+          .isEqualTo(ExitCode.UNHEALTHY);
+
+      ClusterDescription cluster =
+          await()
+              .atMost(PATIENCE)
+              .until(admin::describeCluster, seen -> seen.problems().toString().contains(PROBLEM));
+      assertThat(cluster.healthy()).isFalse();
+      assertThat(cluster.isCaughtUp()).isFalse();
+      assertThat(cluster.problems()).hasSize(1);
+      assertThat(cluster.raftGroups().getFirst().replicas())
+          .allSatisfy(replica -> assertThat(replica.lagEntries()).isLessThan(5));
+      var status = cli.run("cluster", "status");
+      assertThat(status.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
+      assertThat(status.text()).contains("NOT HEALTHY", PROBLEM);
+      assertThat(cli.run("cluster", "status", "-f", "json").text())
+          .contains("\"healthy\":false", PROBLEM);
+    } finally {
+      intake.unlock();
+    }
+
+    cli.run("cluster", "status", "--wait-healthy").succeeded();
+  }
+
+  /** While this lock is held, the replica responds to heartbeats and accepts no entries. */
+  private static Lock metadataIntake(int node) throws ReflectiveOperationException {
+    Object raft = field(field(CLUSTER.node(node).replica(), "parts"), "raft");
+    Object group = ((Map<?, ?>) field(raft, "groups")).get(RaftGroupId.METADATA);
+    return (Lock) field(field(Objects.requireNonNull(group), "adapter"), "turn");
+  }
+
+  private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    Field field = owner.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(owner);
+  }
+}

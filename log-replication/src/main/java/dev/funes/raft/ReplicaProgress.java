@@ -1,0 +1,53 @@
+package dev.funes.raft;
+
+import dev.funes.cluster.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far each stage of a replica has come, as Raft indexes.
+ *
+ * @param lastIndex the last entry that the Raft log has accepted
+ * @param flushedIndex the last entry that is on disk
+ * @param committedIndex the last entry that this replica has and knows to be committed
+ * @param installing the replica is switching to a checkpoint that it has copied
+ * @param leader null when this replica has not heard from a leader of its term
+ * @param followers the other voters when this replica leads, otherwise empty
+ */
+public record ReplicaProgress(
+    long lastIndex,
+    long flushedIndex,
+    long committedIndex,
+    long appliedIndex,
+    boolean installing,
+    @Nullable Leader leader,
+    List<Follower> followers) {
+
+  /**
+   * What the leader has told this replica.
+   *
+   * @param sentIndex the highest entry that it has sent
+   * @param failure why this replica's Raft log rejected the last entries; null when it did not
+   */
+  public record Leader(long committedIndex, long sentIndex, @Nullable String failure) {}
+
+  /**
+   * A follower as its leader sees it.
+   *
+   * @param index the last entry that it is known to have; -1 when that is unknown
+   * @param silent it has not responded for an election timeout
+   * @param needsCheckpoint it is being told to copy a checkpoint, and is sent no entries
+   */
+  public record Follower(NodeId node, long index, boolean silent, boolean needsCheckpoint) {}
+
+  public ReplicaProgress {
+    followers = List.copyOf(followers);
+  }
+
+  /** Whether the leader has entries for this replica that it has not accepted. */
+  public boolean lacksEntries() {
+    return leader != null
+        && (leader.committedIndex > committedIndex
+            || leader.sentIndex > Math.max(lastIndex, flushedIndex));
+  }
+}
