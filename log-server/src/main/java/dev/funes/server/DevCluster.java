@@ -91,8 +91,17 @@ public final class DevCluster implements AutoCloseable {
       ApiLimits limits,
       ReplicaLimits replicaLimits,
       FatalHandler fatal) {
-    return new DevCluster(placement, data, limits, replicaLimits, fatal, DevAddresses.LOOPBACK)
-        .started();
+    return start(placement, data, limits, replicaLimits, fatal, DevAddresses.LOOPBACK);
+  }
+
+  static DevCluster start(
+      Placement placement,
+      Path data,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      FatalHandler fatal,
+      DevAddresses addresses) {
+    return new DevCluster(placement, data, limits, replicaLimits, fatal, addresses).started();
   }
 
   private DevCluster started() {

@@ -1,6 +1,5 @@
 package dev.funes.server.grpc;
 
-import dev.funes.cluster.NodeEndpoint;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.raft.FatalHandler;

@@ -263,10 +263,11 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
 
   @Override
   public void ended(GroupProblem problem) {
-    // A node without a replica of the group's raft group knows no leader, but it can name a
-    // replica.
+    // Name the node that MemberRouter would forward to, or a client's request to forward could
+    // never
+    // match. Without a replica of the raft group here, the coordinator's own hint is only a guess.
     Error error =
-        problem.kind() instanceof Kind.NotCoordinator(var leader) && leader == null
+        problem.kind() instanceof Kind.NotCoordinator
             ? Errors.notLeader(placements.get(), routing.remoteCoordinator(group))
             : GroupProblems.error(placements.get(), problem);
     boolean removed =
