@@ -205,7 +205,7 @@ public record NodeConfig(
         top.millis("checkpoint-millis", 1_000, DAY_MILLIS, 10 * 60_000),
         top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, absent.raftLogKeepMillis()),
         top.bytes("raft-log-keep-bytes", MIB, MIB << 24, absent.raftLogKeepBytes()),
-        top.millis("retention-check-millis", 100, DAY_MILLIS, 60_000),
+        top.millis("retention-check-millis", 100, DAY_MILLIS, absent.retentionMillis()),
         absent.producerExpiryMillis(),
         limits.integer("partitions-max", 1, 1_000_000, absent.partitionsMax()),
         top.bytes("disk-reserve-bytes", 0, MIB << 24, absent.diskReserveBytes()),
