@@ -65,6 +65,7 @@ class UsageTest {
             "topic list",
             "topic describe",
             "topic alter",
+            "topic trim",
             "topic delete",
             "produce",
             "consume",
@@ -135,7 +136,7 @@ class UsageTest {
       value = {
         "toppic list | unknown command 'toppic'; did you mean 'topic'?",
         "topic creat x | unknown command 'creat'; did you mean 'create'?",
-        "topic | missing command: use create, list, describe, alter, delete",
+        "topic | missing command: use create, list, describe, alter, trim, delete",
         "help toppic | unknown command 'toppic'; did you mean 'topic'?",
         "help topic creat | unknown command 'creat'; did you mean 'create'?",
         "-s localhost:1 dev --nodes 0 | --server is for client commands",

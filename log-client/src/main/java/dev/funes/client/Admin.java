@@ -96,6 +96,31 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
+   * Deletes the records before a position in every partition of a topic, by moving the log start
+   * offsets forward. An invalid request deletes nothing. After a timeout some partitions may be
+   * trimmed; it is safe to retry.
+   *
+   * @param before the first record to keep; at or before the log start offset, nothing changes
+   * @param dryRun true: return the same result but delete nothing
+   * @return one result for each partition, in order
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an offset beyond a partition's end
+   */
+  public List<TrimmedPartition> trimTopic(String name, LogPosition before, boolean dryRun) {
+    return topics.trim(name, before, dryRun);
+  }
+
+  /**
+   * As {@link #trimTopic(String, LogPosition, boolean)}, for the given partitions only, each with
+   * its own position. An empty map trims nothing.
+   *
+   * @throws FunesException also UNKNOWN_PARTITION
+   */
+  public List<TrimmedPartition> trimTopic(
+      String name, Map<Integer, LogPosition> before, boolean dryRun) {
+    return topics.trim(name, before, dryRun);
+  }
+
+  /**
    * Turns places in the log into offsets. No partitions: no offsets.
    *
    * @throws FunesException UNKNOWN_TOPIC or UNKNOWN_PARTITION, when one of them is

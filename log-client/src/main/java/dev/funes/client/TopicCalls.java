@@ -8,7 +8,10 @@ import dev.funes.proto.v1.DeleteTopicResponse;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.proto.v1.TrimPosition;
+import dev.funes.proto.v1.TrimTopicRequest;
 import java.util.List;
+import java.util.Map;
 
 /** What is asked about topics. Thread-safe; the caller blocks. */
 final class TopicCalls {
@@ -75,6 +78,48 @@ final class TopicCalls {
                     .setSettings(ToProto.settings(settings))
                     .build())
             .getTopic());
+  }
+
+  List<TrimmedPartition> trim(String name, LogPosition before, boolean dryRun) {
+    return trim(TrimTopicRequest.newBuilder().setAllBefore(position(before)), name, dryRun);
+  }
+
+  List<TrimmedPartition> trim(String name, Map<Integer, LogPosition> before, boolean dryRun) {
+    if (before.isEmpty()) {
+      return List.of();
+    }
+    TrimTopicRequest.Builder request = TrimTopicRequest.newBuilder();
+    before.forEach(
+        (partition, position) ->
+            request.addPartitionsBuilder().setPartition(partition).setBefore(position(position)));
+    return trim(request, name, dryRun);
+  }
+
+  private List<TrimmedPartition> trim(
+      TrimTopicRequest.Builder request, String name, boolean dryRun) {
+    return calls
+        .call(
+            TopicServiceGrpc.getTrimTopicMethod(), request.setName(name).setDryRun(dryRun).build())
+        .getPartitionsList()
+        .stream()
+        .map(
+            each ->
+                new TrimmedPartition(
+                    each.getPartition(),
+                    each.getPreviousStartOffset(),
+                    each.getLogStartOffset(),
+                    each.getEndOffset()))
+        .toList();
+  }
+
+  private static TrimPosition.Builder position(LogPosition position) {
+    TrimPosition.Builder message = TrimPosition.newBuilder();
+    return switch (position) {
+      case LogPosition.Start() -> message.setOffset(0);
+      case LogPosition.End() -> message.setEnd(true);
+      case LogPosition.At(long offset) -> message.setOffset(offset);
+      case LogPosition.Timestamp(long millis) -> message.setTimestampMillis(millis);
+    };
   }
 
   void delete(String name) {
