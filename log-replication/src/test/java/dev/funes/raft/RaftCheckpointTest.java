@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a checkpoint lets a node drop of its Raft log, and what it then starts from. */
 @Timeout(120)
+@Tag("slow")
 class RaftCheckpointTest {
 
   private static final RaftGroupId GROUP = new RaftGroupId(1);

@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
+import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class DevCluster implements AutoCloseable {
   private final ReplicaLimits replicaLimits;
   private final FatalHandler fatal;
   private final DevAddresses addresses;
+  private final UnaryOperator<RaftSettings> raft;
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
@@ -46,13 +49,15 @@ public final class DevCluster implements AutoCloseable {
       ApiLimits limits,
       ReplicaLimits replicaLimits,
       FatalHandler fatal,
-      DevAddresses addresses) {
+      DevAddresses addresses,
+      UnaryOperator<RaftSettings> raft) {
     this.placement = placement;
     this.data = data;
     this.limits = limits;
     this.replicaLimits = replicaLimits;
     this.fatal = fatal;
     this.addresses = addresses;
+    this.raft = raft;
   }
 
   /**
@@ -80,7 +85,8 @@ public final class DevCluster implements AutoCloseable {
             ApiLimits.DEFAULTS,
             ReplicaLimits.DEFAULTS,
             FatalHandler.halt(),
-            addresses)
+            addresses,
+            UnaryOperator.identity())
         .started();
   }
 
@@ -91,17 +97,30 @@ public final class DevCluster implements AutoCloseable {
       ApiLimits limits,
       ReplicaLimits replicaLimits,
       FatalHandler fatal) {
-    return start(placement, data, limits, replicaLimits, fatal, DevAddresses.LOOPBACK);
+    return start(
+        placement,
+        data,
+        limits,
+        replicaLimits,
+        fatal,
+        DevAddresses.LOOPBACK,
+        UnaryOperator.identity());
   }
 
-  static DevCluster start(
+  /**
+   * As above.
+   *
+   * @param raft adjusts the default Raft settings of each node, such as its timeouts
+   */
+  public static DevCluster start(
       Placement placement,
       Path data,
       ApiLimits limits,
       ReplicaLimits replicaLimits,
       FatalHandler fatal,
-      DevAddresses addresses) {
-    return new DevCluster(placement, data, limits, replicaLimits, fatal, addresses).started();
+      DevAddresses addresses,
+      UnaryOperator<RaftSettings> raft) {
+    return new DevCluster(placement, data, limits, replicaLimits, fatal, addresses, raft).started();
   }
 
   private DevCluster started() {
@@ -140,7 +159,7 @@ public final class DevCluster implements AutoCloseable {
     if (running.containsKey(node)) {
       throw new IllegalStateException("node " + id + " runs");
     }
-    FunesNode started = FunesNode.start(config(node), fatal);
+    FunesNode started = FunesNode.start(config(node), fatal, NodeEntry.CONTACT_MILLIS, raft);
     running.put(node, started);
     return started;
   }
@@ -218,7 +237,8 @@ public final class DevCluster implements AutoCloseable {
     for (NodeEndpoint endpoint : placement.nodes()) {
       starts.add(
           CompletableFuture.supplyAsync(
-              () -> FunesNode.start(config(endpoint.id()), fatal, contactMillis), DevCluster::run));
+              () -> FunesNode.start(config(endpoint.id()), fatal, contactMillis, raft),
+              DevCluster::run));
     }
     RuntimeException failure = null;
     for (CompletableFuture<FunesNode> start : starts) {

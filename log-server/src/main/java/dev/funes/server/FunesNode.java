@@ -10,6 +10,7 @@ import dev.funes.server.grpc.ApiServer;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,7 @@ public final class FunesNode implements AutoCloseable {
    * @throws StartException in one line, when something stands in the way
    */
   public static FunesNode start(NodeConfig config, FatalHandler fatal) {
-    return start(config, fatal, NodeEntry.CONTACT_MILLIS);
+    return start(config, fatal, NodeEntry.CONTACT_MILLIS, UnaryOperator.identity());
   }
 
   /**
@@ -59,8 +60,10 @@ public final class FunesNode implements AutoCloseable {
    *
    * @param contactMillis how long a node whose directory is new looks for a cluster that knows it;
    *     0 when the directories of all nodes are known to be new
+   * @param raft adjusts the default Raft settings
    */
-  static FunesNode start(NodeConfig config, FatalHandler fatal, int contactMillis) {
+  static FunesNode start(
+      NodeConfig config, FatalHandler fatal, int contactMillis, UnaryOperator<RaftSettings> raft) {
     NodeEndpoint endpoint = config.endpoint();
     DataDirectory directory = DataDirectory.open(config.data());
     Replica replica = null;
@@ -79,7 +82,7 @@ public final class FunesNode implements AutoCloseable {
                   config.replicaLimits(),
                   InstantSource.system(),
                   identity.isFounding()),
-              RaftSettings.in(config.raftData())
+              raft.apply(RaftSettings.in(config.raftData()))
                   .withEntriesPort(config.entriesPort())
                   .withBindHost(config.raftBindHost()),
               fatal);

@@ -219,6 +219,6 @@ class AdvertisedAddressTest {
   private void start(int id, String entries, boolean join) throws IOException {
     String yaml = "cluster: nat\nraft-groups: 1\ndata: " + directory + "/{id}\nnodes:\n" + entries;
     Path file = Files.writeString(directory.resolve(id + ".yaml"), yaml);
-    nodes.put(id, FunesNode.start(NodeConfig.load(file, id, join), (_, _) -> {}, 0));
+    nodes.put(id, FunesNode.start(NodeConfig.load(file, id, join), (_, _) -> {}, 0, raft -> raft));
   }
 }

@@ -32,7 +32,8 @@ class LostMetadataTest {
   private static final String GROUP = "billing";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  final FunesCluster cluster = FunesCluster.ofNodes(3).withElectionMillis(600, 1_200);
 
   @Test
   void doesNotSayThatNoOffsetIsStored() throws Exception {

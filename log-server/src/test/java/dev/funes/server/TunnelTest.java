@@ -69,7 +69,8 @@ class TunnelTest {
             ApiLimits.DEFAULTS,
             ReplicaLimits.DEFAULTS,
             (message, _) -> FATAL.add(message),
-            new DevAddresses(null, "127.0.3.1", 0));
+            new DevAddresses(null, "127.0.3.1", 0),
+            raft -> raft);
     assertThat(cluster.awaitLeaders(WAIT.toMillis())).isTrue();
     relay = new TcpRelay("127.0.0.1", ports.get(6), "127.0.0.1", ports.getFirst());
     tunnel = "127.0.0.1:" + ports.get(6);

@@ -3,7 +3,9 @@ package dev.funes.server.testing;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
 import dev.funes.server.FunesNode;
 import dev.funes.server.grpc.ApiLimits;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -45,37 +48,60 @@ public final class FunesCluster
   private final int replicationFactor;
   private final ApiLimits apiLimits;
   private final ReplicaLimits limits;
+  private final UnaryOperator<RaftSettings> raft;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
   private boolean isForClass;
 
   private FunesCluster(
-      int nodeCount, int replicationFactor, ApiLimits apiLimits, ReplicaLimits limits) {
+      int nodeCount,
+      int replicationFactor,
+      ApiLimits apiLimits,
+      ReplicaLimits limits,
+      UnaryOperator<RaftSettings> raft) {
     this.nodeCount = nodeCount;
     this.replicationFactor = replicationFactor;
     this.apiLimits = apiLimits;
     this.limits = limits;
+    this.raft = raft;
   }
 
   public static FunesCluster ofNodes(int nodeCount) {
     int replicationFactor = Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodeCount);
     return new FunesCluster(
-        nodeCount, replicationFactor, ApiLimits.DEFAULTS, ReplicaLimits.DEFAULTS);
+        nodeCount,
+        replicationFactor,
+        ApiLimits.DEFAULTS,
+        ReplicaLimits.DEFAULTS,
+        UnaryOperator.identity());
   }
 
   /** The same, with other limits: to see checkpoints or retention early, say. */
   public FunesCluster with(ReplicaLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, apiLimits, other);
+    return new FunesCluster(nodeCount, replicationFactor, apiLimits, other, raft);
   }
 
   /** The same, with other limits of what its nodes take from clients. */
   public FunesCluster with(ApiLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, other, limits);
+    return new FunesCluster(nodeCount, replicationFactor, other, limits, raft);
   }
 
   /** The same, with each partition on that many of the nodes. */
   public FunesCluster withReplicationFactor(int other) {
-    return new FunesCluster(nodeCount, other, apiLimits, limits);
+    return new FunesCluster(nodeCount, other, apiLimits, limits, raft);
+  }
+
+  /**
+   * The same, with another election timeout: a follower that hears nothing from its leader for a
+   * random time in this range starts an election. The default is 1,500 to 3,000 ms. A shorter one
+   * speeds up tests that wait for elections, but causes needless elections on a busy machine.
+   *
+   * @param min at least 50
+   * @param max greater than {@code min}
+   */
+  public FunesCluster withElectionMillis(int min, int max) {
+    return new FunesCluster(
+        nodeCount, replicationFactor, apiLimits, limits, all -> all.withElectionMillis(min, max));
   }
 
   /** {@code host:port} of every node, with commas between: what a client is given. */
@@ -177,7 +203,9 @@ public final class FunesCluster
               directory,
               apiLimits,
               limits,
-              (message, cause) -> LOG.error("a node cannot go on: {}", message, cause));
+              (message, cause) -> LOG.error("a node cannot go on: {}", message, cause),
+              DevAddresses.LOOPBACK,
+              raft);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -41,7 +41,8 @@ class CoordinatorChangeTest {
   private static final String TOPIC = "t";
   private static final String GROUP = "readers";
 
-  @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  final FunesCluster cluster = FunesCluster.ofNodes(3).withElectionMillis(600, 1_200);
 
   private final Map<Integer, ManagedChannel> channels = new HashMap<>();
 
