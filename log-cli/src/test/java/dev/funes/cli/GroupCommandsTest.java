@@ -129,7 +129,7 @@ class GroupCommandsTest {
         .hasSize(3)
         .allMatch(line -> line.startsWith("{\"timeMillis\":") && line.contains(group));
     cli.run("group", "list", "--count", "3").failedWith(ExitCode.USAGE, "--count needs --watch");
-    cli.run("group", "list", "--watch=soon").failedWith(ExitCode.USAGE, "no duration");
+    cli.run("group", "list", "--watch=soon").failedWith(ExitCode.USAGE, "not a duration");
     cli.run("group", "list", "--watch=0s").failedWith(ExitCode.USAGE, "the interval is 0");
     cli.run("group", "describe", "nobody", "--watch").failedWith(ExitCode.NOT_FOUND, "nobody");
   }
