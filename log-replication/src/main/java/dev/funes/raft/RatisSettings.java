@@ -97,7 +97,7 @@ final class RatisSettings {
     Log.setSegmentCacheNumMax(properties, 0);
     Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf(2L * settings.segmentBytes()));
     // Direct memory, once for each raft group; Ratis demands the greatest entry and 8 bytes, and
-    // our BufferedWriteChannel (ADR 32) whole blocks and the one in which the file ended.
+    // our BufferedWriteChannel (ADR 1) whole blocks and the one in which the file ended.
     Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX + (64L << 10)));
     Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX));
     // Batching is done before Ratis; waiting between two sends would only add latency.
