@@ -154,17 +154,9 @@ public final class ProduceCommand implements Callable<Integer> {
       OffsetReport offsets =
           reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
       Report report = new Report(topic, input.file(), spec.commandLine().getErr());
-      try (TroubleWatch watch =
-          new TroubleWatch(
-              () -> producer.trouble().map(why -> String.valueOf(why.getMessage())),
-              report::waiting)) {
-        if (Terminal.onStandardError()) {
-          watch.start();
-        }
-        return atomic || expectedOffset != null
-            ? deliverWhole(producer, source, outgoing, report, offsets)
-            : deliver(producer, source, outgoing, report, offsets);
-      }
+      return atomic || expectedOffset != null
+          ? deliverWhole(producer, source, outgoing, report, offsets)
+          : deliver(producer, source, outgoing, report, offsets);
     }
   }
 

@@ -27,12 +27,6 @@ final class Report {
     }
   }
 
-  /** Why nothing seems to happen; for a person. */
-  void waiting(String trouble) {
-    progress.clear();
-    say("some records are not taken yet, and sent again: " + trouble);
-  }
-
   /** A word to a person at the end; scripts have the exit code. */
   void done(Acknowledgements done, long sentRecords) {
     progress.clear();
