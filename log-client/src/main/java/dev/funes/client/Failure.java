@@ -98,6 +98,9 @@ record Failure(
   }
 
   private static String describe(Status status) {
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      return "no response in time"; // gRPC's description lists its internal state.
+    }
     String description = status.getDescription();
     Throwable cause = status.getCause();
     String text =

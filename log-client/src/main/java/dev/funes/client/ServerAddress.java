@@ -2,6 +2,7 @@ package dev.funes.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Where a node is reached: a host name or an IP address, and a port. */
 public record ServerAddress(String host, int port) {
@@ -9,6 +10,7 @@ public record ServerAddress(String host, int port) {
   public static final int DEFAULT_PORT = 7070;
 
   private static final int PORT_MAX = 65_535;
+  private static final Pattern HOST = Pattern.compile("[\\w.:%-]+");
 
   public ServerAddress {
     if (host.isBlank()) {
@@ -27,13 +29,13 @@ public record ServerAddress(String host, int port) {
       throw new IllegalArgumentException("server: '" + text + "' has no closing bracket");
     }
     if (hostEnd < 0 || hostEnd == trimmed.length()) {
-      return new ServerAddress(bare(trimmed), DEFAULT_PORT);
+      return new ServerAddress(host(text, trimmed), DEFAULT_PORT);
     }
     if (trimmed.charAt(hostEnd) != ':') {
       throw new IllegalArgumentException("server: '" + text + "' is not host:port");
     }
     return new ServerAddress(
-        bare(trimmed.substring(0, hostEnd)), port(text, trimmed.substring(hostEnd + 1)));
+        host(text, trimmed.substring(0, hostEnd)), port(text, trimmed.substring(hostEnd + 1)));
   }
 
   /** Reads addresses with commas between them; at least one. */
@@ -45,8 +47,13 @@ public record ServerAddress(String host, int port) {
     return List.copyOf(addresses);
   }
 
-  private static String bare(String host) {
-    return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+  private static String host(String text, String host) {
+    String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    if (!bare.isBlank() && !HOST.matcher(bare).matches()) {
+      throw new IllegalArgumentException(
+          "server: '" + text + "' does not contain a valid host name or IP address");
+    }
+    return bare;
   }
 
   private static int port(String text, String port) {

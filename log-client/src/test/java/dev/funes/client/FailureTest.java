@@ -27,6 +27,17 @@ class FailureTest {
   }
 
   @Test
+  void anExpiredDeadlineIsDescribedWithoutGrpcInternals() {
+    Status status =
+        Status.DEADLINE_EXCEEDED.withDescription("ClientCall started after CallOptions deadline");
+
+    Failure failure = Failure.of(status.asException());
+
+    assertThat(failure.code()).isEqualTo(ErrorCode.TIMEOUT);
+    assertThat(failure.message()).isEqualTo("no response in time");
+  }
+
+  @Test
   void anOversizedMessageIsPermanent() {
     Status status = Status.RESOURCE_EXHAUSTED.withDescription("gRPC message exceeds maximum size");
 
