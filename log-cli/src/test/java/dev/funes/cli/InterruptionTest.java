@@ -162,7 +162,7 @@ class InterruptionTest {
 
     assertThat(commandLine.execute(args)).isZero();
 
-    assertThat(err.toString()).isEmpty();
+    assertThat(Cli.withoutWaits(err.toString())).isEmpty();
     assertThat(cli().run("consume", "piped", "-g", "gone", "-e").succeeded().lines())
         .as("what nobody has read is not committed")
         .containsExactly("a");

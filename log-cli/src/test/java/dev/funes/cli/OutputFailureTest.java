@@ -50,7 +50,7 @@ class OutputFailureTest {
           FunesCommandLine.create(args, new StandardStreams(InputStream.nullInputStream(), out))
               .setErr(new PrintWriter(err, true))
               .execute(args);
-      return new Cli.Result(exitCode, new byte[0], err.toString());
+      return new Cli.Result(exitCode, new byte[0], Cli.withoutWaits(err.toString()));
     }
   }
 

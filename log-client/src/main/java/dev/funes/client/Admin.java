@@ -23,7 +23,7 @@ public final class Admin implements AutoCloseable {
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
     this.connections = connections;
-    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
+    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout(), config.waitListener());
     this.topics = new TopicCalls(calls);
     this.positions = new PositionCalls(calls, topics);
     this.groups = new GroupCalls(calls);

@@ -43,7 +43,7 @@ public final class Consumer implements AutoCloseable {
     this.positions = new ReadPositions(admin, group);
     this.offsets = new GroupOffsets(admin, positions, group);
     this.fetcher = new Fetcher(config, connections, positions, admin);
-    this.polls = new Polls(fetcher, positions);
+    this.polls = new Polls(fetcher, positions, config.waitListener());
   }
 
   /**

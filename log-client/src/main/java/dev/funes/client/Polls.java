@@ -13,9 +13,11 @@ final class Polls {
   private final Fetcher fetcher;
   private final ReadPositions positions;
   private final AtomicBoolean woken = new AtomicBoolean();
+  private final WaitReporter waits;
   private boolean closed;
 
-  Polls(Fetcher fetcher, ReadPositions positions) {
+  Polls(Fetcher fetcher, ReadPositions positions, WaitListener listener) {
+    this.waits = new WaitReporter(listener);
     this.fetcher = fetcher;
     this.positions = positions;
   }
@@ -40,6 +42,7 @@ final class Polls {
         long left = timeout.toNanos() - (System.nanoTime() - started);
         long wait = Math.max(0, left);
         List<ConsumedRecord> records = member == null ? fetcher.next(wait) : member.next(wait);
+        waits.update(records.isEmpty() ? awaited(member) : null);
         if (!records.isEmpty() || left <= 0) {
           return records;
         }
@@ -49,6 +52,20 @@ final class Polls {
         member.pollEnds();
       }
     }
+  }
+
+  /** What an empty poll is waiting for; null if the topics are merely idle. */
+  private @Nullable String awaited(@Nullable Membership member) {
+    if (member == null) {
+      return positions.isBounded() && !positions.isAtEnd() ? "the remaining records" : null;
+    }
+    if (!member.session().isCertain()) {
+      return null; // The session reports a missing coordinator.
+    }
+    if (member.isPaused()) {
+      return "the consumer group to be resumed";
+    }
+    return positions.isEmpty() ? "the consumer group to assign partitions" : null;
   }
 
   /** Makes the wait under way, or else the next one, end at once. Any thread. */

@@ -51,7 +51,7 @@ public final class Producer implements AutoCloseable {
   private Producer(ClientConfig config, Connections connections) {
     this.config = config;
     this.connections = connections;
-    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
+    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout(), config.waitListener());
     this.routes = new TopicRoutes(TopicLookup.over(connections, config), config.deliveryTimeout());
     this.sender =
         new Sender(

@@ -43,7 +43,9 @@ final class TopicLookup {
   static TopicLookup over(Connections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
-          TopicDescription found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
+          TopicDescription found =
+              new TopicCalls(new UnaryCalls(connections, timeout, config.waitListener()))
+                  .find(topic);
           learnNodes(found, connections);
           return found;
         },

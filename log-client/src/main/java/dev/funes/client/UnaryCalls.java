@@ -5,6 +5,7 @@ import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -32,8 +33,10 @@ final class UnaryCalls {
 
   private final Connections connections;
   private final Duration timeout;
+  private final WaitListener listener;
 
-  UnaryCalls(Connections connections, Duration timeout) {
+  UnaryCalls(Connections connections, Duration timeout, WaitListener listener) {
+    this.listener = listener;
     this.connections = connections;
     this.timeout = timeout;
   }
@@ -96,6 +99,18 @@ final class UnaryCalls {
       boolean repeatable,
       int attempts,
       Function<A, Optional<Failure>> passing) {
+    try (CallWait wait = new CallWait(connections, listener)) {
+      return retry(method, request, repeatable, attempts, passing, wait);
+    }
+  }
+
+  private <Q, A> Answer<A> retry(
+      MethodDescriptor<Q, A> method,
+      Q request,
+      boolean repeatable,
+      int attempts,
+      Function<A, Optional<Failure>> passing,
+      CallWait wait) {
     long started = System.nanoTime();
     Set<ServerAddress> tried = new LinkedHashSet<>();
     boolean maybeDone = false;
@@ -103,7 +118,8 @@ final class UnaryCalls {
     for (int failures = 1; ; failures++) {
       ServerAddress address = connections.next();
       tried.add(address);
-      Channel channel = connections.channel(address);
+      ManagedChannel channel = connections.channel(address);
+      wait.trying(address, channel);
       Failure failure;
       try {
         A value =
@@ -127,6 +143,7 @@ final class UnaryCalls {
       if (!failure.isTransient()) {
         return new Answer<>(null, failure, maybeDone);
       }
+      wait.failed(address, failure);
       connections.passOver(address);
       maybeDone |= failure.isAmbiguous();
       if (maybeDone && !repeatable) {

@@ -3,6 +3,8 @@ package dev.funes.cli.node;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.Wait;
+import dev.funes.cli.console.Waiting;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
@@ -142,11 +144,17 @@ public final class DevCommand implements Callable<Integer> {
       throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try (DevCluster cluster = start(directory)) {
-      if (!cluster.awaitLeaders(LEADERS_MILLIS_MAX) && !interruption.isRequested()) {
+      if (!awaitLeaders(cluster) && !interruption.isRequested()) {
         throw new CommandFailure(ExitCode.UNHEALTHY, "the cluster found no leaders in a minute");
       }
       printWelcome(cluster.addresses(), directory, out);
       ended.await();
+    }
+  }
+
+  private boolean awaitLeaders(DevCluster cluster) throws InterruptedException {
+    try (Wait _ = new Waiting(spec.commandLine().getErr()).begin("the nodes to elect leaders")) {
+      return cluster.awaitLeaders(LEADERS_MILLIS_MAX);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.TextOptions;
 import dev.funes.cli.console.Topics;
+import dev.funes.cli.console.Wait;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
@@ -126,7 +127,10 @@ public final class RequestCommand implements Callable<Integer> {
         Interruption interruption = Interruption.listenUntil(() -> sayHowToGoOn(id))) {
       CompletableFuture<Reply> reply =
           awaited == null ? send(requester, id, timeout) : requester.await(topic, id, timeout);
-      Reply answer = reply.join();
+      Reply answer;
+      try (Wait _ = connection.waiting().begin("a reply to the request on topic '" + topic + "'")) {
+        answer = reply.join();
+      }
       if (interruption.isRequested()) {
         return Interruption.EXIT_CODE;
       }
