@@ -310,7 +310,8 @@ class FilteredFetchTest {
                   read.ends++;
                 }
                 case ERROR -> read.errors.add(response.getError());
-                case BATCHES, OUT_OF_RANGE, OUTCOME_NOT_SET -> throw new AssertionError(response);
+                case TOPIC_RECREATED, BATCHES, OUT_OF_RANGE, OUTCOME_NOT_SET ->
+                    throw new AssertionError(response);
               }
             });
     return read;
