@@ -1,6 +1,5 @@
 package dev.funes.cli.console;
 
-
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.filter.Filter;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.funes.cli.replay;
 
-
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.ShellCommand;
