@@ -14,6 +14,8 @@
 
   <properties>
     <funes.test.forks>2</funes.test.forks>
+    <!-- SamplerTest samples its own JVM, and the sampler reads the heap of G1, which nodes use. -->
+    <funes.test.jit>-XX:TieredStopAtLevel=1 -XX:+UseG1GC</funes.test.jit>
   </properties>
 
   <dependencies>
