@@ -60,14 +60,12 @@ final class Loads {
           TopicPlan.of(BULK_TOPIC, 1, 8 * MIB).keeping(64 * MIB));
 
   /**
-   * For a build that loses bulk batches: the final read retries each unreadable replica for 30 s.
+   * For a build that loses bulk batches. There is one partition, because the final read retries
+   * each unreadable replica for 30 s, and no retention, which would delete the evidence of the
+   * loss.
    */
   static final WorkloadSettings ONE_BULK_PARTITION =
-      fewClients(
-          400,
-          BULK,
-          TopicPlan.of("chaos-a", 3, MIB),
-          TopicPlan.of(BULK_TOPIC, 1, 4 * MIB).keeping(32 * MIB));
+      fewClients(400, BULK, TopicPlan.of("chaos-a", 3, MIB), TopicPlan.of(BULK_TOPIC, 1, 4 * MIB));
 
   private Loads() {}
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,8 +19,19 @@ class LoadsTest {
   static Stream<Named<Scenario>> scenarios() {
     return Stream.concat(
             Scenarios.all().values().stream(),
-            Arrays.stream(KnownBad.values()).map(Scenarios::knownBad))
+            Arrays.stream(KnownBad.values())
+                .filter(bad -> bad != KnownBad.NO_DIRECT_FSYNC)
+                .map(Scenarios::knownBad))
         .map(scenario -> Named.of(scenario.name(), scenario));
+  }
+
+  /** Retention would delete the lost records before the final read misses them. */
+  @Test
+  void theBuildWithoutDirectFsyncHasBulkLoadAndNoRetention() {
+    var load = Scenarios.knownBad(KnownBad.NO_DIRECT_FSYNC).load();
+
+    assertThat(load.bulk().isEnabled()).isTrue();
+    assertThat(load.topics()).noneMatch(topic -> topic.retentionBytes() > 0);
   }
 
   @ParameterizedTest
