@@ -30,6 +30,9 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
   /** A leader purges every 30 s. A node that is paused for a minute exits when it resumes. */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(50);
 
+  /** A leader keeps its Raft log for a minute after a follower has copied a checkpoint. */
+  private static final Duration FIRST_PURGE_MAX = Duration.ofSeconds(150);
+
   private static final Duration ROLL_MAX = Duration.ofSeconds(30);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
   private static final long FILE_POLL_MILLIS = 20;
@@ -59,6 +62,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
             .filter(node -> node.id() != leader.nodeId())
             .findFirst()
             .orElseThrow(() -> new IOException("no follower of " + topic + "-0 runs"));
+    awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), FIRST_PURGE_MAX);
     awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), stage.random());
 
     stage.begin(name, List.of(follower), Impact.MINORITY);
@@ -66,7 +70,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
     long begin = System.nanoTime();
     follower.signal("STOP");
     try {
-      awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup));
+      awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), PAUSE_MAX);
     } finally {
       follower.signal("CONT");
     }
@@ -106,8 +110,8 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
   }
 
   /** Entries that still reach the follower's socket may be in the file after the open one. */
-  private static void awaitPurge(RaftLogFiles leaderLog) throws IOException {
-    long deadlineNanos = deadline(PAUSE_MAX);
+  private static void awaitPurge(RaftLogFiles leaderLog, Duration limit) throws IOException {
+    long deadlineNanos = deadline(limit);
     awaitRoll(leaderLog, deadlineNanos);
     long next = leaderLog.lastStartIndex();
     while (leaderLog.firstStartIndex() <= next) {
