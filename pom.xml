@@ -25,6 +25,7 @@
     <module>log-replication</module>
     <module>log-filter</module>
     <module>log-client</module>
+    <module>log-broker</module>
     <module>log-server</module>
     <module>log-cli</module>
     <module>benchmarks</module>
@@ -149,6 +150,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>log-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>log-broker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

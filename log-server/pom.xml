@@ -39,11 +39,11 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
-      <artifactId>log-filter</artifactId>
+      <artifactId>log-replication</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
-      <artifactId>log-replication</artifactId>
+      <artifactId>log-broker</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -52,10 +52,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -44,7 +44,7 @@ class ImportRulesTest {
   static final ArchRule REGULAR_EXPRESSIONS_OF_USERS_ARE_BOUNDED =
       noClasses()
           .that()
-          .resideOutsideOfPackages("dev.funes.filter..", "dev.funes.server.coordinator..")
+          .resideOutsideOfPackages("dev.funes.filter..", "dev.funes.broker.coordinator..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.google.re2j..");

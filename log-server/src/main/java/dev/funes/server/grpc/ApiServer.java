@@ -1,11 +1,11 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.raft.FatalHandler;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.Replica;
-import dev.funes.server.coordinator.Coordinator;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;

@@ -1,8 +1,8 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.OffsetUpdate;
-import dev.funes.server.coordinator.Coordinator;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

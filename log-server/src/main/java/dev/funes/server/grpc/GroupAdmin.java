@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DeleteGroupRequest;
@@ -14,7 +15,6 @@ import dev.funes.proto.v1.ListGroupsResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
 import dev.funes.replication.Replica;
-import dev.funes.server.coordinator.Coordinator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupSnapshot;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.Held;
@@ -13,8 +15,6 @@ import dev.funes.proto.v1.GroupServiceGrpc.GroupServiceStub;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListedOffset;
 import dev.funes.replication.Replica;
-import dev.funes.server.coordinator.Coordinator;
-import dev.funes.server.coordinator.GroupSnapshot;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.state.StoredOffset;

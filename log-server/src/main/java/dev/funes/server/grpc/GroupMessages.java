@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.GroupSnapshot;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -12,7 +13,6 @@ import dev.funes.proto.v1.GroupMember;
 import dev.funes.proto.v1.GroupState;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.NodeAddress;
-import dev.funes.server.coordinator.GroupSnapshot;
 import dev.funes.state.KeyedState;
 import org.jspecify.annotations.Nullable;
 

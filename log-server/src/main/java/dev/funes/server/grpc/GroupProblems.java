@@ -1,10 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.GroupProblem;
+import dev.funes.broker.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.Placement;
 import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
-import dev.funes.server.coordinator.GroupProblem;
-import dev.funes.server.coordinator.GroupProblem.Kind;
 import java.util.concurrent.CompletableFuture;
 
 /** Between what the coordinator says and what the API says. */

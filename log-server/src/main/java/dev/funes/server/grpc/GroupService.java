@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.cluster.Placement;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
@@ -14,7 +15,6 @@ import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
-import dev.funes.server.coordinator.Coordinator;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;

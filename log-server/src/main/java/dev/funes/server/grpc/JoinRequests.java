@@ -1,10 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.Joining;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.proto.v1.JoinGroup;
-import dev.funes.server.coordinator.Coordinator;
-import dev.funes.server.coordinator.Joining;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

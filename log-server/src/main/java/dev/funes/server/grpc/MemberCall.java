@@ -1,5 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.coordinator.Assigned;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupProblem;
+import dev.funes.broker.coordinator.GroupProblem.Kind;
+import dev.funes.broker.coordinator.MemberSink;
 import dev.funes.cluster.Placement;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
@@ -14,11 +19,6 @@ import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.ReleasePartitions;
 import dev.funes.proto.v1.Removed;
 import dev.funes.proto.v1.TopicPartition;
-import dev.funes.server.coordinator.Assigned;
-import dev.funes.server.coordinator.Coordinator;
-import dev.funes.server.coordinator.GroupProblem;
-import dev.funes.server.coordinator.GroupProblem.Kind;
-import dev.funes.server.coordinator.MemberSink;
 import dev.funes.state.GroupOffset;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.HashSet;
