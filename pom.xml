@@ -18,8 +18,8 @@
 
   <modules>
     <module>proto</module>
-    <module>ratis-common</module>
-    <module>ratis-server</module>
+    <module>third-party/ratis-common</module>
+    <module>third-party/ratis-server</module>
     <module>log-record</module>
     <module>log-core</module>
     <module>log-replication</module>
@@ -28,7 +28,7 @@
     <module>log-broker</module>
     <module>log-server</module>
     <module>log-cli</module>
-    <module>benchmarks</module>
+    <module>benchmarks/jmh</module>
     <module>system-tests</module>
   </modules>
 

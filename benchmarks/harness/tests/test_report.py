@@ -9,7 +9,7 @@ from harness.results import Results, look_up
 
 HEADER = {
     "started": "2026-01-01T00:00:00Z",
-    "command": "deploy/bench/compare",
+    "command": "benchmarks/harness/compare",
     "commit": "0123456789ab",
     "machine": {"cpus": 2, "cpu": "a CPU", "memory_gib": 16, "kernel": "6.1", "disk": "/dev/sda ext4 rw"},
     "java": {"kafka": "25", "funes": "25"},

@@ -45,7 +45,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Members, and many consumer groups from one process: for deploy/bench/groups.
+ * Members, and many consumer groups from one process: for benchmarks/harness/groups.
  *
  * <pre>
  *   reader SERVERS GROUP TOPIC FILE              a member of the client; says what it does below

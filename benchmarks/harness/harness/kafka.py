@@ -99,7 +99,7 @@ def _libs(places: Places) -> Path:
 
 
 def _sources(places: Places) -> list[Path]:
-    return sorted((places.root / "deploy" / "bench" / "kafka-load").glob("*.java"))
+    return sorted((places.root / "benchmarks" / "load" / "kafka-load").glob("*.java"))
 
 
 def _classes(places: Places) -> Path:

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Loads that a well-behaved client does not make, straight at the API of the nodes: for
- * deploy/bench/bounds.
+ * benchmarks/harness/bounds.
  *
  * <pre>
  *   flood  SERVERS TOPIC PARTITIONS PRODUCERS BATCH_BYTES MIB_PER_S(0: as much as is taken) SECONDS

@@ -12,7 +12,7 @@ from .loads import SCENARIOS
 from .results import Results
 from .settings import KAFKA_VERSION
 
-BEGIN = "<!-- table: written by deploy/bench/compare -->"
+BEGIN = "<!-- table: written by benchmarks/harness/compare -->"
 END = "<!-- end of the table -->"
 HEADINGS = (
     "#", "scenario", "unit", f"Kafka {KAFKA_VERSION}", "Funes", "ratio", "ratio by pair", "must", "reached", "aim",

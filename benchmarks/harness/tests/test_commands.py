@@ -87,7 +87,7 @@ class CommandsTest(unittest.TestCase):
 
         self.assertEqual(settings, compare.settings_of(options))
         self.assertEqual(
-            f"deploy/bench/compare {settings.as_options()} --events commits.tsv --one-system funes",
+            f"benchmarks/harness/compare {settings.as_options()} --events commits.tsv --one-system funes",
             compare.command_of(options, settings),
         )
 
