@@ -159,7 +159,7 @@ public final class DevCluster implements AutoCloseable {
     if (running.containsKey(node)) {
       throw new IllegalStateException("node " + id + " runs");
     }
-    FunesNode started = FunesNode.start(config(node), fatal, NodeEntry.CONTACT_MILLIS, raft);
+    FunesNode started = FunesNode.start(config(node), fatal, StartupCheck.CONTACT_MILLIS, raft);
     running.put(node, started);
     return started;
   }
@@ -231,8 +231,8 @@ public final class DevCluster implements AutoCloseable {
   private void startAll() {
     placement.nodes().forEach(node -> requireSameNodes(node.id()));
     boolean isNew =
-        placement.nodes().stream().allMatch(node -> NodeEntry.isNew(directory(node.id())));
-    int contactMillis = isNew ? 0 : NodeEntry.CONTACT_MILLIS;
+        placement.nodes().stream().allMatch(node -> StartupCheck.isNew(directory(node.id())));
+    int contactMillis = isNew ? 0 : StartupCheck.CONTACT_MILLIS;
     List<CompletableFuture<FunesNode>> starts = new ArrayList<>();
     for (NodeEndpoint endpoint : placement.nodes()) {
       starts.add(
@@ -246,7 +246,7 @@ public final class DevCluster implements AutoCloseable {
         FunesNode node = start.join();
         running.put(node.config().self(), node);
       } catch (CompletionException e) {
-        failure = e.getCause() instanceof StartException refused ? refused : e;
+        failure = e.getCause() instanceof StartException rejected ? rejected : e;
       }
     }
     if (failure != null) {

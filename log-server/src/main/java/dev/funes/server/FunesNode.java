@@ -52,7 +52,7 @@ public final class FunesNode implements AutoCloseable {
    * @throws StartException in one line, when something stands in the way
    */
   public static FunesNode start(NodeConfig config, FatalHandler fatal) {
-    return start(config, fatal, NodeEntry.CONTACT_MILLIS, UnaryOperator.identity());
+    return start(config, fatal, StartupCheck.CONTACT_MILLIS, UnaryOperator.identity());
   }
 
   /**
@@ -70,14 +70,14 @@ public final class FunesNode implements AutoCloseable {
     try {
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
-      NodeIdentity identity = NodeEntry.identity(config, contactMillis);
+      NodeIdentity identity = StartupCheck.identity(config, contactMillis);
       directory.add(config.raftData());
       RaftData.claim(config, identity);
       replica =
           Replica.start(
               new ReplicaConfig(
                   endpoint,
-                  NodeEntry.placement(config, identity),
+                  StartupCheck.placement(config, identity),
                   config.data(),
                   config.replicaLimits(),
                   InstantSource.system(),
@@ -99,7 +99,7 @@ public final class FunesNode implements AutoCloseable {
               config.limits(),
               identity.dataId(),
               (why, cause) -> {
-                NodeEntry.refuse(config.data(), why);
+                StartupCheck.markRejected(config.data(), why);
                 fatal.fatal(why, cause);
               },
               InstantSource.system());

@@ -35,7 +35,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
   private static final int FORMAT_WITH_CHECKSUM = 3;
   private static final JsonMapper JSON = new JsonMapper();
 
-  static boolean isThere(Path directory) {
+  static boolean exists(Path directory) {
     return Files.exists(directory.resolve(NAME)) || Files.exists(directory.resolve(COPY_NAME));
   }
 
@@ -45,7 +45,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
    * @throws StartException when neither can be used, or one is of another version
    */
   static @Nullable IdentityFile find(Path directory) throws IOException {
-    if (!isThere(directory)) {
+    if (!exists(directory)) {
       return null;
     }
     Path file = directory.resolve(NAME);
@@ -56,11 +56,11 @@ record IdentityFile(Path path, int format, JsonNode json) {
     }
     try {
       IdentityFile found = read(file);
-      lookAt(copy, found.format());
+      checkCopy(copy, found.format());
       return found;
-    } catch (DamagedException e) {
+    } catch (CorruptFileException e) {
       if (!Files.exists(copy)) {
-        throw damaged(file, e);
+        throw corrupt(file, e);
       }
       LOG.warn("{} is damaged ({}); what it said is taken from {}", file, e.getMessage(), copy);
       return require(copy);
@@ -68,7 +68,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
   }
 
   /** It is made again in any case; people should hear of it. */
-  private static void lookAt(Path copy, int format) throws IOException {
+  private static void checkCopy(Path copy, int format) throws IOException {
     if (!Files.exists(copy)) {
       if (format >= FORMAT_WITH_CHECKSUM) {
         LOG.warn("{} is missing; it is made again", copy);
@@ -77,7 +77,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
     }
     try {
       var _ = read(copy);
-    } catch (DamagedException e) {
+    } catch (CorruptFileException e) {
       LOG.warn("{} is damaged ({}); it is made again", copy, e.getMessage());
     }
   }
@@ -85,19 +85,19 @@ record IdentityFile(Path path, int format, JsonNode json) {
   private static IdentityFile require(Path file) throws IOException {
     try {
       return read(file);
-    } catch (DamagedException e) {
-      throw damaged(file, e);
+    } catch (CorruptFileException e) {
+      throw corrupt(file, e);
     }
   }
 
-  private static IdentityFile read(Path file) throws IOException, DamagedException {
+  private static IdentityFile read(Path file) throws IOException, CorruptFileException {
     try {
       if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode json)) {
-        throw new DamagedException("no object");
+        throw new CorruptFileException("no object");
       }
       JsonNode checksum = json.remove(CHECKSUM);
       if (checksum != null && !checksum.asText().equals(checksum(json))) {
-        throw new DamagedException("its checksum is not that of its content");
+        throw new CorruptFileException("its checksum is not that of its content");
       }
       int format = json.required("format").intValue();
       if (format < NodeIdentity.FORMAT_MIN || format > NodeIdentity.FORMAT) {
@@ -106,15 +106,15 @@ record IdentityFile(Path path, int format, JsonNode json) {
                 .formatted(file, format, NodeIdentity.FORMAT_MIN, NodeIdentity.FORMAT));
       }
       if (checksum == null && format >= FORMAT_WITH_CHECKSUM) {
-        throw new DamagedException("no checksum");
+        throw new CorruptFileException("no checksum");
       }
       return new IdentityFile(file, format, json);
     } catch (JsonProcessingException | IllegalArgumentException e) {
-      throw new DamagedException(e);
+      throw new CorruptFileException(e);
     }
   }
 
-  static StartException damaged(Path file, Exception cause) {
+  static StartException corrupt(Path file, Exception cause) {
     return new StartException(file + ": is damaged; it must be the JSON that a node wrote", cause);
   }
 
@@ -157,14 +157,14 @@ record IdentityFile(Path path, int format, JsonNode json) {
     return HexFormat.of().toHexDigits((int) crc.getValue());
   }
 
-  private static final class DamagedException extends Exception {
+  private static final class CorruptFileException extends Exception {
     private static final long serialVersionUID = 1;
 
-    DamagedException(String message) {
+    CorruptFileException(String message) {
       super(message);
     }
 
-    DamagedException(Exception cause) {
+    CorruptFileException(Exception cause) {
       super("not the JSON that a node wrote", cause);
     }
   }

@@ -84,7 +84,7 @@ record NodeIdentity(
     try {
       found = parse(file.json(), file.format());
     } catch (IllegalArgumentException e) {
-      throw IdentityFile.damaged(file.path(), e);
+      throw IdentityFile.corrupt(file.path(), e);
     }
     found.requireSame(file.path(), config, file.format());
     return found;

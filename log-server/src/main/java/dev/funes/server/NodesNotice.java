@@ -18,7 +18,7 @@ final class NodesNotice implements Consumer<ClusterView> {
   private static final Logger LOG = LoggerFactory.getLogger(NodesNotice.class);
 
   private final Placement configured;
-  private final AtomicBoolean looked = new AtomicBoolean();
+  private final AtomicBoolean checked = new AtomicBoolean();
 
   private NodesNotice(Placement configured) {
     this.configured = configured;
@@ -32,7 +32,7 @@ final class NodesNotice implements Consumer<ClusterView> {
 
   @Override
   public void accept(ClusterView view) {
-    if (!view.members().founded() || !looked.compareAndSet(false, true)) {
+    if (!view.members().founded() || !checked.compareAndSet(false, true)) {
       return;
     }
     List<String> has = addresses(view.placement());

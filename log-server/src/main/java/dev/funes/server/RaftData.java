@@ -56,7 +56,7 @@ final class RaftData {
       return false;
     }
     try (Stream<Path> files = Files.list(directory)) {
-      return IdentityFile.isThere(directory)
+      return IdentityFile.exists(directory)
           || files.anyMatch(file -> RAFT_GROUP.matcher("" + file.getFileName()).matches());
     }
   }

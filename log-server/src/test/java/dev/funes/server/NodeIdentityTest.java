@@ -38,20 +38,20 @@ class NodeIdentityTest {
   @Test
   void isFoundAgainAsItWasStored() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
-    NodeIdentity created = NodeEntry.identity(config, 0);
+    NodeIdentity created = StartupCheck.identity(config, 0);
 
     assertThat(created.isFounding()).isTrue();
-    assertThat(NodeEntry.identity(config, 0)).isEqualTo(created);
+    assertThat(StartupCheck.identity(config, 0)).isEqualTo(created);
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
     created.asStarted().write(data);
-    assertThat(NodeEntry.identity(config, 0).isFounding()).isFalse();
-    assertThat(NodeEntry.identity(config, 0).dataId()).isEqualTo(created.dataId());
+    assertThat(StartupCheck.identity(config, 0).isFounding()).isFalse();
+    assertThat(StartupCheck.identity(config, 0).dataId()).isEqualTo(created.dataId());
     assertThat(data.resolve("node.json")).content().contains("\"format\" : 3");
   }
 
   @Test
   void refusesDataOfAnotherNodeOrCluster() throws IOException {
-    NodeEntry.identity(config("demo", 1, 3, 6, true), 0);
+    StartupCheck.identity(config("demo", 1, 3, 6, true), 0);
     String before = Files.readString(data.resolve("node.json"));
 
     assertRefused(config("other", 1, 3, 6, true), "holds data of cluster demo,");
@@ -62,11 +62,11 @@ class NodeIdentityTest {
 
   @Test
   void theNodesAreTheClustersBusinessOnceItHasBegun() throws IOException {
-    NodeIdentity identity = NodeEntry.identity(config("demo", 1, 3, 6, false), 0);
+    NodeIdentity identity = StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
     NodeConfig four = config("demo", 1, 4, 8, false);
 
-    assertThat(NodeEntry.identity(four, 0)).isEqualTo(identity);
-    assertThat(NodeEntry.placement(four, identity))
+    assertThat(StartupCheck.identity(four, 0)).isEqualTo(identity);
+    assertThat(StartupCheck.placement(four, identity))
         .isEqualTo(config("demo", 1, 3, 6, false).placement());
   }
 
@@ -75,11 +75,11 @@ class NodeIdentityTest {
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
     Files.writeString(data.resolve("node.json"), FORMAT_1);
 
-    NodeIdentity identity = NodeEntry.identity(config("demo", 1, 3, 6, false), 0);
+    NodeIdentity identity = StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
 
     assertThat(identity.dataId()).hasSize(36);
     assertThat(identity.isFounding()).isFalse();
-    assertThat(NodeEntry.identity(config("demo", 1, 3, 6, false), 0)).isEqualTo(identity);
+    assertThat(StartupCheck.identity(config("demo", 1, 3, 6, false), 0)).isEqualTo(identity);
   }
 
   @Test
@@ -120,9 +120,9 @@ class NodeIdentityTest {
   @Test
   void doesWithoutOneOfTheTwoFilesAndMakesItAgain() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
-    NodeEntry.identity(config, 0).asStarted().write(data);
+    StartupCheck.identity(config, 0).asStarted().write(data);
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
-    NodeIdentity whole = NodeEntry.identity(config, 0);
+    NodeIdentity whole = StartupCheck.identity(config, 0);
     List<Path> both = List.of(data.resolve("node.json"), data.resolve("node.json.copy"));
     String content = Files.readString(both.getFirst());
 
@@ -131,13 +131,13 @@ class NodeIdentityTest {
         byte[] flipped = content.getBytes(StandardCharsets.UTF_8);
         flipped[i] ^= (byte) (1 << (i % 8));
         Files.write(file, flipped);
-        assertThat(NodeEntry.identity(config, 0)).as("byte %d of %s", i, file).isEqualTo(whole);
+        assertThat(StartupCheck.identity(config, 0)).as("byte %d of %s", i, file).isEqualTo(whole);
         assertThat(file).hasContent(content);
       }
       Files.writeString(file, content.substring(0, content.length() / 2));
-      assertThat(NodeEntry.identity(config, 0)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0)).isEqualTo(whole);
       Files.delete(file);
-      assertThat(NodeEntry.identity(config, 0)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0)).isEqualTo(whole);
       assertThat(both).allSatisfy(each -> assertThat(each).hasContent(content));
     }
 
@@ -150,9 +150,9 @@ class NodeIdentityTest {
   /** Each start would vote again until somebody says that it must not. */
   @Test
   void aDirectoryThatTheClusterHasRefusedIsNotStartedAgain() throws IOException {
-    NodeEntry.identity(config("demo", 1, 3, 6, false), 0);
+    StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
 
-    NodeEntry.refuse(data, "the cluster knows node 1 with another data directory");
+    StartupCheck.markRejected(data, "the cluster knows node 1 with another data directory");
 
     assertRefused(config("demo", 1, 3, 6, false), "knows node 1 with another data directory");
   }
@@ -168,7 +168,7 @@ class NodeIdentityTest {
   @Test
   void aNodeThatRanBeforeNeedsItsRaftLogs() throws IOException {
     NodeConfig usual = config("demo", 1, 3, 6, false);
-    NodeIdentity identity = NodeEntry.identity(usual, 0).asStarted();
+    NodeIdentity identity = StartupCheck.identity(usual, 0).asStarted();
     identity.write(data);
     Path logs = raftData;
     Files.createDirectories(logs.resolve(RAFT_GROUP));
@@ -179,7 +179,7 @@ class NodeIdentityTest {
     assertRefused(apart, logs + ": has Raft logs, but 'raft-data' is " + raftData);
     assertThat(raftData).doesNotExist(); // or what is moved there would go into it
     Files.move(logs, raftData);
-    assertThat(NodeEntry.identity(apart, 0)).isEqualTo(identity);
+    assertThat(StartupCheck.identity(apart, 0)).isEqualTo(identity);
     assertRefused(usual, logs + ": has no Raft logs, but node 1 ran before");
     Files.createDirectories(other.resolve("2"));
     Files.move(raftData, other.resolve("2/raft")); // one directory too deep
@@ -202,7 +202,7 @@ class NodeIdentityTest {
   }
 
   private void assertRefused(NodeConfig config, String message) {
-    assertThatThrownBy(() -> NodeEntry.identity(config, 0))
+    assertThatThrownBy(() -> StartupCheck.identity(config, 0))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message);
   }

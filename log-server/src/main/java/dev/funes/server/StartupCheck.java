@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * dangerous one: it may be the begin of a cluster, or all that is left of a node whose
  * acknowledgements others count on. So the other nodes are asked.
  */
-final class NodeEntry {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeEntry.class);
+final class StartupCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(StartupCheck.class);
 
   /** How long a node with a new directory looks for a cluster that knows it. */
   static final int CONTACT_MILLIS = 3_000;
@@ -30,16 +30,16 @@ final class NodeEntry {
   /** How long a node that joins looks for the cluster; longer, as it needs an answer. */
   static final int JOIN_CONTACT_MILLIS = 10_000;
 
-  private static final String REFUSED = "refused";
+  private static final String REJECTED_FILE = "refused";
 
-  private NodeEntry() {}
+  private StartupCheck() {}
 
   /**
    * The cluster knows the node with another directory: this one does not vote again, not even while
    * nobody is there to say so.
    */
-  static void refuse(Path data, String why) {
-    Path mark = data.resolve(REFUSED);
+  static void markRejected(Path data, String why) {
+    Path mark = data.resolve(REJECTED_FILE);
     try (FileChannel file =
         FileChannel.open(mark, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.wrap((why + "\n").getBytes(StandardCharsets.UTF_8)));
@@ -49,8 +49,8 @@ final class NodeEntry {
     }
   }
 
-  private static void requireNotRefused(Path data) throws IOException {
-    Path mark = data.resolve(REFUSED);
+  private static void requireNotRejected(Path data) throws IOException {
+    Path mark = data.resolve(REJECTED_FILE);
     if (Files.exists(mark)) {
       throw new StartException(data + ": " + Files.readString(mark));
     }
@@ -62,7 +62,7 @@ final class NodeEntry {
    * @param contactMillis see {@link #CONTACT_MILLIS}; 0 when the whole cluster is known to be new
    */
   static NodeIdentity identity(NodeConfig config, int contactMillis) throws IOException {
-    requireNotRefused(config.data());
+    requireNotRejected(config.data());
     NodeIdentity found = NodeIdentity.read(config.data(), config);
     if (found != null) {
       found.write(config.data()); // in the format of now
@@ -74,7 +74,7 @@ final class NodeEntry {
           "%s: has Raft logs but no %s in %s says whose they are"
               .formatted(config.raftData(), IdentityFile.NAME, config.data()));
     }
-    int raftGroups = config.join() ? joins(config) : founds(config, contactMillis);
+    int raftGroups = config.join() ? checkJoin(config) : checkBootstrap(config, contactMillis);
     NodeIdentity identity = NodeIdentity.create(config, raftGroups);
     identity.write(config.data());
     return identity;
@@ -98,7 +98,7 @@ final class NodeEntry {
         identity.raftGroups());
   }
 
-  private static int founds(NodeConfig config, int contactMillis) {
+  private static int checkBootstrap(NodeConfig config, int contactMillis) {
     List<NodeEndpoint> others = others(config);
     if (contactMillis > 0 && !others.isEmpty()) {
       for (Known known : ask(others, contactMillis)) {
@@ -108,7 +108,7 @@ final class NodeEntry {
     return config.placement().dataRaftGroupCount();
   }
 
-  private static int joins(NodeConfig config) {
+  private static int checkJoin(NodeConfig config) {
     List<NodeEndpoint> others = others(config);
     for (Known known : ask(others, JOIN_CONTACT_MILLIS)) {
       if (known.founded()) {
@@ -163,9 +163,9 @@ final class NodeEntry {
 
   private static List<Known> ask(List<NodeEndpoint> nodes, int millisMax) {
     try {
-      List<Known> answers = FirstContact.ask(nodes, millisMax);
-      LOG.debug("the others know: {}", answers);
-      return answers;
+      List<Known> responses = FirstContact.ask(nodes, millisMax);
+      LOG.debug("the others know: {}", responses);
+      return responses;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StartException("the start was interrupted", e);
@@ -173,6 +173,6 @@ final class NodeEntry {
   }
 
   static boolean isNew(Path data) {
-    return !IdentityFile.isThere(data);
+    return !IdentityFile.exists(data);
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may start with an empty directory while a cluster runs. */
-class NodeEntryTest {
+class StartupCheckTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
   @TempDir Path empty;
@@ -89,7 +89,7 @@ class NodeEntryTest {
             raftGroupsGiven,
             0);
 
-    assertThatThrownBy(() -> NodeEntry.identity(config, NodeEntry.CONTACT_MILLIS))
+    assertThatThrownBy(() -> StartupCheck.identity(config, StartupCheck.CONTACT_MILLIS))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message);
     assertThat(empty).isEmptyDirectory();
