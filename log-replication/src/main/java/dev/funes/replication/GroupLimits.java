@@ -1,19 +1,21 @@
 package dev.funes.replication;
 
 /**
- * The limits of consumer groups on one node.
+ * The limits that a node applies to consumer groups. Every value must be positive.
  *
- * @param membersMax of one consumer group
- * @param bookmarksMax of one consumer group
- * @param historyMax commits that the history of one consumer group keeps
- * @param historyMillis how long the history keeps anything
- * @param offsetsMillis a consumer group without members that was not used for so long is forgotten
+ * @param membersMax the maximum number of members in a consumer group
+ * @param bookmarksMax the maximum number of bookmarks in a consumer group
+ * @param historyMax the maximum number of commits in the offset history of a consumer group
+ * @param historyMillis how long entries stay in the offset history
+ * @param offsetsMillis how long a consumer group without members may be unused before it is deleted
+ *     with its offsets, history and bookmarks
  */
 public record GroupLimits(
     int membersMax, int bookmarksMax, int historyMax, long historyMillis, long offsetsMillis) {
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
 
+  /** The limits of a node whose configuration file sets none. */
   public static final GroupLimits DEFAULTS =
       new GroupLimits(5_000, 1_000, 10_000, 7 * DAY_MILLIS, 30 * DAY_MILLIS);
 

@@ -1,29 +1,34 @@
 package dev.funes.replication;
 
 /**
- * The limits of one node. All may differ between nodes: what every replica must agree on travels
- * inside the entries.
+ * The replication and storage limits of a node. They may differ between nodes, because every value
+ * that replicas must agree on is part of the Raft entries.
  *
- * @param pendingBytesMax commands that wait or are in flight in one raft group; more are refused
- * @param entryBytesMax what one Raft entry gathers; a single larger command goes alone
- * @param entriesInFlightMax Raft entries of one raft group that are not answered yet
- * @param proposalMillisMax how long a command may go without an answer
- * @param checkpointBytes a checkpoint is taken after so many bytes were applied; an entry counts
- *     for 4 KiB more than it has
- * @param checkpointMillis a checkpoint is taken after this time, when anything was applied
- * @param raftLogKeepMillis how long the Raft log is kept for nodes that are away
- * @param raftLogKeepBytes the Raft log is kept shorter when it would pass this size; an entry
- *     counts for 4 KiB more than it has
- * @param retentionMillis how often a leader looks for segments that are due
- * @param producerExpiryMillis producers that were silent for so long are forgotten
- * @param partitionsMax of the whole cluster
- * @param diskReserveBytes what records leave free on the disk; {@link #DISK_RESERVE_DEFAULT}: 5 %
- *     of it, at most 1 GiB
- * @param catchUpBytesPerSecond what a node reads from others when it copies their checkpoints
- * @param directAppendBytes what a partition gets in one entry, from which on its batches are
- *     written once, into their segment, and not into the Raft log first; 0: always
- * @param groups of consumer groups
- * @param scrub of looking for damage
+ * @param pendingBytesMax the maximum bytes of commands queued or in flight in one Raft group.
+ *     Further commands are rejected.
+ * @param entryBytesMax the maximum bytes of commands batched into one Raft entry. A larger command
+ *     gets an entry of its own.
+ * @param entriesInFlightMax the maximum number of Raft entries in flight in one Raft group
+ * @param proposalMillisMax how long a command may wait for its result before it fails with an
+ *     unknown outcome
+ * @param checkpointBytes a Raft group takes a checkpoint after applying this many bytes. Each entry
+ *     counts as its size plus 8 KiB.
+ * @param checkpointMillis a Raft group takes a checkpoint after this time if it has applied any
+ *     entry since the last one
+ * @param raftLogKeepMillis how long the Raft log is retained so that offline nodes can catch up
+ *     from it
+ * @param raftLogKeepBytes the size of a Raft group's log above which it is purged before {@code
+ *     raftLogKeepMillis} has passed. Each entry counts as its size plus 8 KiB.
+ * @param retentionMillis how often a leader checks for segments that are past their retention
+ * @param producerExpiryMillis how long the state of an idle producer is kept
+ * @param partitionsMax the maximum number of partitions in the cluster
+ * @param diskReserveBytes the free disk space that records may not use; 0 for none, or {@link
+ *     #DISK_RESERVE_DEFAULT}
+ * @param catchUpBytesPerSecond the maximum rate at which a node copies checkpoints from other nodes
+ * @param directAppendBytes the bytes for one partition in one Raft entry at which its batches are
+ *     written only to the segment, and not also to the Raft log; 0 does so whenever possible
+ * @param groups the limits of consumer groups
+ * @param scrub the settings for corruption checks
  */
 public record ReplicaLimits(
     long pendingBytesMax,
@@ -43,8 +48,10 @@ public record ReplicaLimits(
     GroupLimits groups,
     ScrubLimits scrub) {
 
+  /** The {@link #diskReserveBytes()} that reserves 5% of the file system, at most 1 GiB. */
   public static final long DISK_RESERVE_DEFAULT = -1;
 
+  /** The limits of a node whose configuration file sets none. */
   public static final ReplicaLimits DEFAULTS =
       new ReplicaLimits(
           64L << 20,
@@ -93,7 +100,7 @@ public record ReplicaLimits(
     }
   }
 
-  /** These limits with another trigger for checkpoints. */
+  /** Returns a copy with a different {@link #checkpointBytes()} and {@link #checkpointMillis()}. */
   public ReplicaLimits withCheckpoints(long afterBytes, long afterMillis) {
     Draft draft = new Draft(this);
     draft.checkpointBytes = afterBytes;
@@ -101,7 +108,9 @@ public record ReplicaLimits(
     return draft.limits();
   }
 
-  /** These limits with another rhythm for retention and another life of silent producers. */
+  /**
+   * Returns a copy with a different {@link #retentionMillis()} and {@link #producerExpiryMillis()}.
+   */
   public ReplicaLimits withExpiry(long everyMillis, long silentProducerMillis) {
     Draft draft = new Draft(this);
     draft.retentionMillis = everyMillis;
@@ -109,7 +118,10 @@ public record ReplicaLimits(
     return draft.limits();
   }
 
-  /** These limits for what waits in one raft group. */
+  /**
+   * Returns a copy with a different {@link #pendingBytesMax()}, {@link #entryBytesMax()}, {@link
+   * #entriesInFlightMax()} and {@link #proposalMillisMax()}.
+   */
   public ReplicaLimits withProposals(
       long pendingBytes, int entryBytes, int entriesInFlight, long millis) {
     Draft draft = new Draft(this);
@@ -120,28 +132,31 @@ public record ReplicaLimits(
     return draft.limits();
   }
 
-  /** These limits with others of consumer groups. */
+  /** Returns a copy with different limits for consumer groups. */
   public ReplicaLimits withGroups(GroupLimits otherGroups) {
     Draft draft = new Draft(this);
     draft.groups = otherGroups;
     return draft.limits();
   }
 
-  /** These limits with another reserve of the disk. */
+  /** Returns a copy with a different {@link #diskReserveBytes()}. */
   public ReplicaLimits withDiskReserve(long bytes) {
     Draft draft = new Draft(this);
     draft.diskReserveBytes = bytes;
     return draft.limits();
   }
 
-  /** These limits with others of looking for damage. */
+  /** Returns a copy with different settings for corruption checks. */
   public ReplicaLimits withScrub(ScrubLimits otherScrub) {
     Draft draft = new Draft(this);
     draft.scrub = otherScrub;
     return draft.limits();
   }
 
-  /** These limits with another bound of the Raft log that is kept, and another rate of copies. */
+  /**
+   * Returns a copy with a different {@link #raftLogKeepMillis()}, {@link #raftLogKeepBytes()} and
+   * {@link #catchUpBytesPerSecond()}.
+   */
   public ReplicaLimits withCatchUp(long keepMillis, long keepBytes, long bytesPerSecond) {
     Draft draft = new Draft(this);
     draft.raftLogKeepMillis = keepMillis;
@@ -150,14 +165,14 @@ public record ReplicaLimits(
     return draft.limits();
   }
 
-  /** These limits with another size from which on batches are written once. */
+  /** Returns a copy with a different {@link #directAppendBytes()}. */
   public ReplicaLimits withDirectAppends(int fromBytes) {
     Draft draft = new Draft(this);
     draft.directAppendBytes = fromBytes;
     return draft.limits();
   }
 
-  /** Limits of which some are about to be changed. */
+  /** A mutable copy of the limits. */
   private static final class Draft {
     private long pendingBytesMax;
     private int entryBytesMax;

@@ -3,16 +3,20 @@ package dev.funes.replication;
 import dev.funes.log.OpenFiles;
 
 /**
- * How a node looks for what its disk has changed.
+ * The settings with which a node checks its segments for corruption.
  *
- * @param bytesPerSecond how fast segments are read for it, and written anew; from 1
- * @param intervalMillis from the end of one reading of everything to the begin of the next; 0:
- *     never by itself
- * @param readCheckMillis batches that were neither written nor checked for so long are checked
- *     before they are served; 0: always
+ * @param bytesPerSecond the rate at which the scrubber reads segments and rewrites corrupt ones; at
+ *     least 1
+ * @param intervalMillis the time from the end of one scrub of all segments to the start of the
+ *     next; 0 disables periodic scrubs
+ * @param readCheckMillis the checksum of a batch is verified on read if the batch was neither
+ *     written nor verified within this time; 0 verifies every read
  */
 public record ScrubLimits(long bytesPerSecond, long intervalMillis, long readCheckMillis) {
-  /** A TiB in nine hours, once a day. */
+  /**
+   * The settings of a node whose configuration file sets none: a daily scrub that reads 1 TiB in
+   * about nine hours.
+   */
   public static final ScrubLimits DEFAULTS =
       new ScrubLimits(32L << 20, 24L * 60 * 60_000, OpenFiles.CHECK_AGE_MILLIS_DEFAULT);
 

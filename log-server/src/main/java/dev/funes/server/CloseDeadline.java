@@ -24,7 +24,7 @@ final class CloseDeadline implements AutoCloseable {
   private void await(int secondsMax, FatalHandler fatal) {
     try {
       if (!met.await(secondsMax, SECONDS)) {
-        fatal.fatal("it did not close within " + secondsMax + " s", null);
+        fatal.fatal("shutdown did not complete within " + secondsMax + " s", null);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // nobody does

@@ -48,7 +48,10 @@ final class ConfigPaths {
     String mistake = mistake(text);
     if (Files.isDirectory(literal)) {
       if (inHome) {
-        LOG.warn("'{}' is {}, which exists, and not a path in the home directory", key, literal);
+        LOG.warn(
+            "'{}' resolves to the existing directory {}, so '~' is not expanded to the home directory",
+            key,
+            literal);
       }
       return literal;
     }

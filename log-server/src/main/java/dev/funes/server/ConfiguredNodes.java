@@ -36,7 +36,7 @@ final class ConfiguredNodes {
     List<ConfigSection> sections = top.sections("nodes");
     if (sections.size() > Placement.NODES_MAX) {
       throw top.problem(
-          "nodes", "has " + sections.size() + " nodes; at most " + Placement.NODES_MAX);
+          "nodes", "lists " + sections.size() + " nodes; the maximum is " + Placement.NODES_MAX);
     }
     String defaultBind = optionalHost(top, "bind");
     ConfiguredNodes configured = new ConfiguredNodes();
@@ -75,7 +75,8 @@ final class ConfiguredNodes {
 
     Integer sameId = ids.putIfAbsent(id, nodes.size());
     if (sameId != null) {
-      throw section.problem("id", "is " + id.value() + ", the id of nodes[" + sameId + "] too");
+      throw section.problem(
+          "id", "is " + id.value() + ", which nodes[" + sameId + "] already uses");
     }
     claim(internalAddresses, section, "port", new HostPort(host, port));
     claim(internalAddresses, section, "raft-port", new HostPort(host, raftPort));
@@ -98,7 +99,8 @@ final class ConfiguredNodes {
       Map<HostPort, Integer> taken, ConfigSection section, String key, HostPort address) {
     Integer other = taken.putIfAbsent(address, nodes.size());
     if (other != null) {
-      throw section.problem(key, "makes " + address + ", an address of nodes[" + other + "] too");
+      throw section.problem(
+          key, "results in " + address + ", which nodes[" + other + "] already uses");
     }
   }
 
@@ -122,7 +124,7 @@ final class ConfiguredNodes {
     String zone = section.optionalText("zone");
     if (zone != null && !zone.matches(NodeEndpoint.ZONE)) {
       throw section.problem(
-          "zone", "must be 1 to 249 of [a-zA-Z0-9._-], was " + section.shown("zone"));
+          "zone", "must be 1 to 249 characters from [a-zA-Z0-9._-], was " + section.shown("zone"));
     }
     return zone == null ? "" : zone;
   }

@@ -12,15 +12,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients outside the machine or container reach a {@link DevCluster}. The nodes always reach
- * each other on loopback.
+ * The addresses at which clients outside the machine or container reach a {@link DevCluster}. The
+ * nodes always reach each other on loopback.
  *
- * @param bindHost a further local address for the client ports, or {@code 0.0.0.0} for all; null:
- *     loopback only
- * @param advertisedHost the host given to clients; null: {@code bindHost} if that is a single
- *     address, else loopback
- * @param advertisedFirstPort the port given to clients for node 1; the other nodes have the next
- *     ones. 0: the ports that the nodes listen on
+ * @param bindHost an additional local address for the client ports, {@code 0.0.0.0} for all
+ *     addresses, or null for loopback only
+ * @param advertisedHost the host advertised to clients. If null, it is {@code bindHost} if that is
+ *     a single address, and loopback otherwise.
+ * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
+ *     ports. 0 advertises the ports that the nodes listen on.
  */
 public record DevAddresses(
     @Nullable String bindHost, @Nullable String advertisedHost, int advertisedFirstPort) {

@@ -22,11 +22,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole cluster in this process, on loopback: to try things out, and to test against. Its nodes
- * are real ones, each with its data directory and its ports. One thread at a time uses it.
+ * A cluster that runs in one process, for development and tests. Its nodes are real nodes, each
+ * with its own data directory and loopback ports. This class is not thread-safe.
  */
 public final class DevCluster implements AutoCloseable {
-  /** The most nodes that a cluster can have. */
+  /** The maximum number of nodes in a cluster. */
   public static final int NODES_MAX = Placement.NODES_MAX;
 
   private static final String CLUSTER_ID = "dev";
@@ -61,17 +61,20 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * Starts that many nodes. Clients reach them on the ports from {@code firstPort} on; the nodes
-   * reach each other on the ports ten further.
+   * Starts a cluster with the default limits. The client ports are consecutive from {@code
+   * firstPort}. The Raft port of each node is its client port plus 10.
    *
-   * @param data holds a directory for each node; what is in it is taken up again
-   * @throws StartException in one line, when something stands in the way
+   * @param data the parent of the nodes' data directories; existing data is reused
+   * @throws StartException if a node cannot start
    */
   public static DevCluster start(int nodes, Path data, int firstPort) {
     return start(nodes, data, firstPort, DevAddresses.LOOPBACK);
   }
 
-  /** As above, for clients outside this machine or container. */
+  /**
+   * Starts a cluster with the default limits that clients outside this machine or container can
+   * reach.
+   */
   public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
@@ -90,7 +93,7 @@ public final class DevCluster implements AutoCloseable {
         .started();
   }
 
-  /** As above, with everything to choose. */
+  /** Starts a cluster with the given nodes, limits and fatal error handler. */
   public static DevCluster start(
       Placement placement,
       Path data,
@@ -108,7 +111,8 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * As above.
+   * Starts a cluster with the given nodes, limits, fatal error handler, addresses and Raft
+   * settings.
    *
    * @param raft adjusts the default Raft settings of each node, such as its timeouts
    */
@@ -137,45 +141,46 @@ public final class DevCluster implements AutoCloseable {
     return placement;
   }
 
-  /** {@code host:port} of every node as clients reach it, running or not. */
+  /** Returns the advertised {@code host:port} of every initial node, running or not. */
   public List<String> addresses() {
     return placement.nodes().stream()
         .map(node -> addresses.clientAddress(node).toString())
         .toList();
   }
 
-  /** A running node; null when it does not run. */
+  /** Returns a node, or null if it is not running. */
   public @Nullable FunesNode node(int id) {
     return running.get(new NodeId(id));
   }
 
+  /** Returns the running nodes, ordered by id. */
   public List<FunesNode> nodes() {
     return List.copyOf(running.values());
   }
 
-  /** Starts a node that does not run. */
+  /** Starts a node that is not running. */
   public FunesNode start(int id) {
     NodeId node = new NodeId(id);
     if (running.containsKey(node)) {
-      throw new IllegalStateException("node " + id + " runs");
+      throw new IllegalStateException("node " + id + " is already running");
     }
     FunesNode started = FunesNode.start(config(node), fatal, StartupCheck.CONTACT_MILLIS, raft);
     running.put(node, started);
     return started;
   }
 
-  /** Starts a node that is to be added; it waits for that. */
+  /** Starts a new node, which waits until it is added to the cluster. */
   public FunesNode join(NodeEndpoint endpoint) {
     joined.put(endpoint.id(), endpoint);
     return start(endpoint.id().value());
   }
 
-  /** Closes a node in good order: others lead first what it leads. Its data stays. */
+  /** Stops a node after it has transferred leadership. The node keeps its data. */
   public void stop(int id) {
     take(id, FunesNode::close);
   }
 
-  /** Closes a node at once, and the others find out; its data stays. */
+  /** Stops a node without transferring leadership. The node keeps its data. */
   public void kill(int id) {
     take(id, FunesNode::closeAtOnce);
   }
@@ -188,9 +193,9 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until every raft group has a leader that the running nodes know.
+   * Waits until every Raft group has a ready leader among the running nodes.
    *
-   * @return false when that took longer than the timeout
+   * @return false if the timeout expired first
    */
   public boolean awaitLeaders(long timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -208,7 +213,7 @@ public final class DevCluster implements AutoCloseable {
   public void close() {
     CompletableFuture.allOf(
             running.values().stream()
-                // At once: with all of them gone, nobody is left to take a lead.
+                // No leadership transfer: every node is stopping.
                 .map(node -> CompletableFuture.runAsync(node::closeAtOnce, DevCluster::run))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
@@ -263,7 +268,7 @@ public final class DevCluster implements AutoCloseable {
     Placement known = newcomer == null ? placement : placement.with(newcomer);
     NodeEndpoint self = known.node(node);
     if (self == null) {
-      throw new IllegalStateException("expected node " + node + " in " + known);
+      throw new IllegalStateException("node " + node + " is not in " + known);
     }
     return new NodeConfig(
         node,
@@ -279,7 +284,7 @@ public final class DevCluster implements AutoCloseable {
         addresses.of(self, known.nodes()));
   }
 
-  /** A cluster that began with other nodes would be half of one and half of another. */
+  /** Rejects a directory that was created for a different set of nodes. */
   private void requireSameNodes(NodeId node) {
     Path directory = directory(node);
     try {
@@ -287,7 +292,7 @@ public final class DevCluster implements AutoCloseable {
       List<Integer> nodes = placement.nodes().stream().map(each -> each.id().value()).toList();
       if (found != null && !found.nodes().equals(nodes)) {
         throw new StartException(
-            "%s: this directory holds data of nodes %s, but there are to be %s"
+            "%s: this directory was created for nodes %s, but nodes %s were requested"
                 .formatted(directory.resolve(IdentityFile.NAME), found.nodes(), nodes));
       }
     } catch (IOException e) {

@@ -15,11 +15,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One running node: its data directory, its replica, its API. Any thread may close it. */
+/**
+ * A running node. It owns the data directory, the replica and the API server. Any thread may close
+ * it.
+ */
 public final class FunesNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FunesNode.class);
 
-  /** Long enough for a slow disk; a node that hangs must not hold up who stops it. */
+  /** The shutdown deadline. It allows for a slow disk, but not for a node that hangs. */
   private static final int CLOSE_SECONDS_MAX = 20;
 
   private final NodeConfig config;
@@ -44,22 +47,22 @@ public final class FunesNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node. Returns when it takes requests, which may be before its raft groups have
-   * leaders; then it answers that they have none.
+   * Starts a node and returns once it accepts requests. Its Raft groups may not have leaders yet;
+   * requests that need a leader fail until they do.
    *
-   * @param fatal is told when the node cannot go on; it must end the process or close the node, or,
-   *     when it is the closing that takes too long, just end the process
-   * @throws StartException in one line, when something stands in the way
+   * @param fatal called when the node cannot continue. The handler must end the process or close
+   *     the node. If it is called because {@link #close} timed out, it must end the process.
+   * @throws StartException if the node cannot start
    */
   public static FunesNode start(NodeConfig config, FatalHandler fatal) {
     return start(config, fatal, StartupCheck.CONTACT_MILLIS, UnaryOperator.identity());
   }
 
   /**
-   * As above.
+   * Starts a node with a custom contact timeout and custom Raft settings.
    *
-   * @param contactMillis how long a node whose directory is new looks for a cluster that knows it;
-   *     0 when the directories of all nodes are known to be new
+   * @param contactMillis how long a node with an empty data directory waits for other nodes to
+   *     report that they know it; 0 if the data directories of all nodes are known to be empty
    * @param raft adjusts the default Raft settings
    */
   static FunesNode start(
@@ -105,7 +108,7 @@ public final class FunesNode implements AutoCloseable {
               InstantSource.system());
       NodesNotice.listen(replica.metadata(), config.placement());
       LOG.info(
-          "node {} of cluster {} serves {}, data in {}",
+          "node {} of cluster {} started with client address {} and data directory {}",
           config.self(),
           config.placement().clusterId(),
           config.apiAddresses().clientAddress(endpoint),
@@ -120,11 +123,15 @@ public final class FunesNode implements AutoCloseable {
     }
   }
 
+  /** Returns the configuration that the node was started with. */
   public NodeConfig config() {
     return config;
   }
 
-  /** What lies below the API; for tests and tools that compare replicas. */
+  /**
+   * Returns the replication layer of the node. This method is internal: it exists for the tests and
+   * tools of Funes, and may change in any release.
+   */
   public Replica replica() {
     return replica;
   }
@@ -135,15 +142,16 @@ public final class FunesNode implements AutoCloseable {
   }
 
   /**
-   * Has others lead what it leads, so that they need not find out; then closes at once. When that
-   * takes more than 20 s, which only a fault can cause, {@link FatalHandler} is told.
+   * Shuts the node down gracefully: transfers leadership of its Raft groups to other nodes, so that
+   * they need not detect a failure, and then closes it. If this takes more than 20 seconds, the
+   * {@link FatalHandler} is called.
    */
   @Override
   public void close() {
     if (isFirstToClose()) {
       try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
         try {
-          replica.handOverLeads(); // While it can still tell its clients who leads.
+          replica.handOverLeads(); // First, while the API can still redirect clients.
         } finally {
           closeParts();
         }
@@ -151,7 +159,10 @@ public final class FunesNode implements AutoCloseable {
     }
   }
 
-  /** Answers what is under way, leaves the raft groups, and lets go of the data directory. */
+  /**
+   * Closes the node without transferring leadership: responds to the requests in flight, stops its
+   * Raft groups and unlocks the data directory.
+   */
   void closeAtOnce() {
     if (isFirstToClose()) {
       try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
@@ -172,7 +183,7 @@ public final class FunesNode implements AutoCloseable {
     } finally {
       release(directory, replica);
       closed.countDown();
-      LOG.info("node {} is closed", config.self());
+      LOG.info("node {} has shut down", config.self());
     }
   }
 
@@ -182,7 +193,7 @@ public final class FunesNode implements AutoCloseable {
         replica.close();
       }
     } catch (IOException e) {
-      LOG.warn("the lock of the data directory was not released", e);
+      LOG.warn("failed to release the lock on the data directory", e);
     }
   }
 }

@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code node.json} and its copy. Nobody else could tell a node whose data it has, so one
- * of the two may be lost or damaged. Each has a checksum of its content: CRC-32C of the JSON
- * without it, in the order of the file and without white space.
+ * The file {@code node.json} and its copy. No other node can tell a node whose data it holds, so
+ * the copy covers the loss or corruption of either file. Each has a checksum: the CRC-32C of the
+ * JSON without the checksum field, in file order and without white space.
  *
- * @param path which of the two was read
- * @param json what it says, without the checksum
+ * @param path the file that was read
+ * @param json its content, without the checksum
  */
 record IdentityFile(Path path, int format, JsonNode json) {
   static final String NAME = "node.json";
@@ -51,7 +51,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
     Path file = directory.resolve(NAME);
     Path copy = directory.resolve(COPY_NAME);
     if (!Files.exists(file)) {
-      LOG.warn("{} is missing; what it said is taken from {}", file, copy);
+      LOG.warn("{} is missing; restoring it from {}", file, copy);
       return require(copy);
     }
     try {
@@ -62,23 +62,23 @@ record IdentityFile(Path path, int format, JsonNode json) {
       if (!Files.exists(copy)) {
         throw corrupt(file, e);
       }
-      LOG.warn("{} is damaged ({}); what it said is taken from {}", file, e.getMessage(), copy);
+      LOG.warn("{} is corrupt ({}); restoring it from {}", file, e.getMessage(), copy);
       return require(copy);
     }
   }
 
-  /** It is made again in any case; people should hear of it. */
+  /** Logs a missing or corrupt copy. The caller rewrites the copy in any case. */
   private static void checkCopy(Path copy, int format) throws IOException {
     if (!Files.exists(copy)) {
       if (format >= FORMAT_WITH_CHECKSUM) {
-        LOG.warn("{} is missing; it is made again", copy);
+        LOG.warn("{} is missing; recreating it", copy);
       }
       return;
     }
     try {
       var _ = read(copy);
     } catch (CorruptFileException e) {
-      LOG.warn("{} is damaged ({}); it is made again", copy, e.getMessage());
+      LOG.warn("{} is corrupt ({}); recreating it", copy, e.getMessage());
     }
   }
 
@@ -93,20 +93,20 @@ record IdentityFile(Path path, int format, JsonNode json) {
   private static IdentityFile read(Path file) throws IOException, CorruptFileException {
     try {
       if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode json)) {
-        throw new CorruptFileException("no object");
+        throw new CorruptFileException("not a JSON object");
       }
       JsonNode checksum = json.remove(CHECKSUM);
       if (checksum != null && !checksum.asText().equals(checksum(json))) {
-        throw new CorruptFileException("its checksum is not that of its content");
+        throw new CorruptFileException("checksum mismatch");
       }
       int format = json.required("format").intValue();
       if (format < NodeIdentity.FORMAT_MIN || format > NodeIdentity.FORMAT) {
         throw new StartException(
-            "%s: has format version %d, and this version of Funes reads %d to %d"
+            "%s: has format version %d, but this version of Funes supports only %d to %d"
                 .formatted(file, format, NodeIdentity.FORMAT_MIN, NodeIdentity.FORMAT));
       }
       if (checksum == null && format >= FORMAT_WITH_CHECKSUM) {
-        throw new CorruptFileException("no checksum");
+        throw new CorruptFileException("missing checksum");
       }
       return new IdentityFile(file, format, json);
     } catch (JsonProcessingException | IllegalArgumentException e) {
@@ -115,7 +115,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
   }
 
   static StartException corrupt(Path file, Exception cause) {
-    return new StartException(file + ": is damaged; it must be the JSON that a node wrote", cause);
+    return new StartException(file + ": is corrupt; it is not a valid node identity file", cause);
   }
 
   /** The copy first: when there are two, the file is never the newer one of them. */
@@ -165,7 +165,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
     }
 
     CorruptFileException(Exception cause) {
-      super("not the JSON that a node wrote", cause);
+      super("invalid JSON or missing field", cause);
     }
   }
 }

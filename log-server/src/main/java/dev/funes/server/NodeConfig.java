@@ -12,21 +12,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What one node of a cluster is to be: the configuration file, read for one node id.
+ * The configuration of one node: the configuration file as read for one node id.
  *
- * <p>The file is the same on every node. Required are {@code cluster}, {@code data} (where {@code
- * {id}} stands for the node's id) and {@code nodes}; everything else has a default.
+ * <p>The file is the same on every node. It must set {@code cluster}, {@code data} (in which {@code
+ * {id}} is replaced by the node id) and {@code nodes}. Every other key has a default.
  *
- * @param self the node to run; one of the placement's
- * @param placement the cluster
- * @param data the node's own directory
- * @param raftData the directory of its Raft logs, votes and voters
- * @param join whether it comes to a cluster that is there already, when its directory is new
- * @param raftGroupsGiven whether the number of raft groups is written there, and not the default of
- *     a new cluster
- * @param entriesPort where leaders connect to send entries; 0: any that is free
+ * @param self the id of the node; one of the nodes in {@code placement}
+ * @param placement the cluster as the file describes it
+ * @param data the data directory
+ * @param raftData the directory for Raft logs, votes and voter lists
+ * @param limits the limits for client requests
+ * @param replicaLimits the replication and storage limits
+ * @param join whether the node joins an existing cluster if its data directory is empty
+ * @param raftGroupsGiven whether the file sets the number of Raft groups explicitly
+ * @param entriesPort the port on which the node receives Raft entries; 0 selects a free port
  * @param raftBindHost the local address of the Raft port and the entries port
- * @param apiAddresses the local addresses of the client port, and the addresses given to clients
+ * @param apiAddresses the local addresses of the client port, and the addresses advertised to
+ *     clients
  */
 public record NodeConfig(
     NodeId self,
@@ -41,19 +43,19 @@ public record NodeConfig(
     String raftBindHost,
     ApiAddresses apiAddresses) {
 
-  /** Name of the directory of the Raft logs in the data directory, unless it is elsewhere. */
+  /** The default directory for Raft logs, relative to the data directory. */
   static final String RAFT_DATA_DEFAULT = "raft";
 
   private static final int RAFT_GROUPS_MAX = 1_000;
   private static final long MIB = 1L << 20;
 
-  /** A batch goes into one entry of the Raft log, whole, with a little around it. */
+  /** A batch and its framing must fit into one Raft entry. */
   private static final int BATCH_BYTES_MAX = 4 << 20;
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
   private static final long YEARS_MILLIS = 100 * 365 * DAY_MILLIS;
 
-  /** A node that binds and advertises its own host. */
+  /** Creates the configuration of a node that binds to and advertises its own host. */
   public NodeConfig(
       NodeId self,
       Placement placement,
@@ -78,21 +80,26 @@ public record NodeConfig(
         ApiAddresses.of(endpoint(self, placement)));
   }
 
-  /** Reads the file; throws {@link StartException} with one line at the first mistake. */
+  /**
+   * Reads the configuration of one node.
+   *
+   * @throws StartException if the file cannot be read, is invalid or does not list the node
+   */
   public static NodeConfig load(Path file, int nodeId) {
     return load(file, nodeId, false);
   }
 
   /**
-   * As above.
+   * Reads the configuration of one node.
    *
-   * @param join as if the file said {@code join: true}
+   * @param join true overrides the file as if it set {@code join: true}
+   * @throws StartException if the file cannot be read, is invalid or does not list the node
    */
   public static NodeConfig load(Path file, int nodeId, boolean join) {
     return read(file, ConfigFile.read(file), nodeId, join);
   }
 
-  /** The configuration of every node of the file, in the file's order. */
+  /** Reads the configuration of every node, in the order of the file. */
   public static List<NodeConfig> loadAll(Path file, boolean join) {
     ConfigSection top = ConfigFile.read(file);
     return ConfiguredNodes.read(top).endpoints().stream()
@@ -104,7 +111,8 @@ public record NodeConfig(
     String cluster = top.text("cluster");
     if (!cluster.matches("[a-zA-Z0-9._-]{1,100}")) {
       throw top.problem(
-          "cluster", "must be 1 to 100 of [a-zA-Z0-9._-], was " + top.shown("cluster"));
+          "cluster",
+          "must be 1 to 100 characters from [a-zA-Z0-9._-], was " + top.shown("cluster"));
     }
     ConfigPaths paths = ConfigPaths.ofThisProcess();
     Path data = paths.directory(top, "data", nodeId);
@@ -113,7 +121,7 @@ public record NodeConfig(
             ? paths.directory(top, "raft-data", nodeId)
             : data.resolve(RAFT_DATA_DEFAULT);
     if (data.normalize().startsWith(raftData.normalize())) {
-      throw top.problem("raft-data", "must not be the data directory, nor hold it");
+      throw top.problem("raft-data", "must not be the data directory or a parent of it");
     }
     ConfiguredNodes configured = ConfiguredNodes.read(top);
     List<NodeEndpoint> nodes = configured.endpoints();
@@ -121,8 +129,7 @@ public record NodeConfig(
         top.integer("replication-factor", 1, Placement.NODES_MAX, Math.min(3, nodes.size()));
     boolean joins = top.flag("join", false) || join;
     if (joins && nodes.size() == 1) {
-      throw top.problem(
-          "nodes", "must name at least one node of the cluster beside the one that joins it");
+      throw top.problem("nodes", "must list at least one existing node besides the joining node");
     }
     if (joins) {
       replicationFactor = Math.min(replicationFactor, nodes.size()); // the cluster has its own
@@ -130,7 +137,7 @@ public record NodeConfig(
     if (replicationFactor > nodes.size()) {
       throw top.problem(
           "replication-factor",
-          "is " + replicationFactor + ", more than the " + nodes.size() + " nodes");
+          "is " + replicationFactor + ", but 'nodes' lists only " + nodes.size());
     }
     int raftGroups =
         top.integer(
@@ -161,7 +168,7 @@ public record NodeConfig(
         new ApiAddresses(List.of(self.bindHost()), configured.advertised()));
   }
 
-  /** Where the other nodes reach this node. */
+  /** Returns the addresses at which the other nodes reach this node. */
   public NodeEndpoint endpoint() {
     return endpoint(self, placement);
   }
@@ -169,7 +176,7 @@ public record NodeConfig(
   private static NodeEndpoint endpoint(NodeId self, Placement placement) {
     NodeEndpoint endpoint = placement.node(self);
     if (endpoint == null) {
-      throw new IllegalStateException("expected node " + self + " in " + placement);
+      throw new IllegalStateException("node " + self + " is not in " + placement);
     }
     return endpoint;
   }

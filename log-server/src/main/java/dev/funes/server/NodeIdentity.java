@@ -135,11 +135,11 @@ record NodeIdentity(
     if (!found.equals(configured)) {
       throw new StartException(
           file
-              + ": this directory holds data of "
+              + ": this directory was created for "
               + what
               + " "
               + found
-              + ", but the configuration says "
+              + ", but the configuration specifies "
               + configured);
     }
   }

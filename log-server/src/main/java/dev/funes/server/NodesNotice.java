@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says once after the start when the cluster has other nodes than the configuration names. That is
- * no mistake, but somebody who looks for a node in the file may want to know.
+ * Logs once after startup if the nodes of the cluster differ from those in the configuration file.
+ * This is not an error, because the cluster manages its own membership.
  */
 final class NodesNotice implements Consumer<ClusterView> {
   private static final Logger LOG = LoggerFactory.getLogger(NodesNotice.class);
@@ -39,7 +39,9 @@ final class NodesNotice implements Consumer<ClusterView> {
     List<String> named = addresses(configured);
     if (!has.equals(named)) {
       LOG.info(
-          "the configuration names nodes {}, and the cluster has {}, which counts", named, has);
+          "the configuration lists nodes {}, but the cluster has nodes {}; using the nodes of the cluster",
+          named,
+          has);
     }
   }
 

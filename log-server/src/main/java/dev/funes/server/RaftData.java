@@ -34,18 +34,18 @@ final class RaftData {
     Path usual = config.data().resolve(NodeConfig.RAFT_DATA_DEFAULT);
     if (!usual.equals(directory) && hasLogs(usual)) {
       throw new StartException(
-          "%s: has Raft logs, but 'raft-data' is %s; move them there, all of the directory"
+          "%s: contains Raft logs, but 'raft-data' is %s; move the entire directory to that path"
               .formatted(usual, directory));
     }
     NodeIdentity owner = NodeIdentity.read(directory, config);
     if (owner != null && !owner.dataId().equals(identity.dataId())) {
       throw new StartException(
-          "%s: has the Raft logs of another data directory than %s"
+          "%s: contains Raft logs that do not belong to the data directory %s"
               .formatted(directory, config.data()));
     }
     if (owner == null && identity.started() && !hasLogs(directory)) {
       throw new StartException(
-          "%s: has no Raft logs, but node %s ran before; is 'raft-data' right, and its disk there? If they are lost, use 'funes cluster replace-node %s ...'"
+          "%s: contains no Raft logs, but node %s has run before; check 'raft-data' and that its disk is mounted, or, if the logs are lost, use 'funes cluster replace-node %s ...'"
               .formatted(directory, config.self(), config.self()));
     }
   }

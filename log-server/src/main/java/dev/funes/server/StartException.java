@@ -3,8 +3,8 @@ package dev.funes.server;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a node did not start. The message is one line for the person who started it: it names the
- * file, the key, the directory or the port at fault, and what would be right.
+ * Thrown when a node cannot start. The message is one line for the operator. It names the file,
+ * key, directory or port at fault and, where possible, the remedy.
  */
 public final class StartException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -17,17 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a node may start with the directory that it has, and as what. An empty directory is the
- * dangerous one: it may be the begin of a cluster, or all that is left of a node whose
- * acknowledgements others count on. So the other nodes are asked.
+ * Decides whether a node may start with its data directory. An empty directory is ambiguous: the
+ * node may be new, or it may have lost data that it acknowledged. The check therefore asks the
+ * other nodes whether they know the node.
  */
 final class StartupCheck {
   private static final Logger LOG = LoggerFactory.getLogger(StartupCheck.class);
 
-  /** How long a node with a new directory looks for a cluster that knows it. */
+  /** How long a node with an empty directory waits for other nodes to respond. */
   static final int CONTACT_MILLIS = 3_000;
 
-  /** How long a node that joins looks for the cluster; longer, as it needs an answer. */
+  /**
+   * How long a joining node waits. It is longer because the node cannot start without a response.
+   */
   static final int JOIN_CONTACT_MILLIS = 10_000;
 
   private static final String REJECTED_FILE = "refused";
@@ -35,8 +37,8 @@ final class StartupCheck {
   private StartupCheck() {}
 
   /**
-   * The cluster knows the node with another directory: this one does not vote again, not even while
-   * nobody is there to say so.
+   * Records that the cluster knows the node with a different data directory. The marker prevents
+   * later starts, so the node cannot vote again even while no other node is reachable.
    */
   static void markRejected(Path data, String why) {
     Path mark = data.resolve(REJECTED_FILE);
@@ -45,7 +47,7 @@ final class StartupCheck {
       file.write(ByteBuffer.wrap((why + "\n").getBytes(StandardCharsets.UTF_8)));
       file.force(true);
     } catch (IOException e) {
-      LOG.error("{} could not be written", mark, e);
+      LOG.error("failed to write {}", mark, e);
     }
   }
 
@@ -57,21 +59,21 @@ final class StartupCheck {
   }
 
   /**
-   * The identity of the directory; a new one is stored.
+   * Returns the identity of the data directory, and stores a new one if the directory is empty.
    *
-   * @param contactMillis see {@link #CONTACT_MILLIS}; 0 when the whole cluster is known to be new
+   * @param contactMillis see {@link #CONTACT_MILLIS}; 0 if the whole cluster is known to be new
    */
   static NodeIdentity identity(NodeConfig config, int contactMillis) throws IOException {
     requireNotRejected(config.data());
     NodeIdentity found = NodeIdentity.read(config.data(), config);
     if (found != null) {
-      found.write(config.data()); // in the format of now
+      found.write(config.data()); // upgrades the format and restores a missing copy
       RaftData.requireOwn(config, found);
       return found;
     }
     if (RaftData.hasLogs(config.raftData())) {
       throw new StartException(
-          "%s: has Raft logs but no %s in %s says whose they are"
+          "%s: contains Raft logs, but %s is missing from the data directory %s; check 'data' and 'raft-data'"
               .formatted(config.raftData(), IdentityFile.NAME, config.data()));
     }
     int raftGroups = config.join() ? checkJoin(config) : checkBootstrap(config, contactMillis);
@@ -81,7 +83,8 @@ final class StartupCheck {
   }
 
   /**
-   * The placement that the node begins with, until the metadata raft group tells it another one.
+   * Returns the placement that the node uses until it learns the current one from the metadata Raft
+   * group.
    */
   static Placement placement(NodeConfig config, NodeIdentity identity) {
     Placement configured = config.placement();
@@ -116,41 +119,43 @@ final class StartupCheck {
         if (config.raftGroupsGiven()
             && known.dataRaftGroupCount() != config.placement().dataRaftGroupCount()) {
           throw new StartException(
-              "the cluster has %d data raft groups, but the configuration says 'raft-groups' %d"
+              "the cluster has %d data raft groups, but 'raft-groups' is %d in the configuration"
                   .formatted(known.dataRaftGroupCount(), config.placement().dataRaftGroupCount()));
         }
         return known.dataRaftGroupCount();
       }
     }
     throw new StartException(
-        "node %s cannot join: no node of the cluster answered at %s"
+        "node %s cannot join: no node of an existing cluster responded at %s"
             .formatted(
                 config.self(),
                 String.join(", ", others.stream().map(NodeEndpoint::clientAddress).toList())));
   }
 
-  /** Nobody must know the node, or only its id and not yet a directory. */
+  /**
+   * Rejects the start unless the node is new to the cluster or has not registered a directory yet.
+   */
   private static void requireUnknown(NodeConfig config, Known known) {
     int self = config.self().value();
     String cluster = config.placement().clusterId();
     if (!known.clusterId().equals(cluster)) {
       throw new StartException(
-          "node %d says that it is one of cluster %s, but the configuration says 'cluster' %s"
+          "node %d belongs to cluster %s, but 'cluster' is %s in the configuration"
               .formatted(known.answeredBy(), known.clusterId(), cluster));
     }
     if (known.retired().contains(self)) {
       throw new StartException(
-          "node %d was removed from the cluster; ids are not used again, take another one"
+          "node %d was removed from the cluster; node ids cannot be reused, so choose a new id"
               .formatted(self));
     }
     if (!known.dataIds().getOrDefault(self, "").isEmpty()) {
       throw new StartException(
-          "node %d had data before, and %s is empty; use 'funes cluster replace-node %d ...' to replace it under a new id"
+          "node %d had data before, but its data directory %s is empty; use 'funes cluster replace-node %d ...' to replace it under a new id"
               .formatted(self, config.data(), self));
     }
     if (!config.join() && known.founded() && !known.dataIds().containsKey(self)) {
       throw new StartException(
-          "the cluster has nodes %s and no node %d; start it with --join, and add it with 'funes cluster add-node'"
+          "the cluster has nodes %s but no node %d; start it with --join, then add it with 'funes cluster add-node'"
               .formatted(new TreeSet<>(known.dataIds().keySet()), self));
     }
   }
@@ -164,11 +169,11 @@ final class StartupCheck {
   private static List<Known> ask(List<NodeEndpoint> nodes, int millisMax) {
     try {
       List<Known> responses = FirstContact.ask(nodes, millisMax);
-      LOG.debug("the others know: {}", responses);
+      LOG.debug("responses from the other nodes: {}", responses);
       return responses;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartException("the start was interrupted", e);
+      throw new StartException("startup was interrupted", e);
     }
   }
 

@@ -1,10 +1,11 @@
 /**
- * One node of a cluster: its configuration, its data directory and its wiring.
+ * Configures and starts a node.
  *
- * <p>{@link dev.funes.server.NodeConfig} reads the one file that is the same on every node; {@link
- * dev.funes.server.FunesNode} starts what it describes; {@link dev.funes.server.DevCluster} starts
- * several nodes in one process. Whatever stands in the way of a start is one line of a {@link
- * dev.funes.server.StartException}. gRPC stays in {@code dev.funes.server.grpc}.
+ * <p>{@link dev.funes.server.NodeConfig} reads the configuration file, which is the same on every
+ * node. {@link dev.funes.server.FunesNode} locks and validates the data directory, and then starts
+ * the replica and the API server. {@link dev.funes.server.DevCluster} runs several nodes in one
+ * process. A node that cannot start throws a {@link dev.funes.server.StartException} with a
+ * one-line message. This package does not use gRPC directly; {@code dev.funes.server.grpc} does.
  */
 @NullMarked
 package dev.funes.server;

@@ -13,7 +13,7 @@ class CloseDeadlineTest {
   void tellsWhatWasNotClosedInTime() throws InterruptedException {
     CloseDeadline deadline = CloseDeadline.begin(0, (message, _) -> told.add(message));
 
-    assertThat(told.poll(30, SECONDS)).isEqualTo("it did not close within 0 s");
+    assertThat(told.poll(30, SECONDS)).isEqualTo("shutdown did not complete within 0 s");
     deadline.close();
   }
 

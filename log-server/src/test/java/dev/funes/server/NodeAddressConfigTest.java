@@ -51,7 +51,7 @@ class NodeAddressConfigTest {
         "host: b, bind: 'all of them' | 'nodes[1].bind' must be a host name or an IP address",
         "host: b, advertised-host: 0.0.0.0 | to listen on all addresses, set 'bind'",
         "host: b, advertised-host: '::' | to listen on all addresses, set 'bind'",
-        "host: b, advertised-host: a | 'nodes[1].advertised-host' makes a:7070, an address of nodes[0]",
+        "host: b, advertised-host: a | 'nodes[1].advertised-host' results in a:7070, which nodes[0] already uses",
         "host: b, advertised-port: 0 | 'nodes[1].advertised-port' must be from 1 to 65535",
       })
   void rejectsAddressesThatCannotWork(String second, String message) {

@@ -137,10 +137,9 @@ class NodeConfigTest {
       quoteCharacter = '`',
       value = {
         "cluster: demo | cluter: demo | cluster.yaml:1: unknown key 'cluter'; did you mean 'cluster'?",
-        "cluster: demo | cluster: de/mo | 'cluster' must be 1 to 100 of [a-zA-Z0-9._-]",
+        "cluster: demo | cluster: de/mo | 'cluster' must be 1 to 100 characters from [a-zA-Z0-9._-]",
         "cluster: demo | cluster: [1] | 'cluster' must be text, was a list",
-        "replication-factor: 3 | replication-factor: 4 | 'replication-factor' is 4, more than the 3"
-            + " nodes",
+        "replication-factor: 3 | replication-factor: 4 | 'replication-factor' is 4, but 'nodes' lists only 3",
         "replication-factor: 3 | replication-factor: 0 | 'replication-factor' must be from 1 to",
         "replication-factor: 3 | replication-factor: three | 'replication-factor' must be a whole"
             + " number from 1 to",
@@ -156,21 +155,21 @@ class NodeConfigTest {
             + " from 1000 to",
         "replication-factor: 3 | join: maybe | 'join' must be true or false, was",
         "data: | dato: | unknown key 'dato'; did you mean 'data'?",
-        "id: 2 | id: 1 | 'nodes[1].id' is 1, the id of nodes[0] too",
+        "id: 2 | id: 1 | 'nodes[1].id' is 1, which nodes[0] already uses",
         "id: 2 | id: 0 | 'nodes[1].id' must be from 1 to 1000000, was 0",
         "id: 2, | | missing 'nodes[1].id'",
-        "port: 7071 | port: 7070 | 'nodes[1].port' makes 127.0.0.1:7070, an address of nodes[0]"
-            + " too",
-        "raft-port: 7081 | raft-port: 7070 | 'nodes[1].raft-port' makes 127.0.0.1:7070, an address"
-            + " of nodes[0] too",
+        "port: 7071 | port: 7070 | 'nodes[1].port' results in 127.0.0.1:7070, which nodes[0]"
+            + " already uses",
+        "raft-port: 7081 | raft-port: 7070 | 'nodes[1].raft-port' results in 127.0.0.1:7070,"
+            + " which nodes[0] already uses",
         "raft-port: 7081 | raft-port: 70000 | 'nodes[1].raft-port' must be from 1 to 65535, was"
             + " 70000",
-        "raft-port: 7081 | raft-port: 7081, entries-port: 7070 | 'nodes[1].entries-port' makes",
+        "raft-port: 7081 | raft-port: 7081, entries-port: 7070 | 'nodes[1].entries-port' results in",
         "raft-port: 7081 | raft-port: 7081, entries-port: -1 | 'nodes[1].entries-port' must be from 0",
         "raft-port: 7081 | raft_port: 7081 | cluster.yaml:6: unknown key 'nodes[1].raft_port'; did you mean 'raft-port'?",
         "raft-port: 7081 | raft-port: 7081, rack: a | unknown key 'nodes[1].rack'; allowed here:"
             + " id, host, port, raft-port",
-        "raft-port: 7081 | raft-port: 7081, zone: a/b | 'nodes[1].zone' must be 1 to 249 of",
+        "raft-port: 7081 | raft-port: 7081, zone: a/b | 'nodes[1].zone' must be 1 to 249 characters from",
         "host: 127.0.0.1, port: 7071 | host: 'a b', port: 7071 | 'nodes[1].host' must be a host",
         "cluster: demo | { | cluster.yaml:",
       })

@@ -54,9 +54,9 @@ class NodeIdentityTest {
     StartupCheck.identity(config("demo", 1, 3, 6, true), 0);
     String before = Files.readString(data.resolve("node.json"));
 
-    assertRefused(config("other", 1, 3, 6, true), "holds data of cluster demo,");
-    assertRefused(config("demo", 2, 3, 6, true), "holds data of node 1,");
-    assertRefused(config("demo", 1, 3, 5, true), "holds data of raft-groups 6,");
+    assertRefused(config("other", 1, 3, 6, true), "was created for cluster demo,");
+    assertRefused(config("demo", 2, 3, 6, true), "was created for node 1,");
+    assertRefused(config("demo", 1, 3, 5, true), "was created for raft-groups 6,");
     assertThat(data.resolve("node.json")).hasContent(before);
   }
 
@@ -86,7 +86,7 @@ class NodeIdentityTest {
   void theFormatBeforeStillNeedsTheNodesThatItsClusterBeganWith() throws IOException {
     Files.writeString(data.resolve("node.json"), FORMAT_1);
 
-    assertRefused(config("demo", 1, 4, 6, false), "holds data of nodes [1, 2, 3],");
+    assertRefused(config("demo", 1, 4, 6, false), "was created for nodes [1, 2, 3],");
     assertThat(data.resolve("node.json")).hasContent(FORMAT_1);
   }
 
@@ -96,7 +96,7 @@ class NodeIdentityTest {
 
     assertRefused(
         config("demo", 1, 3, 6, false),
-        "has format version 4, and this version of Funes reads 1 to 3");
+        "has format version 4, but this version of Funes supports only 1 to 3");
   }
 
   @Test
@@ -113,7 +113,7 @@ class NodeIdentityTest {
             FORMAT_1.replace("1,", "2,"))) {
       Files.writeString(data.resolve("node.json"), damaged);
 
-      assertRefused(config("demo", 1, 3, 6, false), "node.json: is damaged");
+      assertRefused(config("demo", 1, 3, 6, false), "node.json: is corrupt");
     }
   }
 
@@ -144,7 +144,7 @@ class NodeIdentityTest {
     for (Path file : both) {
       Files.writeString(file, content.replace("true", "false"));
     }
-    assertRefused(config, "node.json.copy: is damaged");
+    assertRefused(config, "node.json.copy: is corrupt");
   }
 
   /** Each start would vote again until somebody says that it must not. */
@@ -161,7 +161,7 @@ class NodeIdentityTest {
   void refusesRaftLogsThatNobodyClaims() throws IOException {
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
 
-    assertRefused(config("demo", 1, 3, 6, false), "has Raft logs but no node.json");
+    assertRefused(config("demo", 1, 3, 6, false), "contains Raft logs, but node.json is missing");
   }
 
   /** A node without them has forgotten how it voted. */
@@ -176,16 +176,17 @@ class NodeIdentityTest {
 
     raftData = other.resolve("1");
     NodeConfig apart = config("demo", 1, 3, 6, false);
-    assertRefused(apart, logs + ": has Raft logs, but 'raft-data' is " + raftData);
+    assertRefused(apart, logs + ": contains Raft logs, but 'raft-data' is " + raftData);
     assertThat(raftData).doesNotExist(); // or what is moved there would go into it
     Files.move(logs, raftData);
     assertThat(StartupCheck.identity(apart, 0)).isEqualTo(identity);
-    assertRefused(usual, logs + ": has no Raft logs, but node 1 ran before");
+    assertRefused(usual, logs + ": contains no Raft logs, but node 1 has run before");
     Files.createDirectories(other.resolve("2"));
     Files.move(raftData, other.resolve("2/raft")); // one directory too deep
     raftData = other.resolve("2");
     assertRefused(
-        config("demo", 1, 3, 6, false), raftData + ": has no Raft logs, but node 1 ran before");
+        config("demo", 1, 3, 6, false),
+        raftData + ": contains no Raft logs, but node 1 has run before");
   }
 
   @Test
@@ -194,11 +195,12 @@ class NodeIdentityTest {
     NodeConfig config = config("demo", 1, 3, 6, false);
     NodeIdentity.create(config("demo", 2, 3, 6, false), 6).write(other);
 
-    assertRefused(config, "has Raft logs but no node.json");
+    assertRefused(config, "contains Raft logs, but node.json is missing");
     NodeIdentity.create(config, 6).write(data);
-    assertRefused(config, "holds data of node 2, but the configuration says 1");
+    assertRefused(config, "was created for node 2, but the configuration specifies 1");
     NodeIdentity.create(config, 6).write(other);
-    assertRefused(config, other + ": has the Raft logs of another data directory than " + data);
+    assertRefused(
+        config, other + ": contains Raft logs that do not belong to the data directory " + data);
   }
 
   private void assertRefused(NodeConfig config, String message) {

@@ -51,15 +51,15 @@ class StartupCheckTest {
     awaitRegistered();
 
     assertRefused(
-        "cluster has nodes [1, 2, 3] and no node 4; start it with --join", "test", false, false);
+        "cluster has nodes [1, 2, 3] but no node 4; start it with --join", "test", false, false);
   }
 
   @Test
   void aNodeOfAnotherClusterIsRefused() {
     awaitRegistered();
 
-    assertRefused("says that it is one of cluster test", "other", true, false);
-    assertRefused("says that it is one of cluster test", "other", false, false);
+    assertRefused("belongs to cluster test", "other", true, false);
+    assertRefused("belongs to cluster test", "other", false, false);
   }
 
   @Test

@@ -1,20 +1,23 @@
 package dev.funes.server.grpc;
 
 /**
- * What the API takes at most. Each is checked before anything is written, and the error names it.
+ * The limits that a node applies to client requests. Each component corresponds to a key under
+ * {@code limits} in the configuration file. A request that exceeds a size limit is rejected before
+ * anything is written, with an error that names the limit.
  *
- * @param recordBytesMax bytes of one record: key, value, headers
- * @param batchBytesMax bytes of one record batch, as sent
- * @param connectionBytesMax bytes of produce requests in flight on one connection; past it the node
- *     stops reading from the connection
- * @param connectionStreamsMax calls open at once on one connection
- * @param connectionsMax client connections that are served at once; calls on more are refused with
- *     a retry delay
- * @param inFlightBytesMax bytes of produce requests of all connections that are in flight; past it
- *     the node reads on only as others are answered. Small ones may pass it by a quarter. The same
- *     again for what other nodes pass on
- * @param fetchBytesMax bytes of fetch responses that wait for slow consumers; past it every stream
- *     gets small pieces only
+ * @param recordBytesMax the maximum size of a record (key, value and headers); at least 1,024
+ * @param batchBytesMax the maximum size of a record batch as sent; at least {@code recordBytesMax}
+ * @param connectionBytesMax the maximum bytes of produce requests in flight on one connection; at
+ *     least {@code batchBytesMax}. At the limit, the node stops reading from the connection.
+ * @param connectionStreamsMax the maximum number of concurrent calls on one connection
+ * @param connectionsMax the maximum number of client connections. Calls on further connections are
+ *     rejected with a retry delay.
+ * @param inFlightBytesMax the maximum bytes of produce requests in flight on all connections; at
+ *     least {@code batchBytesMax}. At the limit, the node reads new requests only as others
+ *     complete. Small requests may exceed the limit by 25%. Requests that other nodes forward have
+ *     a separate budget of the same size.
+ * @param fetchBytesMax the maximum bytes of fetch responses buffered for slow consumers. Above the
+ *     limit, every stream receives only small chunks.
  */
 public record ApiLimits(
     int recordBytesMax,
@@ -25,25 +28,29 @@ public record ApiLimits(
     long inFlightBytesMax,
     long fetchBytesMax) {
 
-  /** What a node uses when its configuration says nothing. */
+  /** The limits of a node whose configuration file sets none. */
   public static final ApiLimits DEFAULTS =
       new ApiLimits(1 << 20, 4 << 20, 8 << 20, 100, 2_000, 16L << 20, 64L << 20);
 
-  /** What a request may carry besides its batch: names, ids, framing. */
+  /** Allowance for the rest of a request besides its batch: names, ids and framing. */
   private static final int MESSAGE_SLACK_BYTES = 64 << 10;
 
-  /** Throws IllegalArgumentException when a limit cannot be held. */
+  /**
+   * Validates the limits.
+   *
+   * @throws IllegalArgumentException if a limit is below its minimum
+   */
   public ApiLimits {
-    require(recordBytesMax >= 1_024, "recordBytesMax", recordBytesMax);
-    require(batchBytesMax >= recordBytesMax, "batchBytesMax", batchBytesMax);
-    require(connectionBytesMax >= batchBytesMax, "connectionBytesMax", connectionBytesMax);
-    require(connectionStreamsMax >= 1, "connectionStreamsMax", connectionStreamsMax);
-    require(connectionsMax >= 1, "connectionsMax", connectionsMax);
-    require(inFlightBytesMax >= batchBytesMax, "inFlightBytesMax", inFlightBytesMax);
-    require(fetchBytesMax >= 1, "fetchBytesMax", fetchBytesMax);
+    requireAtLeast("recordBytesMax", recordBytesMax, 1_024);
+    requireAtLeast("batchBytesMax", batchBytesMax, recordBytesMax);
+    requireAtLeast("connectionBytesMax", connectionBytesMax, batchBytesMax);
+    requireAtLeast("connectionStreamsMax", connectionStreamsMax, 1);
+    requireAtLeast("connectionsMax", connectionsMax, 1);
+    requireAtLeast("inFlightBytesMax", inFlightBytesMax, batchBytesMax);
+    requireAtLeast("fetchBytesMax", fetchBytesMax, 1);
   }
 
-  /** These limits with another one for connections. */
+  /** Returns a copy with a different {@link #connectionsMax()}. */
   public ApiLimits withConnectionsMax(int other) {
     return new ApiLimits(
         recordBytesMax,
@@ -55,7 +62,10 @@ public record ApiLimits(
         fetchBytesMax);
   }
 
-  /** These limits with others for what all connections may have in flight, either way. */
+  /**
+   * Returns a copy with a different {@link #connectionBytesMax()}, {@link #inFlightBytesMax()} and
+   * {@link #fetchBytesMax()}.
+   */
   public ApiLimits withBytes(int connectionBytes, long inFlightBytes, long fetchBytes) {
     return new ApiLimits(
         recordBytesMax,
@@ -68,16 +78,16 @@ public record ApiLimits(
   }
 
   /**
-   * The largest message that is read at all: a batch of up to twice the limit still gets an answer
-   * in its stream, a larger one ends the stream.
+   * The largest gRPC message that the node reads. A batch of up to twice the limit gets an error
+   * response on its stream; a larger one ends the stream.
    */
   int messageBytesMax() {
     return 2 * batchBytesMax + MESSAGE_SLACK_BYTES;
   }
 
-  private static void require(boolean holds, String name, long value) {
-    if (!holds) {
-      throw new IllegalArgumentException(name + " " + value + " is too small");
+  private static void requireAtLeast(String name, long value, long min) {
+    if (value < min) {
+      throw new IllegalArgumentException(name + " must be " + min + " or more, was " + value);
     }
   }
 }

@@ -29,15 +29,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cluster that runs as long as a test or a test class does.
+ * A JUnit extension that runs a cluster for the duration of a test or a test class.
  *
  * <pre>{@code
  * @RegisterExtension
  * static final FunesCluster cluster = FunesCluster.ofNodes(3);
  * }</pre>
  *
- * <p>In a static field it lives for the whole class, in an instance field for each test. When it
- * has started, every raft group has a leader. One thread at a time uses it.
+ * <p>In a static field, one cluster is shared by all tests of the class. In an instance field, each
+ * test gets a new cluster. Every Raft group has a leader before the first test runs, although
+ * leadership may still move to the preferred leaders. The data is deleted when the cluster stops.
+ *
+ * <p>Nodes are numbered from 1. Methods that access the nodes throw {@link IllegalStateException}
+ * while the cluster is not running. This class is not thread-safe.
  */
 public final class FunesCluster
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -66,6 +70,12 @@ public final class FunesCluster
     this.raft = raft;
   }
 
+  /**
+   * Defines a cluster with the default limits. The replication factor is 3, or the number of nodes
+   * if that is smaller.
+   *
+   * @param nodeCount the number of nodes, from 1 to 7
+   */
   public static FunesCluster ofNodes(int nodeCount) {
     int replicationFactor = Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodeCount);
     return new FunesCluster(
@@ -76,78 +86,95 @@ public final class FunesCluster
         UnaryOperator.identity());
   }
 
-  /** The same, with other limits: to see checkpoints or retention early, say. */
+  /** Returns a copy with different replica limits, for example to take checkpoints sooner. */
   public FunesCluster with(ReplicaLimits other) {
     return new FunesCluster(nodeCount, replicationFactor, apiLimits, other, raft);
   }
 
-  /** The same, with other limits of what its nodes take from clients. */
+  /** Returns a copy with different limits for client requests. */
   public FunesCluster with(ApiLimits other) {
     return new FunesCluster(nodeCount, replicationFactor, other, limits, raft);
   }
 
-  /** The same, with each partition on that many of the nodes. */
+  /** Returns a copy that stores each partition on the given number of nodes. */
   public FunesCluster withReplicationFactor(int other) {
     return new FunesCluster(nodeCount, other, apiLimits, limits, raft);
   }
 
   /**
-   * The same, with another election timeout: a follower that hears nothing from its leader for a
-   * random time in this range starts an election. The default is 1,500 to 3,000 ms. A shorter one
-   * speeds up tests that wait for elections, but causes needless elections on a busy machine.
+   * Returns a copy with a different election timeout. A follower starts an election when it has not
+   * heard from its leader for a random time in this range. The default is 1,500 to 3,000 ms. A
+   * shorter timeout speeds up tests that wait for elections, but causes needless elections on a
+   * busy machine.
    *
-   * @param min at least 50
-   * @param max greater than {@code min}
+   * @param min the lower bound in milliseconds; at least 50
+   * @param max the upper bound in milliseconds; greater than {@code min}
    */
   public FunesCluster withElectionMillis(int min, int max) {
     return new FunesCluster(
         nodeCount, replicationFactor, apiLimits, limits, all -> all.withElectionMillis(min, max));
   }
 
-  /** {@code host:port} of every node, with commas between: what a client is given. */
+  /**
+   * Returns the {@code host:port} of every initial node, separated by commas, as clients accept it.
+   */
   public String addresses() {
     return String.join(",", running().addresses());
   }
 
-  /** {@code host:port} of one node. */
+  /** Returns the {@code host:port} of one of the initial nodes. */
   public String address(int id) {
     return running().addresses().get(id - 1);
   }
 
-  /** A node that runs; throws IllegalStateException for another. */
+  /**
+   * Returns a running node.
+   *
+   * @throws IllegalStateException if the node is not running
+   */
   public FunesNode node(int id) {
     FunesNode node = running().node(id);
     if (node == null) {
-      throw new IllegalStateException("node " + id + " does not run");
+      throw new IllegalStateException("node " + id + " is not running");
     }
     return node;
   }
 
-  /** The nodes that run. */
+  /** Returns the running nodes, ordered by id. */
   public List<FunesNode> nodes() {
     return running().nodes();
   }
 
-  /** Takes a node away at once, and the others find out; its data stays. */
+  /**
+   * Stops a node without transferring leadership, so that the other nodes have to detect the
+   * failure. The node keeps its data.
+   */
   public void kill(int id) {
     running().kill(id);
   }
 
-  /** Takes a node away in good order: others lead first what it leads. Its data stays. */
+  /**
+   * Stops a node gracefully, after it has transferred leadership to other nodes. The node keeps its
+   * data.
+   */
   public void stop(int id) {
     running().stop(id);
   }
 
-  /** Brings a node back that was taken away, with its data. */
+  /**
+   * Starts a stopped or killed node with its existing data.
+   *
+   * @throws IllegalStateException if the node is already running
+   */
   public void restart(int id) {
     running().start(id);
   }
 
   /**
-   * Starts a node that is to be added to the cluster; until then it waits.
+   * Starts a new node, which waits until the test adds it to the cluster.
    *
-   * @param id greater than that of any node so far
-   * @return where it is, as the cluster is to be told
+   * @param id the id of the new node; greater than every id used so far
+   * @return the addresses with which to add the node
    */
   public NodeEndpoint join(int id) {
     try {
@@ -161,10 +188,15 @@ public final class FunesCluster
     }
   }
 
-  /** Waits until every raft group has a leader; throws IllegalStateException after a minute. */
+  /**
+   * Waits until every Raft group has a leader.
+   *
+   * @throws IllegalStateException if a Raft group still has no leader after one minute
+   */
   public void awaitLeaders() {
     if (!running().awaitLeaders(LEADERS_MILLIS_MAX)) {
-      throw new IllegalStateException("a raft group has no leader");
+      throw new IllegalStateException(
+          "a raft group has no leader after " + LEADERS_MILLIS_MAX + " ms");
     }
   }
 
@@ -203,7 +235,7 @@ public final class FunesCluster
               directory,
               apiLimits,
               limits,
-              (message, cause) -> LOG.error("a node cannot go on: {}", message, cause),
+              (message, cause) -> LOG.error("fatal error in a node: {}", message, cause),
               DevAddresses.LOOPBACK,
               raft);
     } catch (IOException e) {
@@ -225,7 +257,8 @@ public final class FunesCluster
 
   private DevCluster running() {
     if (cluster == null) {
-      throw new IllegalStateException("the cluster runs only during tests");
+      throw new IllegalStateException(
+          "the cluster is not running; register it with @RegisterExtension and use it during a test");
     }
     return cluster;
   }

@@ -1,7 +1,8 @@
 /**
- * A cluster for tests: {@link dev.funes.server.testing.FunesCluster} is a JUnit extension that
- * starts real nodes in the test's own process, on free ports and in a temporary directory, and can
- * take nodes away and bring them back. It needs JUnit Jupiter on the class path of the tests.
+ * Runs a Funes cluster in tests. {@link dev.funes.server.testing.FunesCluster} is a JUnit extension
+ * that starts real nodes in the test process, on free loopback ports and with a temporary data
+ * directory. A test can stop, kill, restart and add nodes. JUnit Jupiter must be on the test class
+ * path.
  */
 @NullMarked
 package dev.funes.server.testing;
