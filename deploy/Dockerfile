@@ -1,4 +1,4 @@
-# Builds and runs Funes. From the root of the repository:
+# The Funes image. Build it from the root of the repository:
 #   docker build -f deploy/Dockerfile -t funes:0.1.0 .
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
@@ -17,7 +17,7 @@ VOLUME /var/lib/funes
 EXPOSE 7070 7080
 # Checks that the client port is open at the container's own address. That holds for a node whose
 # `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
-# Asking with the funes command would start a JVM each time.
+# The funes command is not used because it would start a JVM for every check.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/$HOSTNAME/7070"]
 ENTRYPOINT ["funes"]

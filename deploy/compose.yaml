@@ -1,4 +1,4 @@
-# Three nodes and a command line, each in its container:
+# Three nodes and a command-line client, each in its own container:
 #   docker compose -f deploy/compose.yaml up --build --detach
 #   docker compose -f deploy/compose.yaml run --rm funes topic create orders --partitions 6
 name: funes

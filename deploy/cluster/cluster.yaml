@@ -1,4 +1,5 @@
-# Three nodes on this machine; the same file for every node. For three machines: their host names, and one data folder each.
+# Three nodes on this machine. Every node reads the same file.
+# For three machines, set each node's host to its machine's name.
 cluster: local
 data: data/node-{id}
 nodes:
