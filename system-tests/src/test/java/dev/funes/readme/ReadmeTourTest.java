@@ -1,0 +1,189 @@
+package dev.funes.readme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.testing.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's tour runs as written and has the effects that it describes. */
+class ReadmeTourTest {
+  private static final Path REPOSITORY = Path.of("..");
+  private static final Path README = REPOSITORY.resolve("README.md");
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. */
+  private static final int DEV_PORT_RANGE = 13;
+
+  /** The tour test has no terminal, so it cannot see that a command is a dry run in one. */
+  @Test
+  void commandsThatMoveOffsetsAreNotDryRunsInATerminal() throws IOException {
+    assertThat(TourStep.readAll(README))
+        .flatMap(TourStep::commands)
+        .filteredOn(line -> line.matches(".*(offsets (reset|undo|import|copy)|replay .*--group).*"))
+        .isNotEmpty()
+        .allMatch(line -> line.contains(" --yes"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theTourDoesWhatItSays(@TempDir Path directory) throws Exception {
+    int port = freeDevPort();
+    Map<String, String> environment =
+        Map.of("FUNES_SERVER", "127.0.0.1:" + port, "TMPDIR", directory.toString());
+    try (ShellSession shell = new ShellSession(REPOSITORY, directory, environment)) {
+      Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(README)));
+
+      tour.startCluster(port);
+      tour.keysSelectPartitions();
+      List<Long> ends = tour.aGroupReadsEachOrderOnce();
+      tour.aResetIsUndone(ends);
+      tour.replayFiltersAndCopies();
+      tour.runningMembersShareAReplay();
+      tour.runNext("funes request");
+
+      assertThat(tour.steps()).as("steps that were not run").isEmpty();
+    }
+  }
+
+  private static int freeDevPort() throws IOException {
+    while (true) {
+      List<Integer> ports = FreePorts.pick(DEV_PORT_RANGE);
+      if (ports.getLast() - ports.getFirst() == DEV_PORT_RANGE - 1) {
+        return ports.getFirst();
+      }
+    }
+  }
+
+  private static List<String> orders(int firstTotal, int lastTotal) {
+    return IntStream.rangeClosed(firstTotal, lastTotal)
+        .mapToObj(total -> "{\"total\":" + total + "}")
+        .toList();
+  }
+
+  private record Tour(ShellSession shell, Deque<TourStep> steps) {
+    /** The only step that is not run as written: the build is done, and the port must be free. */
+    void startCluster(int port) throws Exception {
+      List<String> commands = steps.remove().commands();
+      assertThat(commands).hasSize(2);
+      assertThat(commands.getFirst()).startsWith("mvn ");
+      assertThat(commands.getLast()).endsWith("/funes dev");
+      shell.run(commands.getLast() + " --port " + port + " --data \"$TMPDIR/data\" &");
+      runNext("export PATH");
+      shell.run("funes cluster status --wait-healthy --timeout 2m");
+    }
+
+    void keysSelectPartitions() throws Exception {
+      runNext("funes produce visits");
+
+      List<JsonNode> visits = json("funes consume visits -e");
+      assertThat(visits.stream().map(visit -> visit.required("key")).distinct()).hasSize(2);
+      assertThat(visits.stream().map(visit -> visit.required("partition")).distinct()).hasSize(2);
+    }
+
+    /** Returns the end offsets of the partitions. */
+    List<Long> aGroupReadsEachOrderOnce() throws Exception {
+      runNext("-g shipping -e");
+
+      List<Long> ends = shipping("endOffset");
+      assertThat(ends).hasSize(4).allSatisfy(end -> assertThat(end).isBetween(200L, 300L));
+      assertThat(shipping("offset")).isEqualTo(ends);
+      return ends;
+    }
+
+    void aResetIsUndone(List<Long> ends) throws Exception {
+      runNext("offsets reset");
+      assertThat(shipping("offset")).containsExactly(0L, 0L, ends.get(2), ends.get(3));
+
+      runNext("offsets undo");
+      assertThat(shipping("offset")).isEqualTo(ends);
+      assertThat(json("funes offsets history shipping --resets"))
+          .map(entry -> entry.required("cause").asText())
+          .containsExactly("undo", "reset");
+    }
+
+    void replayFiltersAndCopies() throws Exception {
+      runNext("--filter");
+
+      TourStep copy = runNext("--into large-orders");
+      assertThat(shell.run("funes consume large-orders -e"))
+          .containsExactlyInAnyOrderElementsOf(orders(901, 1000));
+
+      shell.run(copy.commands().getLast());
+      assertThat(shell.run("funes consume large-orders -e")).hasSize(100);
+    }
+
+    void runningMembersShareAReplay() throws Exception {
+      runNext("first.txt &");
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .pollInSameThread()
+          .untilAsserted(() -> assertThat(partitionsPerMember()).containsExactly(2L, 2L));
+      assertThat(shell.run("cat first.txt second.txt")).isEmpty();
+
+      runNext("--group shipping");
+      assertThat(shell.run("cat first.txt second.txt"))
+          .containsExactlyInAnyOrderElementsOf(orders(1, 1000));
+      assertThat(shell.run("cat first.txt")).hasSizeBetween(400, 600);
+    }
+
+    /**
+     * Runs the next step, which must contain the fragment. If the README shows output, the step's
+     * output must consist of those lines, in any order because partitions are read concurrently.
+     */
+    TourStep runNext(String fragment) throws Exception {
+      TourStep step = steps.remove();
+      assertThat(step.commands()).anyMatch(command -> command.contains(fragment));
+      List<String> output = new ArrayList<>();
+      for (String command : step.commands()) {
+        List<String> lines = shell.run(command);
+        // The README leaves out the confirmations that these two print.
+        if (!command.matches(".*funes (topic create|produce) .*")) {
+          lines.forEach(line -> output.add(line.strip()));
+        }
+      }
+      if (!step.shownOutput().isEmpty()) {
+        assertThat(output).containsExactlyInAnyOrderElementsOf(step.shownOutput());
+      }
+      return step;
+    }
+
+    /** Returns one field of the group's offsets, ordered by partition. */
+    private List<Long> shipping(String field) throws Exception {
+      return json("funes offsets show shipping").stream()
+          .map(partition -> partition.required(field).asLong())
+          .toList();
+    }
+
+    private List<Long> partitionsPerMember() throws Exception {
+      JsonNode group = json("funes group describe shipping").getFirst();
+      assertThat(group.required("state").asText()).isEqualTo("stable");
+      return List.copyOf(
+          group.required("partitions").findValuesAsText("member").stream()
+              .collect(Collectors.groupingBy(member -> member, Collectors.counting()))
+              .values());
+    }
+
+    private List<JsonNode> json(String command) throws Exception {
+      List<JsonNode> objects = new ArrayList<>();
+      for (String line : shell.run(command + " -f json")) {
+        objects.add(JSON.readTree(line));
+      }
+      return objects;
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.funes.readme;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * One {@code sh} block of the README's tour.
+ *
+ * @param commands one for each line of the block
+ * @param shownOutput the lines of the {@code text} block that follows it directly, if any
+ */
+record TourStep(List<String> commands, List<String> shownOutput) {
+  private static final Pattern BLOCK =
+      Pattern.compile("```sh\n(.*?)```\n(?:\n```text\n(.*?)```)?", Pattern.DOTALL);
+
+  /** Returns the steps of the section "Tour", in order. */
+  static List<TourStep> readAll(Path readme) throws IOException {
+    String text = Files.readString(readme);
+    int start = text.indexOf("\n## Tour\n");
+    return BLOCK
+        .matcher(text.substring(start, text.indexOf("\n## ", start + 1)))
+        .results()
+        .map(
+            block ->
+                new TourStep(
+                    block.group(1).lines().toList(),
+                    Objects.requireNonNullElse(block.group(2), "").lines().toList()))
+        .toList();
+  }
+}
