@@ -51,7 +51,7 @@ class ExactlyOnceStoreTest {
 
     synchronized void count(ConsumedRecord record) {
       if (record.offset() < nextOffset(record.topicPartition())) {
-        return; // another member was quicker: this one has lost the partition and not heard of it
+        return; // already counted by the partition's new owner
       }
       counts.merge(TestClients.value(record), 1, Integer::sum);
       offsets.put(record.topicPartition(), record.offset() + 1);
@@ -69,13 +69,13 @@ class ExactlyOnceStoreTest {
           @Override
           public void onAssigned(Consumer of, Collection<TopicPartition> partitions) {
             for (TopicPartition partition : partitions) {
-              of.seek(partition, store.nextOffset(partition)); // the store knows, not the group
+              of.seek(partition, store.nextOffset(partition)); // resume from the store's offset
             }
           }
         });
     while (goesOn.getAsBoolean()) {
       for (ConsumedRecord record : consumer.poll(Duration.ofMillis(200))) {
-        store.count(record); // the count and the offset after the record, in one transaction
+        store.count(record); // updates the count and the next offset in one transaction
       }
     }
   }
