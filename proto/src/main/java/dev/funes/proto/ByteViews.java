@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The bytes of a field where they lie. Protobuf's own view is read-only and so hides its array,
- * without which the JDK's checksums copy what they read.
+ * Gives zero-copy access to a protobuf {@code bytes} field. Protobuf's own view is read-only and
+ * hides its backing array, which makes the JDK's checksums copy the data.
  */
 public final class ByteViews {
   private ByteViews() {}
 
-  /** The bytes from position 0 to the limit; nobody may write to them. */
+  /** Returns a buffer with the bytes from position 0 to its limit. Callers must not modify it. */
   public static ByteBuffer of(ByteString bytes) {
     LastPiece last = new LastPiece();
     try {
@@ -24,7 +24,7 @@ public final class ByteViews {
     return last.piece.remaining() == bytes.size() ? last.piece : bytes.asReadOnlyByteBuffer();
   }
 
-  /** Only what is written lazily stays as it is. */
+  /** Captures the last lazy write. Only lazy writes pass a buffer that remains valid. */
   private static final class LastPiece extends ByteOutput {
     private ByteBuffer piece = ByteBuffer.allocate(0);
 

@@ -20,7 +20,7 @@ public final class ChannelTargets {
 
   private ChannelTargets() {}
 
-  /** The argument for {@code forTarget} of a channel builder. */
+  /** Returns the target to pass to a channel builder's {@code forTarget}. */
   public static String of(String host, int port) {
     try {
       return "dns:///" + encoded(new URI(null, null, host, port, null, null, null).getAuthority());
@@ -55,7 +55,10 @@ public final class ChannelTargets {
       return true;
     }
 
-    /** The lowest, so that the application's other channels keep their default resolver. */
+    /**
+     * Returns the lowest priority, so that the application's other channels keep their default
+     * resolver.
+     */
     @Override
     protected int priority() {
       return 0;

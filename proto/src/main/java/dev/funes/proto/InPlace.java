@@ -12,17 +12,20 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Reads each message into an array of its own and leaves its byte fields there. gRPC's marshaller
- * copies them once more, which for a message of batches is all of it. Thread-safe.
+ * A marshaller that reads each message into one array and lets its {@code bytes} fields refer to
+ * that array. gRPC's default marshaller copies those fields again, and they make up nearly all of a
+ * message with record batches. Thread-safe.
  *
- * @param <M> the message
+ * @param <M> the message type
  */
 public final class InPlace<M extends MessageLite> implements Marshaller<M> {
   private final Marshaller<M> usual;
   private final Parser<M> parser;
 
   /**
-   * @param usual gRPC's marshaller: it writes, and reads what comes compressed
+   * Creates a marshaller.
+   *
+   * @param usual gRPC's default marshaller, used for writing and for reading compressed messages
    */
   public InPlace(Marshaller<M> usual, Parser<M> parser) {
     this.usual = usual;
@@ -42,13 +45,13 @@ public final class InPlace<M extends MessageLite> implements Marshaller<M> {
     try {
       byte[] bytes = new byte[stream.available()];
       if (stream.readNBytes(bytes, 0, bytes.length) < bytes.length) {
-        throw new InvalidProtocolBufferException("the message is shorter than it was said to be");
+        throw new InvalidProtocolBufferException("the message is shorter than its declared length");
       }
       CodedInputStream coder = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
       coder.enableAliasing(true);
       M message = parser.parseFrom(coder);
       coder.checkLastTagWas(0);
-      // Memory is bounded by the sizes of messages, so none may keep more than it seems to have.
+      // Memory limits count serialized sizes, so a message must not retain a larger array.
       return message.getSerializedSize() < bytes.length ? parser.parseFrom(bytes) : message;
     } catch (IOException e) {
       throw Status.INTERNAL
