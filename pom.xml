@@ -48,6 +48,7 @@
     <!-- Test JVMs are too short-lived for the C2 JIT compiler to repay its CPU time. -->
     <funes.test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</funes.test.jit>
     <argLine/>
+    <funes.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.*</funes.errorprone>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -434,13 +435,15 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <!-- NullAway checks main sources only: tests pass null on purpose and assert their results. -->
+            <compilerArgument>${funes.errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</compilerArgument>
+            <testCompilerArgument>${funes.errorprone} -Xep:NullAway:OFF</testCompilerArgument>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile,-requires-automatic,-this-escape</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
               <!-- The -J flags apply when Maven runs on an older JDK and forks the toolchain's javac.
                    Otherwise javac runs inside Maven, and .mvn/jvm.config has the same flags. -->
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
