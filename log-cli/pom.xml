@@ -85,7 +85,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- A start-up cache or a jar left by an earlier build could run old code. -->
+      <!-- A start-up cache or a jar left by an earlier build could run old code, and old documents mislead. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -100,7 +100,12 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset>
-                  <directory>${funes.distribution}/lib</directory>
+                  <directory>${funes.distribution}</directory>
+                  <includes>
+                    <include>lib/**</include>
+                    <include>docs/**</include>
+                    <include>THIRD-PARTY.txt</include>
+                  </includes>
                 </fileset>
               </filesets>
             </configuration>
@@ -152,11 +157,31 @@
   </build>
 
   <profiles>
-    <!-- Adds the start-up caches (a training run of about a minute) and the .tar.gz. -->
+    <!-- Adds the start-up caches (a training run of about a minute), THIRD-PARTY.txt and the .tar.gz. -->
     <profile>
       <id>release</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>third-party-licenses</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${funes.distribution}</outputDirectory>
+                  <fileTemplate>${project.basedir}/src/build/third-party.ftl</fileTemplate>
+                  <includedScopes>compile,runtime</includedScopes>
+                  <failOnMissing>true</failOnMissing>
+                  <force>true</force>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
@@ -193,6 +218,19 @@
                   <arguments>
                     <argument>${funes.distribution}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>check-archive</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/build/check-archive</executable>
+                  <arguments>
+                    <argument>${funes.distribution}.tar.gz</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- What is given to people: bin, conf, and lib with this module's jar and all it needs. -->
+  <!-- The distribution: bin, conf, lib with this module's jar and its dependencies, and the documents. -->
   <id>distribution</id>
   <formats>
     <format>dir</format>
@@ -13,19 +13,28 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
-    <file>
-      <source>../LICENSE</source>
-      <outputDirectory>.</outputDirectory>
-    </file>
-    <file>
-      <source>../NOTICE</source>
-      <outputDirectory>.</outputDirectory>
-    </file>
   </files>
   <fileSets>
     <fileSet>
       <directory>src/main/dist/conf</directory>
       <outputDirectory>conf</outputDirectory>
+    </fileSet>
+    <!-- These keep their paths, so that the links between them work. -->
+    <fileSet>
+      <directory>..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>LICENSE</include>
+        <include>NOTICE</include>
+        <include>README.md</include>
+        <include>ARCHITECTURE.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>docs/**</include>
+        <include>deploy/README.md</include>
+        <include>deploy/systemd/**</include>
+        <include>proto/src/main/proto/**</include>
+        <include>third-party/README.md</include>
+      </includes>
     </fileSet>
   </fileSets>
   <dependencySets>
