@@ -15,7 +15,7 @@ from .settings import KAFKA_VERSION
 BEGIN = "<!-- table: written by benchmarks/harness/compare -->"
 END = "<!-- end of the table -->"
 HEADINGS = (
-    "#", "scenario", "unit", f"Kafka {KAFKA_VERSION}", "Funes", "ratio", "ratio by pair", "must", "reached", "aim",
+    "#", "Scenario", "Unit", f"Kafka {KAFKA_VERSION}", "Funes", "Ratio of medians", "Ratio", "Target", "Target met", "Stretch target",
 )  # fmt: skip
 
 
@@ -45,7 +45,7 @@ class Row:
 
     @property
     def reached(self) -> str:
-        goals = (("aim", self.comparison.aim), ("yes", self.comparison.must))
+        goals = (("stretch", self.comparison.aim), ("yes", self.comparison.must))
         if not self.funes or (self.comparison.must is None and self.comparison.aim is None):
             return ""
         value = median(self.funes.values())
@@ -124,9 +124,9 @@ def _said_before(results: Results) -> list[str]:
     header = results.header
     pairs = sorted({record["pair"] for record in results.records})
     return [
-        f"Commit {header['commit']}, started {header['started']}; {len(pairs)} pair{'s' * (len(pairs) != 1)}, Kafka and Funes in turn.",
-        "Medians, with the least and the greatest in brackets; the ratio is Funes / Kafka, of the medians and as the",
-        "median of the pairs, which counts. For what takes time, memory or CPU, less is better.",
+        f"{len(pairs)} pair{'s' * (len(pairs) != 1)} of runs, alternating between Kafka and Funes, started at {header['started']}.",
+        "Each cell has the median, with the minimum and maximum in parentheses. The ratio is Funes / Kafka within a pair, as the",
+        "median of the pairs, so it can differ from the ratio of the two medians. Lower is better for latency, CPU and memory.",
     ]
 
 
@@ -135,18 +135,19 @@ def _said_after(results: Results) -> list[str]:
     machine = header["machine"]
     settings = header["settings"]
     lines = [
-        "| | |",
+        "| Condition | Value |",
         "| --- | --- |",
-        f"| machine | {machine['cpus']} x {machine['cpu']}, {machine['memory_gib']} GiB, Linux {machine['kernel']} |",
-        f"| disk | {machine['disk']} |",
+        f"| Machine | {machine['cpus']} x {machine['cpu']}, {machine['memory_gib']} GiB of memory, Linux {machine['kernel']} |",
+        f"| Disk | {machine['disk']} |",
         f"| JDK | Kafka {header['java']['kafka']}, Funes {header['java']['funes']} |",
-        f"| heap of a node | Kafka {settings['kafka_heap']}, Funes {settings['funes_heap']} |",
-        f"| warm-up | {settings['warm_up']:g} s of full load after the start of a cluster, as long of the first client of P5 and P7 and a fifth of it of their others, {settings['client_warm_up']:g} s of any other client (three times as long from 10 partitions on in P8) |",
-        f"| measured | {settings['seconds']:g} s (P1, P8 from 10 partitions on, and P5 and P7 at their rates), a third of it (the others); {settings['consume_mib']} MiB consumed (P6), a quarter of it (RF1) |",
-        f"| events of P2 | {header['events']} |",
+        f"| Node heap | Kafka {settings['kafka_heap']}, Funes {settings['funes_heap']} |",
+        f"| Cluster warm-up | {settings['warm_up']:g} s of full load. P5 and P7 add the same time for their first client and a fifth of it for each later one |",
+        f"| Client warm-up | {settings['client_warm_up']:g} s in the other scenarios; three times that in P8 with 10 or more partitions |",
+        f"| Measured time | {settings['seconds']:g} s for P1, for P5 and P7 at fixed rates, and for P8 with 10 or more partitions; a third of that for the others. P6 reads {settings['consume_mib']:,} MiB, and RF1 a quarter of that |",
+        f"| Events of P2 | {header['events']} |",
         "",
     ]
-    return [*lines, *_flags(results), *_blemishes(results), f"Again: `{header['command']}`"]
+    return [*lines, *_flags(results), *_blemishes(results), f"Command: `{header['command']}`"]
 
 
 def _flags(results: Results) -> list[str]:
@@ -154,7 +155,7 @@ def _flags(results: Results) -> list[str]:
     flags = {
         record["system"]: record["result"]["flags"] for record in results.records if record["load"] == "flags"
     }
-    return [f"JVM flags of a {system} node: `{flags[system]}`\n" for system in flags]
+    return [f"JVM flags of a {system.capitalize()} node: `{flags[system]}`\n" for system in flags]
 
 
 def _blemishes(results: Results) -> list[str]:
@@ -168,17 +169,17 @@ def _blemishes(results: Results) -> list[str]:
     uneven = [record for record in results.records if record.get("disk_uneven")]
     revived = [record for record in results.records if record.get("revived")]
     said = {
-        f"Others used more than 5 % of the CPU in {len(disturbed)} of {len(measured)} measurements": disturbed,
-        "Failed, and not in the table": failed,
-        "Records failed, or came too late to be sent, in": lossy,
-        "The disk was slow now and then, however long it was left alone before": uneven,
-        "A node had ended by itself and was started again before": revived,
+        f"Other processes used more than 5% of the CPU in {len(disturbed)} of {len(measured)} measurements": disturbed,
+        "These measurements failed and are not in the table": failed,
+        "Some records failed or were not sent in time in": lossy,
+        "The disk's fsync times did not become steady before": uneven,
+        "A node had exited and was restarted before": revived,
     }
     lines = [f"{what}: {_names(records)}.\n" for what, records in said.items() if records]
     stolen = sum(record["watch"]["steal_s"] for record in measured)
     if stolen >= 1:
         wall = sum(record["watch"]["wall_s"] for record in measured)
-        lines.append(f"The host took {stolen:.0f} s of CPU in {wall:.0f} s of measuring.\n")
+        lines.append(f"The hypervisor took {stolen:,.0f} s of CPU in {wall:,.0f} s.\n")
     return lines
 
 

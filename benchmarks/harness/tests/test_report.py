@@ -66,7 +66,7 @@ class ReportTest(ResultsCase):
     def test_says_what_was_reached(self):
         self.assertEqual("no", self.row(kafka=[100], funes=[99]).reached)
         self.assertEqual("yes", self.row(kafka=[100], funes=[100]).reached)
-        self.assertEqual("aim", self.row(kafka=[100], funes=[120]).reached)
+        self.assertEqual("stretch", self.row(kafka=[100], funes=[120]).reached)
         self.assertEqual("", self.row(kafka=[100], funes=[]).reached)
         self.assertEqual("", self.row(kafka=[], funes=[100]).reached)
 
@@ -96,10 +96,11 @@ class ReportTest(ResultsCase):
         text = report.markdown(self.results(kafka=[50, 60], funes=[60, 72]))
 
         self.assertIn(
-            "| P1 | produce 1 KiB, 6 partitions | MiB/s | 55.0 (50.0-60.0) | 66.0 (60.0-72.0) | 1.20 | 1.20 | ≥ 1 x | aim | ≥ 1.2 x |",
+            "| P1 | Produce 1 KiB records, 6 partitions | MiB/s | 55.0 (50.0-60.0) | 66.0 (60.0-72.0) | 1.20 | 1.20 | ≥ 1 x | stretch | ≥ 1.2 x |",
             text,
         )
         self.assertNotIn("| P2 |", text)
+        self.assertNotIn(HEADER["commit"], text)
 
     def test_names_what_was_disturbed_what_failed_and_what_was_lost(self):
         results = self.results()
@@ -112,10 +113,10 @@ class ReportTest(ResultsCase):
         text = report.markdown(results)
 
         self.assertIn(
-            "Others used more than 5 % of the CPU in 1 of 2 measurements: produce (kafka, pair 1)", text
+            "Other processes used more than 5% of the CPU in 1 of 2 measurements: produce (kafka, pair 1)", text
         )
-        self.assertIn("Failed, and not in the table: events (funes, pair 1)", text)
-        self.assertIn("too late to be sent, in: produce (funes, pair 1)", text)
+        self.assertIn("failed and are not in the table: events (funes, pair 1)", text)
+        self.assertIn("not sent in time in: produce (funes, pair 1)", text)
 
     def test_replaces_what_is_between_the_markers_and_nothing_else(self):
         page = self.file.with_suffix(".md")
