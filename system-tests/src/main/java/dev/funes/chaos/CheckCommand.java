@@ -18,8 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check",
     description = {
-      "Check a history that was kept, again.",
-      "Writes report.json and timeline.html to the same folder. Exit code 1 when a check is red."
+      "Check the history of an earlier run again.",
+      "Writes report.json and timeline.html to DIR. Exits with 1 if a check fails."
     },
     mixinStandardHelpOptions = true,
     footer = {"%nExamples:", "  funes-chaos check /tmp/funes-chaos/kill-7"})
@@ -27,7 +27,9 @@ import picocli.CommandLine.Spec;
 final class CheckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "DIR", description = "What a run has left, or the history in it.")
+  @Parameters(
+      paramLabel = "DIR",
+      description = "The output directory of a run, or its history directory.")
   private Path dir;
 
   @Override

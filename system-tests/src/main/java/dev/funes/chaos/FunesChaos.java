@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** The command {@code funes-chaos}. */
 @Command(
     name = "funes-chaos",
-    description = "Breaks a real cluster of Funes, and checks that what was acknowledged survives.",
+    description = "Inject faults into a real Funes cluster and check that its guarantees hold.",
     mixinStandardHelpOptions = true,
     subcommands = {
       RunCommand.class,

@@ -1,4 +1,4 @@
-/** The prover: faults on real nodes, and checks of what Funes promises. */
+/** The fault-injection harness {@code funes-chaos}: its entry point and exit codes. */
 @NullMarked
 package dev.funes.chaos;
 

@@ -79,6 +79,7 @@ final class ChaosCommandsTest {
     }
     assertThat(run(new IdempotenceCommand(), "--producers", "65")).isEqualTo(ExitCodes.USAGE);
     assertThat(err.toString())
-        .contains("--sends: '1G' is not a number from 1 on, such as 10M", "--producers is 1 to 64");
+        .contains(
+            "--sends: '1G' is not a positive number such as 10M", "--producers must be 1 to 64");
   }
 }

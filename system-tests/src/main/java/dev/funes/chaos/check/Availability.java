@@ -41,7 +41,7 @@ final class Availability implements Check {
 
   @Override
   public String title() {
-    return "writes go on";
+    return "writes continue";
   }
 
   @Override
@@ -57,7 +57,8 @@ final class Availability implements Check {
         takeovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);
     if (afterKills > KILL_GAP_MILLIS) {
       verdict.red(
-          "after one of a hundred kills nothing was acknowledged for " + afterKills + " ms");
+          "the p99 write stall after a kill was %d ms; the limit is %d ms"
+              .formatted(afterKills, KILL_GAP_MILLIS));
     }
     failed(history, verdict);
     return verdict.done();
@@ -69,7 +70,7 @@ final class Availability implements Check {
         verdict.count("failed sends of idempotent producers", write.count());
         verdict.red(
             write.invokedNanos(),
-            "%s gave up a send to %s: %s"
+            "%s gave up on a send to %s: %s"
                 .formatted(
                     write.process(), history.info().partitionName(write.part()), write.error()));
       }
@@ -170,14 +171,14 @@ final class Availability implements Check {
     if (gap.millis() > allowedMillis) {
       verdict.red(
           gap.fromNanos(),
-          "nothing was acknowledged in %s for %d ms, with %s; %d ms are allowed"
+          "%s had no acknowledgement for %d ms %s; the limit is %d ms"
               .formatted(
                   history.info().partitionName(gap.part()),
                   gap.millis(),
                   switch (impact) {
-                    case NONE -> "no fault";
-                    case MINORITY -> "a majority at work";
-                    case MAJORITY -> "the majority back for long";
+                    case NONE -> "without a fault";
+                    case MINORITY -> "while a majority was available";
+                    case MAJORITY -> "and did not recover in time after a majority was back";
                   },
                   allowedMillis));
     }

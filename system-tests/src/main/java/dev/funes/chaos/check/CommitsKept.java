@@ -25,7 +25,7 @@ final class CommitsKept implements Check {
 
   @Override
   public String title() {
-    return "stored offsets never go back";
+    return "committed offsets never move backwards";
   }
 
   @Override
@@ -111,19 +111,19 @@ final class CommitsKept implements Check {
       switch (op) {
         case Op.Commit commit when commit.outcome() == Outcome.OK -> {
           verdict.count("commits", 1);
-          compare(commit, commit.offset(), "was stored");
+          compare(commit, commit.offset(), "a member committed offset");
           if (commit.invokedNanos() > resetOverNanos) {
             stored = Math.max(stored, commit.offset());
           }
         }
         case Op.Committed read -> {
           verdict.count("looks", 1);
-          compare(read, read.offset(), "was found stored");
-          bound(read, read.offset(), highest, "was found stored");
+          compare(read, read.offset(), "a request returned committed offset");
+          bound(read, read.offset(), highest, "a request returned committed offset");
         }
         case Op.Ownership own -> {
-          compare(own, own.position(), "a new member began at");
-          bound(own, own.position(), Math.max(highest, logStart), "a new member began at");
+          compare(own, own.position(), "a new owner started at offset");
+          bound(own, own.position(), Math.max(highest, logStart), "a new owner started at offset");
         }
         default -> {}
       }
@@ -133,8 +133,7 @@ final class CommitsKept implements Check {
       if (offset > most) {
         verdict.red(
             op.invokedNanos(),
-            "%s: %s %d, although nobody had stored more than %d"
-                .formatted(where, what, offset, highest));
+            "%s: %s %d, but no commit was higher than %d".formatted(where, what, offset, highest));
       }
     }
 
@@ -144,7 +143,7 @@ final class CommitsKept implements Check {
       if (!overtaken && offset < floor) {
         verdict.red(
             op.invokedNanos(),
-            "%s: %s %d, although %d had been stored before".formatted(where, what, offset, floor));
+            "%s: %s %d, but %d had already been committed".formatted(where, what, offset, floor));
       }
     }
   }

@@ -23,7 +23,7 @@ final class Dense implements Check {
 
   @Override
   public String title() {
-    return "offsets are dense, and readers skip and repeat none";
+    return "offsets have no gaps, and readers skip and repeat none";
   }
 
   @Override
@@ -54,14 +54,14 @@ final class Dense implements Check {
       verdict.count("logs that retention has cut", 1);
       if (history.info().topicOf(part).retentionBytes() == 0) {
         verdict.red(
-            "%s begins at %d on node %d, and is to keep all"
+            "%s starts at offset %d on node %d, but its topic has no retention"
                 .formatted(history.info().partitionName(part), log.startOffset, log.node));
       }
     }
     for (long offset = log.startOffset; offset < log.endOffset; offset++) {
       if (log.keys.at(offset) == LongColumn.NONE) {
         verdict.red(
-            "%s has nothing at offset %d on node %d"
+            "%s has no record at offset %d on node %d"
                 .formatted(history.info().partitionName(part), offset, log.node));
       }
     }
@@ -72,7 +72,7 @@ final class Dense implements Check {
     long least = history.info().topicOf(replica.part()).retentionBytes();
     if (replica.startOffset() > 0 && replica.bytes() >= 0 && replica.bytes() < least) {
       verdict.red(
-          "%s has only %d bytes from offset %d on at node %d (%s), and is to keep %d"
+          "%s has only %d bytes from offset %d on node %d (%s), but retention must keep %d"
               .formatted(
                   history.info().partitionName(replica.part()),
                   replica.bytes(),
@@ -100,7 +100,7 @@ final class Dense implements Check {
     if (expected != null && expected != read.fromOffset()) {
       verdict.red(
           read.invokedNanos(),
-          "%s was at %d of %s and read on at %d"
+          "%s was at offset %d of %s but continued at %d"
               .formatted(
                   read.process(),
                   expected,
@@ -141,7 +141,7 @@ final class Dense implements Check {
       Op.Read read, long from, long to, History history, Verdict.Builder verdict) {
     verdict.red(
         read.invokedNanos(),
-        "%s got %d of %s where %d was next"
+        "%s received offset %d of %s but expected %d"
             .formatted(read.process(), to, history.info().partitionName(read.part()), from));
   }
 }

@@ -34,7 +34,7 @@ final class GroupDelivery implements Check {
 
   @Override
   public String title() {
-    return "a group skips nothing, and a partition has one member";
+    return "a consumer group skips no record, and a partition has one owner";
   }
 
   @Override
@@ -95,7 +95,7 @@ final class GroupDelivery implements Check {
           if (covered < commit.offset()) {
             verdict.red(
                 commit.endedNanos(),
-                "group %s stored %d of %s, and no member got offset %d"
+                "group %s committed offset %d of %s, but no member received offset %d"
                     .formatted(
                         place.group(),
                         commit.offset(),
@@ -165,7 +165,7 @@ final class GroupDelivery implements Check {
             && other.fromNanos < tenure.toNanos) {
           verdict.red(
               other.fromNanos,
-              "group %s: %s had %s from %.3f to %.3f s, and %s got it in between"
+              "group %s: %s owned %s from %.3f to %.3f s, but %s was assigned it during that time"
                   .formatted(
                       place.group(),
                       tenure.member,
@@ -195,7 +195,7 @@ final class GroupDelivery implements Check {
     if (latest != null && !latest.member.equals(commit.member())) {
       verdict.red(
           commit.invokedNanos(),
-          "group %s took offset %d of %s from %s, while %s had the partition"
+          "group %s accepted a commit of offset %d of %s from %s while %s owned the partition"
               .formatted(
                   commit.group(),
                   commit.offset(),

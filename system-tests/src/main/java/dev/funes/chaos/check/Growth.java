@@ -73,7 +73,7 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
 
   private void compare(StringBuilder note, long nanos, Amount amount, long before, long after) {
     if (before < 0 || after < 0) {
-      note.append(" %s not known,".formatted(amount.name));
+      note.append(" %s unknown,".formatted(amount.name));
       return;
     }
     long first = before >> amount.shift;
@@ -81,7 +81,7 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
     note.append(" %s %d to %d,".formatted(amount.name, first, last));
     verdict.count("comparisons", 1);
     if (after > before + before * percent / 100 + amount.slack) {
-      verdict.red(nanos, "%s %s went from %d to %d".formatted(note, amount.name, first, last));
+      verdict.red(nanos, "%s %s grew from %d to %d".formatted(note, amount.name, first, last));
     }
   }
 

@@ -17,7 +17,7 @@ final class Intact implements Check {
 
   @Override
   public String title() {
-    return "content is intact, and damage is noticed";
+    return "content is intact, and corruption is detected";
   }
 
   @Override
@@ -35,7 +35,7 @@ final class Intact implements Check {
         case Op.Mark mark when mark.name().equals("rot") -> {
           verdict.count("damages done", 1);
           if (!detected.contains(id(mark))) {
-            verdict.red(mark.invokedNanos(), "nobody noticed the damage " + mark.detail());
+            verdict.red(mark.invokedNanos(), "no node reported corruption " + mark.detail());
           }
         }
         case Op.Files files when !files.clean() ->
@@ -58,7 +58,7 @@ final class Intact implements Check {
     for (Op.BadRecord bad : read.bad()) {
       verdict.red(
           read.invokedNanos(),
-          "%s got a record of %s at offset %d that %s"
+          "%s received a record of %s at offset %d that %s"
               .formatted(
                   read.process(),
                   history.info().partitionName(read.part()),

@@ -10,6 +10,6 @@ final class Keys {
     if (key == LongColumn.NONE) {
       return "nothing";
     }
-    return key == FinalLogs.DAMAGED ? "a damaged record" : RecordKey.text(key);
+    return key == FinalLogs.DAMAGED ? "a corrupt record" : RecordKey.text(key);
   }
 }

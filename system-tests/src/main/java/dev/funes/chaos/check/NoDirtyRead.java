@@ -25,7 +25,7 @@ final class NoDirtyRead implements Check {
 
   @Override
   public String title() {
-    return "nothing that was read vanishes, nothing refused is read";
+    return "no record that was read disappears, and no rejected record is read";
   }
 
   @Override
@@ -69,14 +69,14 @@ final class NoDirtyRead implements Check {
         read,
         (offset, key) -> {
           if (last != null && !last.isTaken(offset) && last.keys.at(offset) == LongColumn.NONE) {
-            red(read, offset, key, "is not there at the end", history, verdict);
+            red(read, offset, key, "is missing from the final log", history, verdict);
           }
           long end = sent.getOrDefault(new Writer(read.part(), RecordKey.writer(key)), 0L);
           if (RecordKey.seq(key) >= end) {
             red(read, offset, key, "was never sent", history, verdict);
           }
           if (refused.contains(new Place(read.part(), key))) {
-            red(read, offset, key, "was refused when it was sent", history, verdict);
+            red(read, offset, key, "was rejected when it was sent", history, verdict);
           }
         });
   }

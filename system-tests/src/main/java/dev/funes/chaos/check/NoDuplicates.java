@@ -14,7 +14,7 @@ final class NoDuplicates implements Check {
 
   @Override
   public String title() {
-    return "no record of an idempotent producer is there twice";
+    return "no record of an idempotent producer is duplicated";
   }
 
   @Override
@@ -46,7 +46,7 @@ final class NoDuplicates implements Check {
       if (idempotent.contains(RecordKey.producer(key))) {
         verdict.count("duplicates", 1);
         verdict.red(
-            "%s of %s is there again at offset %d"
+            "%s of %s is duplicated at offset %d"
                 .formatted(RecordKey.text(key), history.info().partitionName(part), offset));
       } else {
         verdict.count("duplicates of plain producers", 1);

@@ -46,7 +46,7 @@ final class NothingLost implements Check {
         verdict.count("lost", 1);
         verdict.red(
             write.endedNanos(),
-            "%s of %s was acknowledged at offset %d; on node %d there is %s"
+            "%s of %s was acknowledged at offset %d, but node %d has %s there"
                 .formatted(
                     RecordKey.text(key + i),
                     history.info().partitionName(write.part()),

@@ -19,7 +19,7 @@ final class OneValue implements Check {
 
   @Override
   public String title() {
-    return "an offset has one record for ever";
+    return "an offset always refers to the same record";
   }
 
   @Override
@@ -61,7 +61,7 @@ final class OneValue implements Check {
       verdict.count("offsets with two values", 1);
       verdict.red(
           by.invokedNanos(),
-          "offset %d of %s is %s, and also %s"
+          "offset %d of %s was seen as both %s and %s"
               .formatted(
                   offset,
                   history.info().partitionName(part),

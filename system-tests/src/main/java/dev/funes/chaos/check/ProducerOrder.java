@@ -79,7 +79,7 @@ final class ProducerOrder implements Check {
       if (before > seq) {
         verdict.count("out of order", 1);
         verdict.red(
-            "%s of %s at offset %d lies behind seq %d"
+            "%s of %s at offset %d is stored after seq %d"
                 .formatted(
                     RecordKey.text(key), history.info().partitionName(part), offset, before));
       }

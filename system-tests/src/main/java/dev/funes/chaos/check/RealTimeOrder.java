@@ -27,7 +27,7 @@ final class RealTimeOrder implements Check {
 
   @Override
   public String title() {
-    return "writes and ends keep the order of real time";
+    return "writes and end offsets respect real-time order";
   }
 
   @Override
@@ -119,7 +119,7 @@ final class RealTimeOrder implements Check {
       if (write.firstOffset() <= floor) {
         verdict.red(
             write.invokedNanos(),
-            "a write to %s lies at offset %d, although %d was acknowledged before it began"
+            "a write to %s got offset %d, but offset %d was acknowledged before the write started"
                 .formatted(partition, write.firstOffset(), floor));
       }
       written = Math.max(written, write.firstOffset() + write.count() - 1);
@@ -135,7 +135,7 @@ final class RealTimeOrder implements Check {
       if (asked.endOffset() < floor) {
         verdict.red(
             asked.invokedNanos(),
-            "node %d said that %s ends at %d, although it was known to go to %d"
+            "node %d reported that %s ends at offset %d, but it had already reached %d"
                 .formatted(asked.node(), partition, asked.endOffset(), floor));
       }
       beyond(asked.node(), asked.endOffset(), asked.endedNanos());
@@ -161,7 +161,7 @@ final class RealTimeOrder implements Check {
       if (last == LongColumn.NONE || invoked.getOrDefault(last, Long.MIN_VALUE) > toldNanos) {
         verdict.red(
             toldNanos,
-            "node %d said that %s ends at %d, before anything had been sent that lies there"
+            "node %d reported that %s ends at offset %d before the last of those records was sent"
                 .formatted(node, partition, endOffset));
       }
     }

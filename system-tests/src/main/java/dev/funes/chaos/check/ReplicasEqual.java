@@ -78,7 +78,7 @@ final class ReplicasEqual implements Check {
       if (one == null || !one.equals(right.get(number))) {
         if (!a.source().equals(SERVED) || !b.source().equals(SERVED)) {
           long first = number * Op.Piece.OFFSETS;
-          red(partition, a, b, ": they differ from offset %d on".formatted(first), verdict);
+          red(partition, a, b, ": they differ starting at offset %d".formatted(first), verdict);
         }
         return;
       }

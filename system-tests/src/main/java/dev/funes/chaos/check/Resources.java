@@ -35,7 +35,7 @@ final class Resources implements Check {
 
   @Override
   public String title() {
-    return "nodes use no more at the end than at the start";
+    return "nodes do not leak memory, file descriptors, threads or disk space";
   }
 
   @Override
@@ -84,7 +84,7 @@ final class Resources implements Check {
         verdict.count("nodes compared", 1);
         int few = Math.max(1, Math.min(3, settled.size() / 2));
         growth.judge(
-            name + ", at rest",
+            name + ", between faults",
             settled.subList(0, few),
             settled.subList(settled.size() - few, settled.size()),
             false);
@@ -119,7 +119,7 @@ final class Resources implements Check {
     long first = begin + (end - begin) / WARM_UP_OF;
     long width = (end - begin) / WINDOW_OF;
     growth.judge(
-        "%s, %d to %d s against %d to %d s"
+        "%s, %d to %d s compared with %d to %d s"
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),
         between(counted, first, first + width),

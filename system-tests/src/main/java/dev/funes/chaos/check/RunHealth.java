@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
  * so to the end.
  */
 final class RunHealth implements Check {
-  private static final String READS = "reads of replicas";
-  private static final String DELIVERIES = "deliveries to groups";
-  private static final String ENDS = "questions for ends";
-  private static final String COMMITS = "commits of groups";
-  private static final String LOOKS = "looks at stored offsets";
+  private static final String READS = "replica reads";
+  private static final String DELIVERIES = "deliveries to consumer groups";
+  private static final String ENDS = "end offset requests";
+  private static final String COMMITS = "offset commits";
+  private static final String LOOKS = "committed offset requests";
 
   private static final int REPLICAS = 3;
 
@@ -32,7 +32,7 @@ final class RunHealth implements Check {
 
   @Override
   public String title() {
-    return "the run proves something";
+    return "the run is valid";
   }
 
   @Override
@@ -58,7 +58,7 @@ final class RunHealth implements Check {
       int replicas = logs.replicas(part).size();
       if (replicas < REPLICAS) {
         verdict.red(
-            "%s was read from %d replicas at the end, not from %d"
+            "%s was read from %d replicas at the end; expected %d"
                 .formatted(history.info().partitionName(part), replicas, REPLICAS));
       }
     }
@@ -91,7 +91,7 @@ final class RunHealth implements Check {
       if (each.getValue() == 0) {
         verdict.red("there were no " + each.getKey());
       } else if (unload - each.getValue() > SILENT_NANOS_MAX) {
-        verdict.red(each.getValue(), "from then on there were no " + each.getKey());
+        verdict.red(each.getValue(), "after this time there were no " + each.getKey());
       }
     }
   }

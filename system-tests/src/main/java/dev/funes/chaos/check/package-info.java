@@ -1,4 +1,4 @@
-/** The checks of a history, C1 to C13. */
+/** The checks C0 to C13, which validate a recorded history against the guarantees. */
 @NullMarked
 package dev.funes.chaos.check;
 

@@ -234,7 +234,7 @@ public final class ChaosCluster implements AutoCloseable {
    */
   public Duration awaitHealthy(Duration limit) throws IOException {
     long begin = System.nanoTime();
-    String last = "no answer";
+    String last = "no response";
     try (Admin admin = admin()) {
       while (System.nanoTime() - begin < limit.toNanos()) {
         try {
@@ -252,7 +252,8 @@ public final class ChaosCluster implements AutoCloseable {
         Shell.pause(200);
       }
     }
-    throw new IOException("not whole again within " + limit.toSeconds() + " s: " + last);
+    throw new IOException(
+        "the cluster did not recover within " + limit.toSeconds() + " s: " + last);
   }
 
   /**

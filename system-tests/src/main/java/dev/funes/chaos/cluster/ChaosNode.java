@@ -154,7 +154,7 @@ public final class ChaosNode implements AutoCloseable {
   private Process running() throws IOException {
     Process now = process();
     if (now == null) {
-      throw new IOException("node " + id + " does not run");
+      throw new IOException("node " + id + " is not running");
     }
     return now;
   }
@@ -162,7 +162,7 @@ public final class ChaosNode implements AutoCloseable {
   private void awaitEnd(Process victim) throws IOException {
     try {
       if (!victim.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("node " + id + " has not ended in " + STOP_SECONDS + " s");
+        throw new IOException("node " + id + " did not exit within " + STOP_SECONDS + " s");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -219,7 +219,7 @@ public final class ChaosNode implements AutoCloseable {
           expected = disturbed || !wanted || closed || started.equals(ended);
         }
         exits.add(new NodeExit(id, System.nanoTime(), code, expected));
-        journal.say("node " + id + " (pid " + started.pid() + ") ended with code " + code);
+        journal.say("node " + id + " (pid " + started.pid() + ") exited with code " + code);
         Thread.sleep(RESTART_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -83,11 +83,11 @@ public final class Leftovers implements AutoCloseable {
       for (Path file : files.sorted().toList()) {
         String run = "run " + file.getFileName();
         if (ownerLives(file)) {
-          said.add(run + ": is running, left alone");
+          said.add(run + ": still running, skipped");
           continue;
         }
         List<String> failures = undo(file);
-        said.add(failures.isEmpty() ? run + ": cleaned" : run + ": left: " + failures);
+        said.add(failures.isEmpty() ? run + ": cleaned" : run + ": could not remove: " + failures);
       }
     }
     return said;

@@ -59,7 +59,7 @@ public record Machine(boolean namespaces, boolean images, List<String> lacks) {
       disk.powerOn();
       return true;
     } catch (IOException e) {
-      lacks.add("no images with a file system: " + e.getMessage());
+      lacks.add("no disk images: " + e.getMessage());
       return false;
     } finally {
       Shell.run("rm", "-rf", "--one-file-system", directory.toString());

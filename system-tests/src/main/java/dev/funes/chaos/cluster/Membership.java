@@ -86,7 +86,10 @@ public final class Membership {
 
   /** Waits until everything has moved that is to move. */
   public void awaitMoved(Duration limit) throws IOException {
-    await("moves to end", limit, answer -> answer.getMovesLeft() == 0 && !answer.getBalancing());
+    await(
+        "the moves to finish",
+        limit,
+        answer -> answer.getMovesLeft() == 0 && !answer.getBalancing());
   }
 
   /** Waits until a node is not known any more. */
@@ -100,7 +103,7 @@ public final class Membership {
   private void await(String what, Duration limit, Predicate<DescribeClusterResponse> wanted)
       throws IOException {
     long begin = System.nanoTime();
-    String last = "no answer";
+    String last = "no response";
     while (System.nanoTime() - begin < limit.toNanos()) {
       DescribeClusterResponse[] answer = new DescribeClusterResponse[1];
       call(
@@ -117,7 +120,7 @@ public final class Membership {
 
   private void call(String what, Consumer<ClusterServiceBlockingStub> request) throws IOException {
     long begin = System.nanoTime();
-    String last = "no node runs";
+    String last = "no node is running";
     while (System.nanoTime() - begin < CHANGE.toNanos()) {
       for (ChaosNode node : running()) {
         ManagedChannel channel =

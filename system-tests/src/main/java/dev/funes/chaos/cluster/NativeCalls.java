@@ -51,7 +51,7 @@ final class NativeCalls {
       throw new IOException("FS_IOC_SHUTDOWN of " + mount, e);
     }
     if (result != 0) {
-      throw new IOException("FS_IOC_SHUTDOWN of " + mount + " was refused");
+      throw new IOException("FS_IOC_SHUTDOWN of " + mount + " failed");
     }
   }
 

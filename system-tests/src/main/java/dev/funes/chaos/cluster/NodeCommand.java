@@ -63,12 +63,12 @@ public final class NodeCommand {
   public static Path commandJar(Path funes) throws IOException {
     Path bin = funes.toRealPath().getParent();
     if (bin == null) {
-      throw new IOException(funes + " is not in the bin of a distribution");
+      throw new IOException(funes + " is not in the bin directory of a distribution");
     }
     try (Stream<Path> jars = Files.list(bin.resolveSibling("lib"))) {
       return jars.filter(jar -> jar.getFileName().toString().startsWith("log-cli-"))
           .findFirst()
-          .orElseThrow(() -> new IOException("no log-cli jar beside " + bin));
+          .orElseThrow(() -> new IOException("no log-cli jar in the lib directory next to " + bin));
     }
   }
 }

@@ -60,7 +60,8 @@ public final class Shell {
       }
       if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException(String.join(" ", command) + ": no end in " + SECONDS_MAX + " s");
+        throw new IOException(
+            String.join(" ", command) + ": timed out after " + SECONDS_MAX + " s");
       }
       return new Output(process.exitValue(), Files.readString(said, StandardCharsets.UTF_8));
     } catch (InterruptedException e) {

@@ -1,6 +1,4 @@
-/**
- * A cluster of real node processes, each with a network and a disk of its own where root allows.
- */
+/** Runs a cluster of node processes. As root, each node has its own network namespace and disk. */
 @NullMarked
 package dev.funes.chaos.cluster;
 

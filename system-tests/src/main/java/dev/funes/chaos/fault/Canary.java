@@ -48,12 +48,12 @@ final class Canary {
   /** After the power loss. */
   void examine() throws IOException {
     if (!Files.exists(file)) {
-      throw new NoEvidenceException(file + " was forced, and is gone");
+      throw new NoEvidenceException(file + " was fsynced but is missing");
     }
     long size = Files.size(file);
     if (size != BYTES) {
       throw new NoEvidenceException(
-          "%s has %d bytes: %d were forced, so the power loss was none"
+          "%s has %d bytes but %d were fsynced, so the power loss was not simulated correctly"
               .formatted(file, size, BYTES));
     }
   }

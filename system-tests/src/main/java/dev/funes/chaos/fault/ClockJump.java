@@ -89,7 +89,7 @@ public record ClockJump(String name) implements Fault {
       throw new NoEvidenceException(
           "the node's clock was off by %d s, not %d".formatted(off, seconds));
     }
-    return new Evidence("the node itself told a time that was off by " + off + " s");
+    return new Evidence("the node logged a time that was off by " + off + " s");
   }
 
   /** A JVM that gets SIGQUIT prints its threads, and before them the time. */
@@ -106,6 +106,6 @@ public record ClockJump(String name) implements Fault {
         return Duration.between(LocalDateTime.now(ZoneId.systemDefault()), told).toSeconds();
       }
     }
-    throw new NoEvidenceException("the node told no time");
+    throw new NoEvidenceException("the node did not log its time");
   }
 }

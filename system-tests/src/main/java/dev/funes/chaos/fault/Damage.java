@@ -21,7 +21,7 @@ public enum Damage {
         int before = opened.read();
         opened.seek(position);
         opened.write(before ^ (1 << bit));
-        return "bit %d of byte %d of %d".formatted(bit, position, opened.length());
+        return "flipped bit %d of byte %d of %d".formatted(bit, position, opened.length());
       }
     }
   },
@@ -33,7 +33,7 @@ public enum Damage {
         long before = opened.length();
         long after = used(opened) * random.nextInt(5, 60) / 100;
         opened.setLength(after);
-        return "cut from %d bytes to %d".formatted(before, after);
+        return "truncated from %d bytes to %d".formatted(before, after);
       }
     }
   },
@@ -54,7 +54,7 @@ public enum Damage {
         int bytes = (int) Math.min(512, Math.max(1, used(opened) - position));
         opened.seek(position);
         opened.write(new byte[bytes]);
-        return "%d bytes from %d on are zero".formatted(bytes, position);
+        return "zeroed %d bytes at position %d".formatted(bytes, position);
       }
     }
   };

@@ -38,7 +38,7 @@ public record DeviceErrors(String name) implements Fault {
       if (millis < 0) {
         stage
             .history()
-            .mark("red", "node %d goes on with a device that fails".formatted(victim.id()));
+            .mark("red", "node %d kept running on a failing device".formatted(victim.id()));
       }
     } finally {
       victim.killAndHold();
@@ -48,10 +48,10 @@ public record DeviceErrors(String name) implements Fault {
     }
     long failed = device.failed() - before;
     if (failed == 0) {
-      throw new NoEvidenceException("no write of the device failed");
+      throw new NoEvidenceException("no write to the device failed");
     }
     return new Evidence(
-        "%d writes of the device failed; the node ended after %d ms".formatted(failed, millis));
+        "%d writes to the device failed; the node exited after %d ms".formatted(failed, millis));
   }
 
   /** How long it took; -1: it did not end. */

@@ -45,7 +45,7 @@ public record DiskFull(String name, int nodes, int leftMib) implements Fault {
     if (free > ((long) leftMib << 20) + SLACK_BYTES) {
       throw new NoEvidenceException(free + " bytes were still free");
     }
-    return new Evidence("%d KiB were left for %d ms".formatted(free >> 10, millis));
+    return new Evidence("%d KiB were free for %d ms".formatted(free >> 10, millis));
   }
 
   private static ImageDisk disk(ChaosNode node) {

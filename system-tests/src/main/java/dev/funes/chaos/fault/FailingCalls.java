@@ -55,7 +55,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   public Optional<String> whyNot(ChaosCluster cluster) {
     return cluster.options().environment().containsKey("FUNES_SHIM_CONTROL")
         ? Optional.empty()
-        : Optional.of("no gcc to build the library with");
+        : Optional.of("gcc is needed to build the LD_PRELOAD library");
   }
 
   @Override
@@ -87,7 +87,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
       shim.clear();
     }
     return new Evidence(
-        "%d calls hit, the first a %s of %s%s"
+        "%d calls were hit; the first was a %s of %s%s"
             .formatted(count, first.operation(), first.path(), ended));
   }
 
@@ -108,7 +108,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
       if (victim.exits().size() > exits) {
         long millis = shim.lastAliveMillis(first.pid()) - first.atMillis();
         String what =
-            "node %d ended with code %d after %d ms"
+            "node %d exited with code %d after %d ms"
                 .formatted(victim.id(), victim.exits().get(exits).code(), millis);
         if (millis > END_MILLIS_MAX) {
           stage.history().mark("red", what);
@@ -117,7 +117,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
       }
       Shell.pause(10);
     }
-    String what = "node " + victim.id() + " goes on after a call that failed";
+    String what = "node " + victim.id() + " kept running after a failed call";
     stage.history().mark("red", what);
     return what;
   }
@@ -125,7 +125,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
   private static Shim shim(ChaosNode node) throws IOException {
     Path home = node.log().getParent();
     if (home == null) {
-      throw new IllegalStateException("the log of a node lies in its directory");
+      throw new IllegalStateException("the node's log file has no parent directory");
     }
     try {
       return Shim.build(home);

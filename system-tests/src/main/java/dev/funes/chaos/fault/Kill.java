@@ -45,7 +45,7 @@ public record Kill(String name, int nodes) implements Fault {
   private static void awaitEnd(ChaosNode victim, int exitsBefore) throws IOException {
     for (int i = 0; victim.exits().size() == exitsBefore; i++) {
       if (i == 500) {
-        throw new NoEvidenceException("node " + victim.id() + " goes on after SIGKILL");
+        throw new NoEvidenceException("node " + victim.id() + " is still running after SIGKILL");
       }
       Shell.pause(10);
     }

@@ -42,7 +42,7 @@ public record LongPause(String name) implements Fault {
       if (victim.exits().size() > exits) {
         int code = victim.exits().get(exits).code();
         String what =
-            "pid %d stood still for %d ms, and ended with code %d".formatted(pid, millis, code);
+            "pid %d was paused for %d ms and exited with code %d".formatted(pid, millis, code);
         if (code != EXIT_CODE) {
           stage.history().mark("red", what);
         }
@@ -50,7 +50,7 @@ public record LongPause(String name) implements Fault {
       }
       Shell.pause(10);
     }
-    String what = "pid %d stood still for %d ms, and goes on".formatted(pid, millis);
+    String what = "pid %d was paused for %d ms and did not exit".formatted(pid, millis);
     stage.history().mark("red", what);
     return new Evidence(what);
   }

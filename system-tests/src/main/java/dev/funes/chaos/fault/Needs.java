@@ -16,19 +16,19 @@ final class Needs {
   static Optional<String> networks(ChaosCluster cluster) {
     return cluster.network() instanceof Bridge
         ? Optional.empty()
-        : Optional.of("the nodes have no networks of their own " + cluster.machine().lacks());
+        : Optional.of("the nodes have no network namespaces " + cluster.machine().lacks());
   }
 
   static Optional<String> faultyDevices(ChaosCluster cluster) {
     boolean all =
         cluster.nodes().stream()
             .allMatch(node -> node.disk() instanceof ImageDisk disk && disk.device().isPresent());
-    return all ? Optional.empty() : Optional.of("no nbdkit, nbdfuse or /dev/fuse, or not root");
+    return all ? Optional.empty() : Optional.of("root, nbdkit, nbdfuse and /dev/fuse are required");
   }
 
   static Optional<String> images(ChaosCluster cluster) {
     return cluster.machine().images()
         ? Optional.empty()
-        : Optional.of("the nodes have no file systems of their own " + cluster.machine().lacks());
+        : Optional.of("the nodes have no disk images " + cluster.machine().lacks());
   }
 }

@@ -71,7 +71,7 @@ public record OldCopy(What what) implements Fault {
     try {
       paths = what.paths(data);
       if (paths.isEmpty()) {
-        throw new NoEvidenceException("node " + node.id() + " has nothing of that kind");
+        throw new NoEvidenceException("node " + node.id() + " has no files to copy");
       }
       for (Path path : paths) {
         copy(data.resolve(path), copies.resolve(path));
@@ -86,7 +86,7 @@ public record OldCopy(What what) implements Fault {
     try {
       Path old = putBack(paths, data, copies, stage);
       return new Evidence(
-          "node %d has %s as it was %d s before"
+          "on node %d, %s was replaced by a copy from %d s earlier"
               .formatted(node.id(), old, (System.nanoTime() - begin) / 1_000_000_000L));
     } finally {
       Shell.must("rm", "-rf", copies.toString());
@@ -108,7 +108,7 @@ public record OldCopy(What what) implements Fault {
         return path;
       }
     }
-    throw new NoEvidenceException("nothing of that kind has changed meanwhile");
+    throw new NoEvidenceException("no file has changed since the copy was made");
   }
 
   private static void copy(Path from, Path to) throws IOException {

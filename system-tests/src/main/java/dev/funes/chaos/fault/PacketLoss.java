@@ -52,7 +52,6 @@ public record PacketLoss(String name) implements Fault {
     if (packets == 0) {
       throw new NoEvidenceException("no packet was dropped in " + millis + " ms");
     }
-    return new Evidence(
-        "%d packets, %d %% of all, dropped in %d ms".formatted(packets, percent, millis));
+    return new Evidence("%d packets (%d%%) dropped in %d ms".formatted(packets, percent, millis));
   }
 }

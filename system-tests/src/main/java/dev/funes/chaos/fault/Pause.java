@@ -36,6 +36,6 @@ public record Pause(String name) implements Fault {
     if (!state.equals("T")) {
       throw new NoEvidenceException("pid " + pid + " was in state " + state + ", not stopped");
     }
-    return new Evidence("pid " + pid + " stood still for " + millis + " ms");
+    return new Evidence("pid " + pid + " was paused for " + millis + " ms");
   }
 }

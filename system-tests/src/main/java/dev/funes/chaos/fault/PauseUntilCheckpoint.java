@@ -61,7 +61,7 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
         stage.shuffled().stream()
             .filter(node -> node.id() != leader.nodeId())
             .findFirst()
-            .orElseThrow(() -> new IOException("no follower of " + topic + "-0 runs"));
+            .orElseThrow(() -> new IOException("no follower of " + topic + "-0 is running"));
     awaitPurge(raftLog(cluster, leader.nodeId(), raftGroup), FIRST_PURGE_MAX);
     awaitNearlyFullFile(raftLog(cluster, follower.id(), raftGroup), stage.random());
 

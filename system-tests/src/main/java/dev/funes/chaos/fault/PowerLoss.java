@@ -66,13 +66,13 @@ public record PowerLoss(String name, int nodes, boolean pauses) implements Fault
       }
     }
     return new Evidence(
-        "%d file systems lost what was not forced, and kept what was; %d terms compared"
+        "%d file systems lost their unsynced data and kept their fsynced data; %d terms compared"
             .formatted(victims.size(), terms.stream().mapToInt(Map::size).sum()));
   }
 
   private static void standStill(Stage stage, ChaosNode node) throws IOException {
     long millis = stage.random().nextLong(200, 2_500);
-    stage.say("node " + node.id() + " stands still for " + millis + " ms");
+    stage.say("node " + node.id() + " is paused for " + millis + " ms");
     node.signal("STOP");
     try {
       Shell.pause(millis);

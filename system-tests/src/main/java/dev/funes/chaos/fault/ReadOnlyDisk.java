@@ -41,10 +41,10 @@ public record ReadOnlyDisk(String name) implements Fault {
       victim.start();
     }
     if (refusal.isEmpty()) {
-      throw new NoEvidenceException("the file system took a new file");
+      throw new NoEvidenceException("the file system still accepts new files");
     }
     return new Evidence(
-        "a new file was refused (" + refusal + "); the node ended after " + millis + " ms");
+        "creating a file failed (" + refusal + "); the node exited after " + millis + " ms");
   }
 
   private static String refusal(Path mount) {
@@ -62,7 +62,9 @@ public record ReadOnlyDisk(String name) implements Fault {
     long millis = 0;
     while (victim.exits().size() == exits) {
       if (millis > END_MILLIS_MAX) {
-        stage.history().mark("red", "node %d goes on without a disk".formatted(victim.id()));
+        stage
+            .history()
+            .mark("red", "node %d kept running on a read-only disk".formatted(victim.id()));
         break;
       }
       Shell.pause(50);

@@ -42,7 +42,7 @@ public record ReplaceNode(String name) implements Fault {
     successor.start();
     Membership membership = new Membership(cluster);
     membership.replace(victim.id(), successor);
-    stage.say("  node " + id + " is to take the place of node " + victim.id());
+    stage.say("  node " + id + " is replacing node " + victim.id());
     membership.awaitRetired(victim.id(), REPLACED);
     membership.awaitMoved(REPLACED);
     cluster.removeNode(victim.id());
@@ -50,11 +50,11 @@ public record ReplaceNode(String name) implements Fault {
     stage.members().left(victim.id());
     stage.members().joined(successor);
     if (refusal.isEmpty()) {
-      String what = "node %d with an empty disk was not refused".formatted(victim.id());
+      String what = "node %d was not rejected with an empty disk".formatted(victim.id());
       stage.history().mark("red", what);
     }
     return new Evidence(
-        "node %d, wiped, was refused (%s); node %d is in its place"
+        "node %d was wiped and then rejected (%s); node %d replaced it"
             .formatted(victim.id(), refusal, id));
   }
 

@@ -44,7 +44,7 @@ public record Resize(String name, boolean kills) implements Fault {
     membership.balance();
     killOne(stage);
     membership.awaitMoved(MOVED);
-    stage.say("  the raft groups are spread over " + cluster.nodeIds());
+    stage.say("  the raft groups are balanced over nodes " + cluster.nodeIds());
 
     List<Integer> leaving = new ArrayList<>();
     for (ChaosNode node : stage.shuffled().subList(0, NODES)) {
@@ -61,7 +61,7 @@ public record Resize(String name, boolean kills) implements Fault {
     }
     cluster.writeConfig();
     return new Evidence(
-        "nodes %s joined, nodes %s left; there are %s"
+        "nodes %s joined, nodes %s left; the members are %s"
             .formatted(joined, leaving, cluster.nodeIds()));
   }
 
@@ -69,7 +69,7 @@ public record Resize(String name, boolean kills) implements Fault {
     if (kills) {
       ChaosNode victim = stage.shuffled().getFirst();
       victim.disturb();
-      stage.say("  in the middle of it node " + victim.id() + " is killed");
+      stage.say("  killing node " + victim.id() + " during the change");
       victim.signal("KILL");
     }
   }

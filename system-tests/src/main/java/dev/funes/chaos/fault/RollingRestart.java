@@ -29,10 +29,10 @@ public record RollingRestart(String name) implements Fault {
       node.start();
       Duration back = stage.cluster().awaitHealthy(BACK);
       if (node.exits().size() != exits + 1) {
-        throw new NoEvidenceException("node " + node.id() + " was not restarted once");
+        throw new NoEvidenceException("node " + node.id() + " did not restart exactly once");
       }
       said.add(
-          "node %d ended with code %d, back after %d ms"
+          "node %d exited with code %d and was back after %d ms"
               .formatted(node.id(), node.exits().getLast().code(), back.toMillis()));
     }
     return new Evidence(String.join("; ", said));

@@ -75,17 +75,17 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
       node.start();
     }
     if (Arrays.equals(before, after)) {
-      throw new NoEvidenceException(where + " is what it was");
+      throw new NoEvidenceException(where + " is unchanged");
     }
     String report = awaitReport(node, logged, file, before);
     if (report.isEmpty() && !needed && damage == Damage.DELETE) {
-      report = "nothing: it did not need the file, its Raft log begins with the first entry";
+      report = "nothing; the file was not needed because the Raft log starts at the first entry";
     }
     if (!report.isEmpty()) {
       stage.history().mark("detected", id + " " + report);
     }
-    stage.say("  the node says: " + (report.isEmpty() ? "nothing" : report));
-    return new Evidence(where + ": " + done + "; the file is another one");
+    stage.say("  the node reports: " + (report.isEmpty() ? "nothing" : report));
+    return new Evidence(where + ": " + done + "; the content changed");
   }
 
   /**
@@ -148,7 +148,7 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
       }
       Shell.pause(1_000);
     }
-    throw new NoEvidenceException("no node has a file of the kind " + kind.text());
+    throw new NoEvidenceException("no node has a file of kind " + kind.text());
   }
 
   /** Kills the node in a moment in which it has a file of this kind; many come and go. */
@@ -162,7 +162,7 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
       stage.cluster().awaitWhole();
     }
     throw new NoEvidenceException(
-        "node %d, killed %d times, had no file of the kind %s"
+        "node %d was killed %d times and never had a file of kind %s"
             .formatted(node.id(), KILLS_MAX, kind.text()));
   }
 
@@ -177,10 +177,10 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
         return matcher.group().strip();
       }
       if (isDropped(file, news)) {
-        return "nothing: it did not need the file, and has dropped it";
+        return "nothing; it did not need the file and deleted it";
       }
       if (isWrittenAnew(file, before)) {
-        return "nothing: it did not trust the file, and has written it anew";
+        return "nothing; it ignored the file and rewrote it";
       }
       if (scrubbed && news.contains(SCRUBBED)) {
         return "";

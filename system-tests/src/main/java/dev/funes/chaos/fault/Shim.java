@@ -148,7 +148,7 @@ public final class Shim {
           .redirectOutput(messages.toFile())
           .start();
     } catch (IOException e) {
-      throw new UnavailableException("there is no gcc here: " + e.getMessage());
+      throw new UnavailableException("cannot run gcc: " + e.getMessage());
     }
   }
 

@@ -43,7 +43,7 @@ public record ShimRule(
    */
   public ShimRule {
     if (!operation.matches("[a-z]{1,15}")) {
-      throw new IllegalArgumentException("not an operation: " + operation);
+      throw new IllegalArgumentException("unknown operation: " + operation);
     }
     if (delayMillis < 0 || skip < 0 || times < 0 || permille < 1 || permille > 1000) {
       throw new IllegalArgumentException(
@@ -51,7 +51,7 @@ public record ShimRule(
               .formatted(delayMillis, skip, times, permille));
     }
     if (pathPart.isBlank() || pathPart.length() > PATH_CHARS || pathPart.contains("\n")) {
-      throw new IllegalArgumentException("not a part of a path: " + pathPart);
+      throw new IllegalArgumentException("invalid path fragment: " + pathPart);
     }
   }
 

@@ -59,8 +59,8 @@ public record SlowLink(String name) implements Fault {
       Shell.must("tc", "qdisc", "del", "dev", link, "root");
     }
     if (waited == 0) {
-      throw new NoEvidenceException("no packet had to wait in " + millis + " ms");
+      throw new NoEvidenceException("no packet was queued in " + millis + " ms");
     }
-    return new Evidence("packets had to wait " + waited + " times in " + millis + " ms");
+    return new Evidence("packets were queued " + waited + " times in " + millis + " ms");
   }
 }

@@ -22,7 +22,7 @@ public record SlowNode(String name) implements Fault {
   public Optional<String> whyNot(ChaosCluster cluster) {
     return Files.isWritable(CONTROLLER.resolve("cgroup.procs"))
         ? Optional.empty()
-        : Optional.of("no " + CONTROLLER + " that may be written to");
+        : Optional.of(CONTROLLER + " is missing or not writable");
   }
 
   @Override
@@ -44,7 +44,7 @@ public record SlowNode(String name) implements Fault {
       Files.writeString(cgroup.resolve("cpu.cfs_quota_us"), Integer.toString(QUOTA_MICROS));
       Process process = victim.process();
       if (process == null) {
-        throw new IOException("node " + victim.id() + " does not run");
+        throw new IOException("node " + victim.id() + " is not running");
       }
       Files.writeString(cgroup.resolve("cgroup.procs"), Long.toString(process.pid()));
       millis = stage.hold();
@@ -54,8 +54,8 @@ public record SlowNode(String name) implements Fault {
       Leftovers.removeCgroup(cgroup);
     }
     if (throttled == 0) {
-      throw new NoEvidenceException("the node was never held back in " + millis + " ms");
+      throw new NoEvidenceException("the node was not throttled in " + millis + " ms");
     }
-    return new Evidence("held back " + throttled + " times in " + millis + " ms");
+    return new Evidence("throttled " + throttled + " times in " + millis + " ms");
   }
 }

@@ -67,7 +67,7 @@ public final class Stage {
     if (cluster.network() instanceof Bridge bridge) {
       return bridge;
     }
-    throw new IOException("the nodes have no networks of their own");
+    throw new IOException("the nodes have no network namespaces");
   }
 
   /** The nodes that run, in an order left to chance. */
@@ -75,7 +75,7 @@ public final class Stage {
     List<ChaosNode> running = new ArrayList<>(cluster.nodes());
     running.removeIf(node -> !node.runs());
     if (running.isEmpty()) {
-      throw new IOException("no node runs");
+      throw new IOException("no node is running");
     }
     Collections.shuffle(running, new Random(random.nextLong()));
     return running;

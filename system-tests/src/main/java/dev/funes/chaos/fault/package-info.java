@@ -1,4 +1,4 @@
-/** What is done to nodes, and the evidence that it was done. */
+/** The faults that can be injected, and the evidence that each took effect. */
 @NullMarked
 package dev.funes.chaos.fault;
 

@@ -29,14 +29,14 @@ final class Line {
     Line line = new Line();
     try (JsonParser json = JSON.createParser(text)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
-        throw new IOException("a line is no JSON object");
+        throw new IOException("the line is not a JSON object");
       }
       @Nullable String field;
       while ((field = json.nextFieldName()) != null) {
         line.field(field, json);
       }
       if (json.currentToken() != JsonToken.END_OBJECT) {
-        throw new IOException("a line is cut off");
+        throw new IOException("the line is truncated");
       }
     }
     return line;
@@ -47,7 +47,7 @@ final class Line {
       case VALUE_NUMBER_INT -> numbers.put(name, json.getLongValue());
       case VALUE_STRING -> texts.put(name, json.getText());
       case START_ARRAY -> array(name, json);
-      default -> throw new IOException("field " + name + " is neither number, text nor list");
+      default -> throw new IOException("field " + name + " is not a number, string or array");
     }
   }
 
@@ -79,7 +79,7 @@ final class Line {
           json.nextToken();
         }
       }
-      default -> throw new IOException("field " + name + " is a list");
+      default -> throw new IOException("field " + name + " must not be an array");
     }
   }
 
@@ -113,7 +113,7 @@ final class Line {
         return outcome;
       }
     }
-    throw new IllegalArgumentException("phase " + phase() + " is not known");
+    throw new IllegalArgumentException("unknown phase " + phase());
   }
 
   long number(String name) {
@@ -139,14 +139,14 @@ final class Line {
 
   List<String> texts(String name) {
     if (!name.equals("targets")) {
-      throw new IllegalArgumentException("field " + name + " is no list of texts");
+      throw new IllegalArgumentException("field " + name + " is not an array of strings");
     }
     return List.copyOf(targets);
   }
 
   long[] numbers(String name) {
     if (!name.equals("runs")) {
-      throw new IllegalArgumentException("field " + name + " is no list of numbers");
+      throw new IllegalArgumentException("field " + name + " is not an array of numbers");
     }
     return runs;
   }

@@ -70,7 +70,7 @@ final class OpReader {
                   line.integer("node"),
                   line.phase().equals("clean"),
                   line.text("report")));
-      default -> throw new IOException("op " + line.op() + " is not known");
+      default -> throw new IOException("unknown op " + line.op());
     }
   }
 
@@ -93,7 +93,8 @@ final class OpReader {
     }
     Line first = begun.remove(line.number("id"));
     if (first == null) {
-      throw new IOException("id " + line.number("id") + " ends what did not begin");
+      throw new IOException(
+          "id " + line.number("id") + " completes an operation that never started");
     }
     then.accept(first, line);
   }
@@ -198,7 +199,7 @@ final class OpReader {
     }
     Writing writing = writes.get(id);
     if (writing == null) {
-      throw new IOException("id " + id + " ends what did not begin");
+      throw new IOException("id " + id + " completes an operation that never started");
     }
     found.accept(writing.ended(process, line));
     if (writing.isComplete()) {
@@ -262,8 +263,7 @@ final class OpReader {
       for (long[] each : answered) {
         if (each[0] > first) {
           int count = (int) (each[0] - first);
-          found.accept(
-              write(process, first, count, Outcome.UNKNOWN, Op.NEVER, -1, "never answered"));
+          found.accept(write(process, first, count, Outcome.UNKNOWN, Op.NEVER, -1, "no response"));
         }
         first = Math.max(first, each[0] + each[1]);
       }

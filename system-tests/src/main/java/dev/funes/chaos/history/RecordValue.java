@@ -73,7 +73,7 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
     int filler = buffer.getInt();
     if (filler != bytes.length - BYTES_MIN) {
       return new Parsed.Bad(
-          "says it has %d bytes of filler, has %d".formatted(filler, bytes.length));
+          "declares %d bytes of padding but has %d bytes in total".formatted(filler, bytes.length));
     }
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, HEAD_BYTES + filler);
@@ -85,11 +85,11 @@ public record RecordValue(int runId, int producer, int epoch, int part, long seq
         || epoch > RecordKey.EPOCH_MAX
         || seq < 0
         || seq > RecordKey.SEQ_MAX) {
-      return new Parsed.Bad("names a producer, epoch or sequence that cannot be");
+      return new Parsed.Bad("has an invalid producer, epoch or sequence number");
     }
     RecordValue value = new RecordValue(runId, producer, epoch, part, seq);
     if (!Arrays.equals(value.encode(bytes.length), bytes)) {
-      return new Parsed.Bad("has other filler than its writer makes");
+      return new Parsed.Bad("has the wrong padding");
     }
     return new Parsed.Good(value);
   }

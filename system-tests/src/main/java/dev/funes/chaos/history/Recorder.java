@@ -82,7 +82,7 @@ public final class Recorder implements Closeable {
         out.write('\n');
         out.flush();
       } catch (IOException e) {
-        throw new UncheckedIOException("history of " + process, e);
+        throw new UncheckedIOException("cannot write the history of " + process, e);
       }
       return now;
     }
@@ -93,7 +93,7 @@ public final class Recorder implements Closeable {
     try {
       out.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("history of " + process, e);
+      throw new UncheckedIOException("cannot write the history of " + process, e);
     }
   }
 }

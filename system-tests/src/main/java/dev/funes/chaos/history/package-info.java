@@ -1,4 +1,6 @@
-/** What happened in a run: the records that were written, and who did what when. */
+/**
+ * The history of a run: every operation and fault with its times and result, and its file format.
+ */
 @NullMarked
 package dev.funes.chaos.history;
 

@@ -28,17 +28,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "idempotence",
     description = {
-      "Send very many records through a proxy that loses 1 %% of the acknowledgements, doubles 1 %% of"
-          + " the requests and delays 1 %% of either, some beyond a minute, while nodes are killed and"
-          + " restarted and leads are moved; then count what is in the log.",
-      "Exit code 1 when a record is there twice, lost, or out of order."
+      "Send records through a faulty proxy, then check that each is in the log once and in order.",
+      "The proxy drops 1%% of the acknowledgements, duplicates 1%% of"
+          + " the requests and delays 1%% of both, some for over a minute. Meanwhile nodes are killed and"
+          + " restarted, and leadership is transferred.",
+      "Exits with 1 if a record is duplicated, lost or out of order."
     },
     mixinStandardHelpOptions = true,
     footer = {
       "%nExamples:",
       "  funes-chaos idempotence --sends 100k --seed 7",
       "  funes-chaos idempotence --sends 10M",
-      "  funes-chaos idempotence --sends 100k --without-deduplication    # has to be red"
+      "  funes-chaos idempotence --sends 100k --without-deduplication    # must fail"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class IdempotenceCommand implements Callable<Integer> {
@@ -57,24 +58,27 @@ public final class IdempotenceCommand implements Callable<Integer> {
       names = "--sends",
       paramLabel = "COUNT",
       defaultValue = "1M",
-      description = "How many records, such as 500000, 100k or 10M. Default: ${DEFAULT-VALUE}.")
+      description = "Number of records, such as 500000, 100k or 10M. Default: ${DEFAULT-VALUE}.")
   private String sends;
 
-  @Option(names = "--seed", paramLabel = "SEED", description = "Repeats a run. Default: a new one.")
+  @Option(
+      names = "--seed",
+      paramLabel = "SEED",
+      description = "Random seed, to repeat a run. Default: random.")
   private @Nullable Long chosenSeed;
 
   @Option(
       names = "--producers",
       paramLabel = "COUNT",
       defaultValue = "6",
-      description = "Default: ${DEFAULT-VALUE}.")
+      description = "Number of producers, 1 to 64. Default: ${DEFAULT-VALUE}.")
   private int producers;
 
   @Option(
       names = "--partitions",
       paramLabel = "COUNT",
       defaultValue = "12",
-      description = "Default: ${DEFAULT-VALUE}.")
+      description = "Number of partitions. Default: ${DEFAULT-VALUE}.")
   private int partitions;
 
   @Option(
@@ -82,15 +86,15 @@ public final class IdempotenceCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       defaultValue = "400",
       description =
-          "Records of a partition that a producer has under way at most. With fewer, batches are smaller:"
-              + " more acknowledgements go wrong, and it takes longer. Default: ${DEFAULT-VALUE}.")
+          "Maximum records in flight per producer and partition. A lower value makes smaller batches, so"
+              + " more of them meet a fault and the run takes longer. Default: ${DEFAULT-VALUE}.")
   private int underWay;
 
   @Option(
       names = "--restart-every",
       paramLabel = "SECONDS",
       defaultValue = "45",
-      description = "Takes a node down so often; 0: never. Default: ${DEFAULT-VALUE}.")
+      description = "Interval between node restarts; 0 disables them. Default: ${DEFAULT-VALUE}.")
   private int restartSeconds;
 
   @Option(
@@ -98,12 +102,12 @@ public final class IdempotenceCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "15",
       description =
-          "Gives a lead to another replica so often; 0: never. Default: ${DEFAULT-VALUE}.")
+          "Interval between leadership transfers; 0 disables them. Default: ${DEFAULT-VALUE}.")
   private int moveSeconds;
 
   @Option(
       names = "--without-deduplication",
-      description = "Take producer ids out of all batches: a run that has to be red.")
+      description = "Strip the producer id from every batch. The run must then fail.")
   private boolean withoutDeduplication;
 
   @Override
@@ -113,7 +117,8 @@ public final class IdempotenceCommand implements Callable<Integer> {
     long count = count(sends);
     if (producers < 1 || producers > PRODUCERS_MAX || partitions < 1 || underWay < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--producers is 1 to 64, --partitions and --under-way at least 1");
+          spec.commandLine(),
+          "--producers must be 1 to 64, and --partitions and --under-way must be at least 1");
     }
     long seed = chosenSeed == null ? System.nanoTime() & Integer.MAX_VALUE : chosenSeed;
     try {
@@ -152,7 +157,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
       // told below
     }
     throw new ParameterException(
-        spec.commandLine(), "--sends: '" + text + "' is not a number from 1 on, such as 10M");
+        spec.commandLine(), "--sends: '" + text + "' is not a positive number such as 10M");
   }
 
   private Result run(Path directory, long count, long seed, PrintWriter err)
@@ -190,15 +195,15 @@ public final class IdempotenceCommand implements Callable<Integer> {
       }
       double seconds = (System.nanoTime() - begin) / 1e9;
       err.printf(
-          "sent in %.0f s, %.0f a second; %d restarts, %d of %d moves of a lead seen;"
+          "sent in %.0f s, %.0f records/s; %d restarts, %d of %d leadership transfers completed;"
               + " reading every replica%n",
           seconds, count / seconds, restarts.count(), moves.seen(), moves.asked());
       if (moves.asked() >= MOVES_UNSEEN_MAX && moves.seen() == 0) {
-        throw new IOException("no lead was moved, although it was asked for " + moves.asked());
+        throw new IOException("none of " + moves.asked() + " leadership transfers completed");
       }
       String problem = Quiescence.await(nodes, QUIESCENT_SECONDS);
       if (!problem.isEmpty()) {
-        throw new IOException("the nodes do not become quiescent: " + problem);
+        throw new IOException("the cluster did not become idle: " + problem);
       }
       return run.count(err::println);
     }

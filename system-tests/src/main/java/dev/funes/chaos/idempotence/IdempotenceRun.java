@@ -89,7 +89,7 @@ final class IdempotenceRun {
             new Thread(
                 () -> one.run(servers, share, underWayMax, requestTimeout), "sends-" + number);
         thread.setUncaughtExceptionHandler(
-            (_, e) -> trouble.set(new IllegalStateException("a producer has ended", e)));
+            (_, e) -> trouble.set(new IllegalStateException("a producer thread failed", e)));
         thread.start();
         threads.add(thread);
       }

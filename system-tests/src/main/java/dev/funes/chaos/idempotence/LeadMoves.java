@@ -72,7 +72,7 @@ final class LeadMoves implements AutoCloseable {
     } catch (InterruptedException e) {
       // It is over.
     } catch (RuntimeException e) {
-      journal.accept("the moves of leads end: " + e);
+      journal.accept("leadership transfers stopped: " + e);
     }
   }
 
@@ -101,7 +101,7 @@ final class LeadMoves implements AutoCloseable {
       if (leads(admin.describeCluster(), group.raftGroup(), next)) {
         seen.incrementAndGet();
         journal.accept(
-            "raft group %d is led by node %d, %.1f s after it was asked for"
+            "raft group %d is led by node %d, %.1f s after the request"
                 .formatted(group.raftGroup(), next, (System.nanoTime() - begin) / 1e9));
         return;
       }

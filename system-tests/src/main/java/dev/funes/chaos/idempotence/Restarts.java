@@ -48,7 +48,7 @@ final class Restarts implements AutoCloseable {
     } catch (InterruptedException e) {
       // It is over; the node that was down is started by whoever ends this.
     } catch (IOException e) {
-      journal.accept("the restarts end: " + e.getMessage());
+      journal.accept("node restarts stopped: " + e.getMessage());
     }
   }
 

@@ -57,8 +57,8 @@ record Result(
         duplicates    %,d
         lost          %,d
         out of order  %,d
-        elsewhere     %,d
-        damaged       %,d
+        wrong offset  %,d
+        corrupt       %,d
         """
             .formatted(
                 acknowledged,

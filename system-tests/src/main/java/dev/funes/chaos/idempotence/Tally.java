@@ -50,14 +50,14 @@ final class Tally {
         || value.producer() >= ledgers.length
         || value.seq() >= ledgers[value.producer()].sent()) {
       damaged++;
-      find(offset, "is no record of this run");
+      find(offset, "is not a record of this run");
       return;
     }
     int producer = value.producer();
     int seq = (int) value.seq();
     if (seen[producer].get(seq)) {
       duplicates++;
-      find(offset, "has producer %d seq %d again".formatted(producer, seq));
+      find(offset, "duplicates producer %d seq %d".formatted(producer, seq));
       return;
     }
     seen[producer].set(seq);
@@ -67,11 +67,16 @@ final class Tally {
     }
     if (acknowledged != offset) {
       moved++;
-      find(offset, "has producer %d seq %d of %d".formatted(producer, seq, acknowledged));
+      find(
+          offset,
+          "has producer %d seq %d, which was acknowledged at offset %d"
+              .formatted(producer, seq, acknowledged));
     }
     if (seq < highest[producer]) {
       outOfOrder++;
-      find(offset, "has producer %d seq %d behind %d".formatted(producer, seq, highest[producer]));
+      find(
+          offset,
+          "has producer %d seq %d after seq %d".formatted(producer, seq, highest[producer]));
     }
     highest[producer] = Math.max(highest[producer], seq);
   }
@@ -86,7 +91,7 @@ final class Tally {
         long acknowledged = ledgers[producer].offset(seq);
         if (acknowledged >= 0) {
           lost++;
-          find(acknowledged, "has not producer %d seq %d".formatted(producer, seq));
+          find(acknowledged, "is missing producer %d seq %d".formatted(producer, seq));
         }
       }
     }

@@ -1,4 +1,6 @@
-/** Very many idempotent sends over a bad network, and a count of what came of each. */
+/**
+ * The duplicate test: sends records through a faulty proxy and verifies that each is stored once.
+ */
 @NullMarked
 package dev.funes.chaos.idempotence;
 

@@ -1,4 +1,4 @@
-/** Builds of Funes that break a promise, made to show that the prover notices. */
+/** Deliberately broken builds of Funes, which show that the harness detects real bugs. */
 @NullMarked
 package dev.funes.chaos.knownbad;
 

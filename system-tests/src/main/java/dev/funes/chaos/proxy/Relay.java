@@ -124,7 +124,7 @@ final class Relay implements Lies.Wire {
       synchronized (Relay.this) {
         over = true;
       }
-      node.cancel("the client has gone", null);
+      node.cancel("the client disconnected", null);
     }
 
     @Override

@@ -95,7 +95,7 @@ public final class UnsureAcks extends Lies {
 
   /** For people: how much of what was done. */
   public String text() {
-    return "%d acknowledgements lost, %d requests doubled, %d delayed, %d of them beyond a minute"
+    return "%d acknowledgements dropped, %d requests duplicated, %d delayed, %d of them for over a minute"
         .formatted(lost.get(), doubled.get(), delayed.get(), delayedLong.get());
   }
 }

@@ -1,4 +1,4 @@
-/** A proxy between client and node that lies. */
+/** A gRPC proxy between clients and nodes that drops, duplicates, delays or falsifies messages. */
 @NullMarked
 package dev.funes.chaos.proxy;
 

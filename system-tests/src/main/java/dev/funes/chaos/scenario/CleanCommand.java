@@ -9,17 +9,16 @@ import picocli.CommandLine.Command;
 /** {@code funes-chaos clean}. */
 @Command(
     name = "clean",
-    description =
-        "Takes away the processes, mounts, namespaces and links that runs have left that were killed.",
+    description = "Remove the processes, mounts, namespaces and links left behind by killed runs.",
     mixinStandardHelpOptions = true)
 public final class CleanCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     List<String> said = Leftovers.cleanAll();
     if (said.isEmpty()) {
-      System.out.println("nothing was left");
+      System.out.println("nothing to clean up");
     }
     said.forEach(System.out::println);
-    return said.stream().anyMatch(line -> line.contains(": left:")) ? 1 : 0;
+    return said.stream().anyMatch(line -> line.contains(": could not remove:")) ? 1 : 0;
   }
 }

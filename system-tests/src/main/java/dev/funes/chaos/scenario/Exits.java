@@ -24,7 +24,8 @@ final class Exits {
   void look() {
     for (NodeExit exit : cluster.exits()) {
       if (seen.add(exit) && !exit.expected()) {
-        String what = "node %d ended by itself with code %d".formatted(exit.nodeId(), exit.code());
+        String what =
+            "node %d exited unexpectedly with code %d".formatted(exit.nodeId(), exit.code());
         journal.say("RED " + what);
         history.mark("red", what);
       }

@@ -135,7 +135,8 @@ final class FaultSequence {
       red(fault.name() + ": " + e.getMessage());
     }
     Duration whole = cluster.awaitWhole();
-    journal.say("  whole again %.1f s after it was healed".formatted(whole.toMillis() / 1e3));
+    journal.say(
+        "  cluster recovered %.1f s after the fault was healed".formatted(whole.toMillis() / 1e3));
     exits.look();
     cluster.nodes().forEach(ChaosNode::leaveAlone);
     cluster.deleteSetAside();

@@ -22,20 +22,23 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "known-bad",
     description = {
-      "Shows that the prover can fail: makes builds that break a promise, and demands that they are caught.",
-      "Names: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync; none: all of them."
+      "Make deliberately broken builds and require the checks to catch them.",
+      "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync."
     },
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit code 0: each went red as it must; 1: one was not caught."})
+    footer = {"", "Exit codes: 0 every build was caught, 1 a build was not caught."})
 public final class KnownBadCommand implements Callable<Integer> {
   private static final int TRIES_MAX = 3;
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "NAME", arity = "0..*")
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "The builds to test. Default: all.")
   private List<String> names = new ArrayList<>();
 
-  @Option(names = "--seed", description = "Default: 1.")
+  @Option(names = "--seed", description = "Random seed of the first attempt. Default: 1.")
   private long seed = 1;
 
   @Mixin private Places places;
@@ -71,7 +74,7 @@ public final class KnownBadCommand implements Callable<Integer> {
                     .orElseThrow(
                         () ->
                             new ParameterException(
-                                spec.commandLine(), "no known-bad build " + name)))
+                                spec.commandLine(), "unknown known-bad build " + name)))
         .toList();
   }
 

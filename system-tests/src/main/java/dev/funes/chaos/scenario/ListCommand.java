@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code funes-chaos list}. */
 @Command(
     name = "list",
-    description = "Names the scenarios and their faults.",
+    description = "List the scenarios and their faults.",
     mixinStandardHelpOptions = true)
 public final class ListCommand implements Callable<Integer> {
   @Override
@@ -16,7 +16,7 @@ public final class ListCommand implements Callable<Integer> {
     for (Scenario scenario : Scenarios.all().values()) {
       System.out.printf("%-16s %s%n", scenario.name(), scenario.text());
       System.out.printf(
-          "%-16s %d faults of: %s%n",
+          "%-16s %d faults, chosen from: %s%n",
           "",
           scenario.faultCount(),
           scenario.faults().stream().map(Fault::name).distinct().collect(Collectors.joining(", ")));

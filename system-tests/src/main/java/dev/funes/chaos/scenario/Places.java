@@ -19,23 +19,21 @@ public final class Places {
   @Option(
       names = "--dir",
       paramLabel = "DIR",
-      description =
-          "Where the run leaves its history. Default: a new folder below system-tests/target/chaos.")
+      description = "Output directory. Default: a new directory under system-tests/target/chaos.")
   private @Nullable Path chosenDirectory;
 
   @Option(
       names = "--funes",
       paramLabel = "PATH",
-      description =
-          "The command funes of the distribution under test. Default: the one built from this checkout.")
+      description = "The bin/funes of the distribution to test. Default: this checkout's build.")
   private @Nullable Path chosenFunes;
 
-  @Option(names = "--plain", description = "Loopback and plain directories, as without root.")
+  @Option(
+      names = "--plain",
+      description = "Use loopback and plain directories, as when running without root.")
   private boolean plain;
 
-  @Option(
-      names = "--keep-data",
-      description = "Keep the disks of the nodes even when all is green.")
+  @Option(names = "--keep-data", description = "Keep the nodes' disks even if every check passes.")
   private boolean keepData;
 
   boolean plain() {
@@ -55,7 +53,7 @@ public final class Places {
       directory = root().resolve("system-tests/target/chaos").resolve(name);
     }
     if (Files.exists(directory.resolve("history"))) {
-      throw new IOException(directory + " has the history of another run");
+      throw new IOException(directory + " already contains the history of another run");
     }
     return Files.createDirectories(directory).toRealPath();
   }
@@ -69,7 +67,7 @@ public final class Places {
     }
     if (given != null) {
       if (!Files.isExecutable(given)) {
-        throw new IOException(given + " is not a command");
+        throw new IOException(given + " is not an executable file");
       }
       return given.toRealPath();
     }
@@ -88,7 +86,7 @@ public final class Places {
       }
     }
     throw new IOException(
-        "no distribution below " + target + ": mvn -DskipTests package, or --funes");
+        "no distribution under " + target + "; run 'mvn -DskipTests package' or pass --funes");
   }
 
   private static Path root() {

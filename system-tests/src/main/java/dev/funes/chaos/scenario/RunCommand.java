@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 /** {@code funes-chaos run}. */
 @Command(
     name = "run",
-    description = "Runs a scenario, and says of every check whether it held.",
+    description =
+        "Run a scenario and print a verdict for each check: green (passed) or red (failed).",
     mixinStandardHelpOptions = true,
     footer = {
       "",
@@ -27,27 +28,29 @@ import picocli.CommandLine.Spec;
       "  funes-chaos run mixed --duration 1h",
       "  funes-chaos run short --seed 1",
       "",
-      "Exit code 0: every check is green; 1: one is red; 3: the run itself failed."
+      "Exit codes: 0 all checks passed, 1 a check failed, 2 invalid usage, 3 the run itself failed."
     })
 public final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "SCENARIO", description = "One of those that `funes-chaos list` names.")
+  @Parameters(paramLabel = "SCENARIO", description = "A scenario from `funes-chaos list`.")
   private String scenario;
 
-  @Option(names = "--seed", description = "Decides what is left to chance. Default: a fresh one.")
+  @Option(
+      names = "--seed",
+      description = "Random seed, which determines the faults. Default: random.")
   private @Nullable Long seed;
 
   @Option(
       names = "--faults",
-      description = "How many. Default: the scenario's, or as many as fit into --duration.")
+      description = "Number of faults. Default: the scenario's, or as many as fit into --duration.")
   private @Nullable Integer faults;
 
   @Option(
       names = "--duration",
       paramLabel = "TIME",
       description =
-          "How long faults are inflicted: 90s, 10m, 1h. Default: until there were enough.")
+          "How long to inject faults, such as 90s, 10m or 1h. Default: until --faults is reached.")
   private @Nullable String duration;
 
   @Option(
@@ -67,9 +70,9 @@ public final class RunCommand implements Callable<Integer> {
     if (chosen == null) {
       throw new ParameterException(
           spec.commandLine(),
-          "no scenario "
+          "unknown scenario "
               + scenario
-              + "; there are: "
+              + "; choose from: "
               + String.join(", ", Scenarios.all().keySet()));
     }
     if (rate != null) {
@@ -113,7 +116,8 @@ public final class RunCommand implements Callable<Integer> {
   private Duration time(String text) {
     if (!text.matches("\\d+[smh]")) {
       throw new ParameterException(
-          spec.commandLine(), "--duration: '" + text + "' is not a time such as 90s, 10m or 1h");
+          spec.commandLine(),
+          "--duration: '" + text + "' is not a duration such as 90s, 10m or 1h");
     }
     return Duration.parse("PT" + text);
   }

@@ -133,8 +133,8 @@ final class ScenarioRun {
     try {
       readBack(cluster, problem.isEmpty() ? READ_MAX : READ_MAX_WHEN_STUCK, info, exits);
     } catch (FunesException e) {
-      journal.say("RED the last reading failed: " + e.getMessage());
-      nemesis.mark("red", "the last reading failed: " + e.getMessage());
+      journal.say("RED the final read failed: " + e.getMessage());
+      nemesis.mark("red", "the final read failed: " + e.getMessage());
     }
   }
 
@@ -166,7 +166,7 @@ final class ScenarioRun {
       node.stopAndHold();
       data.put(node.id(), node.disk().data());
     }
-    journal.say("checking the files of the stopped nodes");
+    journal.say("verifying the files of the stopped nodes");
     FinalReads.fromFiles(plan.funes(), data, info, history, clock);
   }
 

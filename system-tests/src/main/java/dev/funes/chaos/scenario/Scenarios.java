@@ -62,7 +62,7 @@ final class Scenarios {
         all,
         scenario(
             "kill",
-            "kill -9 of one node, of two, of all",
+            "kill -9 of one, two or all nodes",
             20,
             0,
             6_000,
@@ -71,7 +71,7 @@ final class Scenarios {
         all,
         scenario(
             "power-loss",
-            "what was not forced is lost: on one node, on all, on one while others stand still",
+            "unsynced data is lost on one node, on all nodes, or on one while others are paused",
             15,
             0,
             6_000,
@@ -80,7 +80,7 @@ final class Scenarios {
         all,
         scenario(
             "partition",
-            "nodes that do not hear each other, or badly",
+            "network partitions, packet loss and slow links",
             15,
             15_000,
             6_000,
@@ -90,7 +90,7 @@ final class Scenarios {
         all,
         scenario(
             "flapping",
-            "one node and the others hear each other on and off, for many seconds",
+            "the link between one node and the others repeatedly fails and recovers",
             6,
             15_000,
             6_000,
@@ -99,7 +99,7 @@ final class Scenarios {
         all,
         scenario(
             "pause",
-            "a node stands still, for seconds or for more than a minute, or gets hardly any time",
+            "a node is paused for seconds or for over a minute, or is starved of CPU",
             10,
             20_000,
             6_000,
@@ -109,7 +109,7 @@ final class Scenarios {
         all,
         scenario(
                 "catch-up",
-                "a running follower is paused until it needs a checkpoint, again and again",
+                "a follower is repeatedly paused until it needs a checkpoint",
                 8,
                 0,
                 1_000,
@@ -122,7 +122,7 @@ final class Scenarios {
         all,
         scenario(
             "clock",
-            "the clock of a node jumps by up to an hour",
+            "a node's clock jumps by up to an hour",
             10,
             8_000,
             4_000,
@@ -132,7 +132,7 @@ final class Scenarios {
         all,
         scenario(
             "disk-full",
-            "disks that are nearly or wholly full, and have room again",
+            "disks fill up almost or completely, and are then freed",
             8,
             12_000,
             6_000,
@@ -142,7 +142,7 @@ final class Scenarios {
         all,
         scenario(
             "disk-fault",
-            "writes, forces and reads that fail, disks that are slow or turn read-only",
+            "writes, fsyncs and reads fail, and disks become slow or read-only",
             12,
             4_000,
             6_000,
@@ -152,7 +152,7 @@ final class Scenarios {
         all,
         scenario(
             "device-fault",
-            "the block device below a node fails every write",
+            "a node's block device fails every write",
             6,
             0,
             6_000,
@@ -162,7 +162,7 @@ final class Scenarios {
         all,
         scenario(
                 "rot",
-                "one file of one node is damaged, whatever it is",
+                "one file of any kind is corrupted on one node",
                 15,
                 0,
                 6_000,
@@ -173,7 +173,7 @@ final class Scenarios {
         all,
         scenario(
             "old-copy",
-            "what a node keeps beside its Raft log is replaced by an older copy of itself",
+            "a segment or all state outside the Raft log is replaced by an older copy",
             8,
             8_000,
             4_000,
@@ -182,7 +182,7 @@ final class Scenarios {
         all,
         scenario(
             "rolling-restart",
-            "all nodes are restarted in good order",
+            "the nodes are restarted cleanly, one at a time",
             3,
             0,
             6_000,
@@ -191,7 +191,7 @@ final class Scenarios {
         all,
         scenario(
             "replace-node",
-            "a node loses its disk, and another takes its place",
+            "a node loses its disk and is replaced by a new node",
             3,
             0,
             4_000,
@@ -200,7 +200,7 @@ final class Scenarios {
         all,
         scenario(
             "resize",
-            "from three nodes to five and back, with kills in the middle",
+            "the cluster grows from three nodes to five and back, with and without kills",
             2,
             0,
             4_000,
@@ -209,7 +209,7 @@ final class Scenarios {
         all,
         scenario(
                 "mixed",
-                "everything that a cluster of three survives by itself, in any order",
+                "a random mix of faults that three nodes survive without an operator",
                 60,
                 12_000,
                 15_000,
@@ -232,7 +232,7 @@ final class Scenarios {
         all,
         new Scenario(
             "short",
-            "one of each that matters most: the form for every change",
+            "one of each of the most important faults; runs in CI",
             List.of(
                 KILL_ONE,
                 POWER_ALL,

@@ -1,4 +1,4 @@
-/** Which faults are inflicted in which order, under which load, and what came of it. */
+/** Scenarios, which combine faults with a workload, and the commands that run them. */
 @NullMarked
 package dev.funes.chaos.scenario;
 

@@ -43,14 +43,14 @@ public final class Timeline {
     <html lang="en"><head><meta charset="utf-8"><title>%s, seed %d</title><style>
     %s</style></head><body>
     <h1>%s, seed %d: <span class="%s">%s</span></h1>
-    <p>Begun %s. Repeat with <code>%s</code></p>
+    <p>Started %s. Repeat with <code>%s</code></p>
     %s
     <p>Throughput: <span style="color:#1565c0">records acknowledged</span>,
     <span style="color:#2e7d32">records delivered to groups</span>,
     <span style="color:#d84315">records of unknown outcome</span>. Latency of acknowledgements:
     <span style="color:#1565c0">median</span>, <span style="color:#6a1b9a">p99</span>.
-    Blue, yellow and red bands are faults that service does not feel, that leave a majority, and that
-    leave none; red lines are violations. Hover for words.</p>
+    Bands are faults: blue ones should not affect service, yellow ones leave a majority, and red ones
+    leave no majority. Red lines are violations. Hover for details.</p>
     <table>
     %s</table>
     </body></html>

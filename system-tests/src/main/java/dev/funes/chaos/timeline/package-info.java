@@ -1,4 +1,4 @@
-/** A picture of a run. */
+/** Renders a run as an HTML chart of throughput, latency, faults and violations. */
 @NullMarked
 package dev.funes.chaos.timeline;
 

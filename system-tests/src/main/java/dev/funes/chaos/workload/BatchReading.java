@@ -22,7 +22,7 @@ final class BatchReading {
       try {
         batch = RecordBatch.at(batches, position);
       } catch (InvalidBatchException e) {
-        note.damaged(note.nextOffset(), "is in a batch that is cut off: " + e.getMessage());
+        note.damaged(note.nextOffset(), "is in a truncated batch: " + e.getMessage());
         return;
       }
       position += batch.sizeBytes();
@@ -34,7 +34,7 @@ final class BatchReading {
           }
         }
       } catch (InvalidBatchException e) {
-        note.damaged(note.nextOffset(), "is in a damaged batch: " + e.getMessage());
+        note.damaged(note.nextOffset(), "is in a corrupt batch: " + e.getMessage());
         note.skipTo(batch.nextOffset());
       }
     }

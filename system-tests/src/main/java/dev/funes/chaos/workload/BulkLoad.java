@@ -23,7 +23,7 @@ public record BulkLoad(String topic, int bytesPerSecond, int batchBytesMax) {
     }
     if (batchBytesMax < BATCH_BYTES_MIN || batchBytesMax > BATCH_BYTES_LIMIT) {
       throw new IllegalArgumentException(
-          "batchBytesMax: %d is not from %d to %d"
+          "batchBytesMax: %d is not between %d and %d"
               .formatted(batchBytesMax, BATCH_BYTES_MIN, BATCH_BYTES_LIMIT));
     }
   }

@@ -45,17 +45,17 @@ abstract class Client {
 
   private void guarded() {
     try (log) {
-      String why = "without a reason";
+      String why = "no reason given";
       try {
         run();
         if (stopped) {
           return;
         }
       } catch (RuntimeException | InterruptedException e) {
-        LOG.error("{} of the workload has ended", name(), e);
+        LOG.error("workload client {} failed", name(), e);
         why = e.toString();
       }
-      log.red("%s of the workload has ended before it was to: %s".formatted(name(), why));
+      log.red("workload client %s stopped early: %s".formatted(name(), why));
     }
   }
 

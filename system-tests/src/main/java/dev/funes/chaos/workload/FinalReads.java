@@ -147,7 +147,7 @@ public final class FinalReads {
             long start = response.getLogStartOffset();
             return start > fromOffset
                 ? read(node, partition, part, start, until) // retention has taken what was before
-                : "offset %d is out of range, and the log begins at %d"
+                : "offset %d is out of range, and the log starts at %d"
                     .formatted(fromOffset, start);
           }
           default -> {

@@ -84,7 +84,7 @@ final class NodeReader extends Client {
       synchronized (positions) {
         canceled = true;
       }
-      call.cancel("the reader begins again", null);
+      call.cancel("the reader is restarting", null);
     }
 
     @Override

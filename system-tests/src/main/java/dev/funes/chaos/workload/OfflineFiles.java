@@ -69,7 +69,7 @@ final class OfflineFiles {
         node,
         clean,
         clean
-            ? partitions + " partitions are whole"
+            ? partitions + " partitions are intact"
             : "exit code %d, %s".formatted(exit, problems));
   }
 

@@ -60,7 +60,7 @@ final class PlainWriter extends Client {
     while (!underWay.isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(IDLE_NANOS);
     }
-    giveUp("never answered", Long.MAX_VALUE);
+    giveUp("no response", Long.MAX_VALUE);
   }
 
   /** One stream to one node, until it breaks or has been long enough. */
@@ -71,7 +71,7 @@ final class PlainWriter extends Client {
     StreamObserver<ProduceRequest> requests =
         LogServiceGrpc.newStub(shared.channels.to(node)).produce(answers);
     for (int i = 0; i < REQUESTS_PER_STREAM && !isStopped() && answers.broken == null; i++) {
-      giveUp("no answer in time", System.nanoTime() - ANSWER_NANOS_MAX);
+      giveUp("no response in time", System.nanoTime() - ANSWER_NANOS_MAX);
       if (underWay.size() >= UNDER_WAY_MAX) {
         LockSupport.parkNanos(IDLE_NANOS);
         continue;

@@ -30,7 +30,7 @@ public final class Quiescence {
         ClientConfig.builder().servers(nodes.stream().map(NodeAddress::server).toList()).build();
     try (Admin admin = Admin.open(config)) {
       List<Long> before = List.of();
-      String problem = "nobody was asked";
+      String problem = "the cluster was not polled";
       while (System.nanoTime() < end) {
         List<Long> applied = new ArrayList<>();
         problem = look(admin, applied);
@@ -40,7 +40,7 @@ public final class Quiescence {
         before = problem.isEmpty() ? applied : List.of();
         Thread.sleep(PAUSE_MILLIS);
       }
-      return problem.isEmpty() ? "the replicas go on applying" : problem;
+      return problem.isEmpty() ? "the replicas are still applying entries" : problem;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "interrupted";
@@ -52,11 +52,11 @@ public final class Quiescence {
     try {
       cluster = admin.describeCluster();
     } catch (FunesException e) {
-      return "the cluster does not answer: " + e.getMessage();
+      return "the cluster does not respond: " + e.getMessage();
     }
     for (NodeDescription node : cluster.nodes()) {
       if (!node.reachable()) {
-        return node.address() + " does not answer";
+        return node.address() + " does not respond";
       }
     }
     for (RaftGroupDescription group : cluster.raftGroups()) {
@@ -67,10 +67,11 @@ public final class Quiescence {
       for (RaftReplicaDescription replica : group.replicas()) {
         Long index = replica.appliedIndex();
         if (index == null) {
-          return "%s says nothing of raft group %d".formatted(replica.address(), group.raftGroup());
+          return "%s reports no status for raft group %d"
+              .formatted(replica.address(), group.raftGroup());
         }
         if (first != null && !first.equals(index)) {
-          return "raft group %d: %s has applied %d, another %d"
+          return "raft group %d: %s has applied index %d, another replica %d"
               .formatted(group.raftGroup(), replica.address(), index, first);
         }
         first = index;

@@ -46,7 +46,7 @@ final class ReadNote {
       case RecordValue.Parsed.Bad(String problem) -> damaged(offset, problem);
       case RecordValue.Parsed.Good(RecordValue found) -> {
         if (found.runId() != runId) {
-          damaged(offset, "is of run %08x".formatted(found.runId()));
+          damaged(offset, "belongs to run %08x".formatted(found.runId()));
         } else if (found.part() != part) {
           damaged(offset, "was sent to partition number " + found.part());
         } else {

@@ -162,7 +162,7 @@ public final class Workload implements AutoCloseable {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
     for (Client client : clients) {
       if (!client.await(TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()))) {
-        throw new IllegalStateException("expected " + client.name() + " to stop, it goes on");
+        throw new IllegalStateException("workload client " + client.name() + " did not stop");
       }
     }
     clients.clear();

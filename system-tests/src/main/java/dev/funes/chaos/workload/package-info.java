@@ -1,4 +1,4 @@
-/** Clients that write, read and commit, and note what they did. */
+/** Producers, consumers and watchers that record their operations in the history. */
 @NullMarked
 package dev.funes.chaos.workload;
 

@@ -168,7 +168,7 @@ final class HistoryTest {
 
     assertThatThrownBy(() -> History.load(dir))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("p.jsonl line 1: op sing is not known");
+        .hasMessageContaining("p.jsonl line 1: unknown op sing");
   }
 
   @Test

@@ -62,7 +62,7 @@ final class TallyTest {
     log(0, 1);
 
     assertThat(tally.lost()).isEqualTo(1);
-    assertThat(tally.findings()).containsExactly("here: offset 2 has not producer 0 seq 2");
+    assertThat(tally.findings()).containsExactly("here: offset 2 is missing producer 0 seq 2");
   }
 
   @Test

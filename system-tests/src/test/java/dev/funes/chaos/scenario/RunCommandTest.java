@@ -18,14 +18,14 @@ class RunCommandTest {
   void namesTheScenariosWhenThereIsNoneOfThatName() {
     assertThat(run("earthquake")).isEqualTo(2);
     assertThat(errors.toString())
-        .contains("no scenario earthquake; there are: kill, power-loss")
+        .contains("unknown scenario earthquake; choose from: kill, power-loss")
         .contains("short");
   }
 
   @Test
   void refusesWhatIsNoTime() {
     assertThat(run("kill", "--duration", "soon", "--funes", "/bin/true")).isEqualTo(2);
-    assertThat(errors.toString()).contains("--duration: 'soon' is not a time");
+    assertThat(errors.toString()).contains("--duration: 'soon' is not a duration");
   }
 
   @Test

@@ -37,11 +37,11 @@ final class ClientTest {
 
   @Test
   void byAnException() throws Exception {
-    assertThat(marks(true)).singleElement().asString().contains("one of").contains("it broke");
+    assertThat(marks(true)).singleElement().asString().contains("client one").contains("it broke");
   }
 
   @Test
   void byReturning() throws Exception {
-    assertThat(marks(false)).singleElement().asString().contains("ended before it was to");
+    assertThat(marks(false)).singleElement().asString().contains("stopped early");
   }
 }
