@@ -6,7 +6,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ProcessLimits;
 import dev.funes.replication.Replica;
 import dev.funes.replication.ReplicaConfig;
-import dev.funes.server.grpc.ApiServer;
+import dev.funes.server.grpc.GrpcListener;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
@@ -28,7 +28,7 @@ public final class FunesNode implements AutoCloseable {
   private final NodeConfig config;
   private final DataDirectory directory;
   private final Replica replica;
-  private final ApiServer api;
+  private final GrpcListener api;
   private final FatalHandler fatal;
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean closing;
@@ -37,7 +37,7 @@ public final class FunesNode implements AutoCloseable {
       NodeConfig config,
       DataDirectory directory,
       Replica replica,
-      ApiServer api,
+      GrpcListener api,
       FatalHandler fatal) {
     this.config = config;
     this.directory = directory;
@@ -95,8 +95,8 @@ public final class FunesNode implements AutoCloseable {
       for (String shortage : ProcessLimits.ofThisProcess().shortages(replica.partitionCount())) {
         LOG.warn("node {}: {}", config.self(), shortage);
       }
-      ApiServer api =
-          ApiServer.start(
+      GrpcListener api =
+          GrpcListener.start(
               replica,
               config.apiAddresses(),
               config.limits(),

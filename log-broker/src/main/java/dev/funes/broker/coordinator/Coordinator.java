@@ -50,7 +50,7 @@ public final class Coordinator implements AutoCloseable {
   // The rest is for the executor's thread.
   private final Map<String, LiveGroup> groups = new HashMap<>();
   private final Map<RaftGroupId, Integer> leaderships = new HashMap<>();
-  private final Surroundings surroundings = new Here();
+  private final CoordinatorContext context = new Here();
   private final ElapsedClock elapsed = new ElapsedClock();
   private Subscriptions subscriptions;
 
@@ -218,7 +218,7 @@ public final class Coordinator implements AutoCloseable {
   }
 
   private LiveGroup take(String group, GroupRecord record) {
-    LiveGroup live = new LiveGroup(group, record, store, surroundings);
+    LiveGroup live = new LiveGroup(group, record, store, context);
     groups.put(group, live);
     if (!record.members().isEmpty()) {
       live.refresh();
@@ -330,7 +330,7 @@ public final class Coordinator implements AutoCloseable {
     return GroupProblem.unavailable("the node is closing");
   }
 
-  private final class Here implements Surroundings {
+  private final class Here implements CoordinatorContext {
     @Override
     public long elapsedMillis() {
       return elapsed.millis();

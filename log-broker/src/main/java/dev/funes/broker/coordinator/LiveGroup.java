@@ -32,7 +32,7 @@ final class LiveGroup {
 
   private final String name;
   private final GroupStore store;
-  private final Surroundings coordinator;
+  private final CoordinatorContext coordinator;
   private final Sessions sessions;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
@@ -47,7 +47,7 @@ final class LiveGroup {
   private boolean advancing;
   private boolean closed;
 
-  LiveGroup(String name, GroupRecord record, GroupStore store, Surroundings coordinator) {
+  LiveGroup(String name, GroupRecord record, GroupStore store, CoordinatorContext coordinator) {
     this.name = name;
     this.record = record;
     this.store = store;

@@ -23,7 +23,7 @@ final class Barriers {
     this.executor = executor;
   }
 
-  /** The topics as of now. Fails with a {@link RequestProblem} when they cannot be read. */
+  /** The topics as of now. Fails with a {@link BrokerException} when they cannot be read. */
   CompletableFuture<ClusterView> view() {
     return guarded(RaftGroupId.METADATA, replica.syncedView());
   }
@@ -38,7 +38,7 @@ final class Barriers {
         .exceptionally(_ -> replica.view());
   }
 
-  /** Fails with a {@link RequestProblem} when the raft group cannot tell. */
+  /** Fails with a {@link BrokerException} when the raft group cannot tell. */
   CompletableFuture<Void> read(RaftGroupId group) {
     if (group.isMetadata()) {
       return view().thenApply(_ -> null);
@@ -56,7 +56,7 @@ final class Barriers {
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedFuture(
-                    new RequestProblem(
+                    new BrokerException(
                         Errors.unavailable(
                             "raft group "
                                 + group

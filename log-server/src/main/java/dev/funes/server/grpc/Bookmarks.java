@@ -116,10 +116,10 @@ final class Bookmarks {
   /** Of what can go wrong, these two name the bookmark. */
   private void requireDone(String group, String name, Outcome outcome) {
     if (outcome instanceof Outcome.BookmarkExists) {
-      throw new RequestProblem(Errors.bookmarkExists(group, name));
+      throw new BrokerException(Errors.bookmarkExists(group, name));
     }
     if (outcome instanceof Outcome.UnknownBookmark) {
-      throw new RequestProblem(Errors.unknownBookmark(group, name));
+      throw new BrokerException(Errors.unknownBookmark(group, name));
     }
     OutcomeMapping.requireDone(replica.placement(), group, outcome);
   }

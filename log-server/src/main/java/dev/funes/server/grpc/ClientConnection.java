@@ -86,7 +86,7 @@ final class ClientConnection {
     inFlight.whenRoom(() -> nodeBytes().whenRoom(likelyBytes, goOn));
   }
 
-  private NodeBytes nodeBytes() {
+  private InFlightLimiter nodeBytes() {
     return fromNode ? node.fromNodes() : node.fromClients();
   }
 

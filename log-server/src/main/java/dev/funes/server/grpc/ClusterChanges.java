@@ -52,7 +52,7 @@ final class ClusterChanges {
     }
     NodeId leader = metadata.leader();
     if (leader == null || leader.equals(replica.self()) || forwarded) {
-      throw new RequestProblem(Errors.notLeader(replica.placement(), leader));
+      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
     }
     // Who changed something here sees the change here.
     return peers
@@ -80,7 +80,7 @@ final class ClusterChanges {
             view -> {
               String problem = view.dutyProblem(node, duty);
               if (problem != null) {
-                throw new RequestProblem(Errors.invalid("node_id", problem));
+                throw new BrokerException(Errors.invalid("node_id", problem));
               }
               List<Move> moves =
                   PlacementPlan.of(view.placement(), view.members().withDuty(node, duty));
@@ -98,7 +98,7 @@ final class ClusterChanges {
         .thenCompose(
             view -> {
               if (view.placement().node(old) == null) {
-                throw new RequestProblem(
+                throw new BrokerException(
                     Errors.invalid("node_id", "node " + old + " is not in the cluster"));
               }
               if (dryRun) {
@@ -114,7 +114,7 @@ final class ClusterChanges {
       ClusterMembers members = view.members().withDuty(old, new NodeDuty.Replaced(successor.id()));
       return PlacementPlan.of(placement, members);
     } catch (IllegalArgumentException e) {
-      throw new RequestProblem(Errors.invalid("successor", String.valueOf(e.getMessage())));
+      throw new BrokerException(Errors.invalid("successor", String.valueOf(e.getMessage())));
     }
   }
 
@@ -138,7 +138,7 @@ final class ClusterChanges {
 
   private CompletableFuture<Void> prefer(Placement placement, RaftGroupId group, NodeId node) {
     if (group.isMetadata() || group.value() > placement.dataRaftGroupCount()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "raft_group",
               "raft_group must be 1 to %d, was %s"
@@ -146,7 +146,7 @@ final class ClusterChanges {
     }
     List<NodeId> replicas = placement.replicas(group);
     if (!replicas.contains(node)) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "node_id",
               "node %s has no replica of raft group %s; nodes %s have one"
@@ -158,25 +158,25 @@ final class ClusterChanges {
     return done(metadata.setReplicas(group, replicas, next));
   }
 
-  /** Throws {@link RequestProblem} unless the change was made. */
+  /** Throws {@link BrokerException} unless the change was made. */
   CompletableFuture<Void> done(CompletableFuture<PlacementOutcome> change) {
     return change.thenApply(
         outcome ->
             switch (outcome) {
               case PlacementOutcome.Done() -> null;
               case PlacementOutcome.Invalid(String field, String why) ->
-                  throw new RequestProblem(Errors.invalid(field, why));
+                  throw new BrokerException(Errors.invalid(field, why));
               case PlacementOutcome.Moved(var replicas) ->
-                  throw new RequestProblem(
+                  throw new BrokerException(
                       Errors.retry("the raft group has moved to nodes " + replicas, 500));
               case PlacementOutcome.NotLeader(var leader) ->
-                  throw new RequestProblem(Errors.notLeader(replica.placement(), leader));
+                  throw new BrokerException(Errors.notLeader(replica.placement(), leader));
               case PlacementOutcome.Busy(long retryAfterMillis) ->
-                  throw new RequestProblem(
+                  throw new BrokerException(
                       Errors.retry(
                           "the metadata takes no changes now", Math.max(1, retryAfterMillis)));
               case PlacementOutcome.UnknownOutcome(String why) ->
-                  throw new RequestProblem(Errors.unknownOutcome(why));
+                  throw new BrokerException(Errors.unknownOutcome(why));
             });
   }
 }

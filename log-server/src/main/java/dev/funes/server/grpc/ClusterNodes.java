@@ -28,7 +28,7 @@ final class ClusterNodes {
         .build();
   }
 
-  /** Throws {@link RequestProblem} with the field that is wrong. */
+  /** Throws {@link BrokerException} with the field that is wrong. */
   static NodeEndpoint fromProto(ClusterNode node) {
     NodeId id = id("node_id", node.getNodeId());
     if (node.getNodeId() > NodeEndpoint.ID_MAX) {
@@ -100,7 +100,7 @@ final class ClusterNodes {
         .setMovesLeft(PlacementPlan.of(placement, members).size());
   }
 
-  private static RequestProblem invalid(String field, String message) {
-    return new RequestProblem(Errors.invalid(field, message));
+  private static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
   }
 }

@@ -182,7 +182,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         () -> {
           NodeId to = ClusterNodes.id("node_id", request.getNodeId());
           if (request.getRaftGroup() < 0) {
-            throw new RequestProblem(
+            throw new BrokerException(
                 Errors.invalid("raft_group", "raft_group must not be negative"));
           }
           RaftGroupId group = new RaftGroupId(request.getRaftGroup());
@@ -231,7 +231,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
 
   private CompletableFuture<TransferLeaderResponse> lead(RaftGroupId group, NodeId to) {
     if (!replica.isHere(group) || !replica.self().equals(replica.leader(group))) {
-      throw new RequestProblem(Errors.notLeader(replica.placement(), replica.leader(group)));
+      throw new BrokerException(Errors.notLeader(replica.placement(), replica.leader(group)));
     }
     return replica
         .transferLeadership(group, to)
@@ -247,7 +247,7 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
         () -> {
           NodeEndpoint registered = ClusterNodes.fromProto(request.getNode());
           if (!NodeRegistration.isDataId(request.getDataId())) {
-            throw new RequestProblem(Errors.invalid("data_id", "data_id must be a UUID"));
+            throw new BrokerException(Errors.invalid("data_id", "data_id must be a UUID"));
           }
           return changes.onLeader(
               request.getForwarded(),

@@ -33,7 +33,7 @@ final class ErrorMapping {
   /** What to tell a client of a failure, of whatever kind it is. */
   static Error error(Throwable failure) {
     Throwable cause = unwrap(failure);
-    if (cause instanceof RequestProblem problem) {
+    if (cause instanceof BrokerException problem) {
       return problem.error();
     }
     Error carried = detail(cause);

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The beginning of a Fetch stream: checks the request, finds its partitions here or on other nodes,
- * and asks their leaders how far they go where that matters. The rest is {@link FetchStream}.
+ * and asks their leaders how far they go where that matters. The rest is {@link FetchPump}.
  */
 final class FetchCall {
   private static final int RESPONSE_BYTES_DEFAULT = 1 << 20;
@@ -49,18 +49,18 @@ final class FetchCall {
   private sealed interface Source {
     record Known(FetchResponse response) implements Source {}
 
-    record Local(FetchPart part) implements Source {}
+    record Local(PartitionReader part) implements Source {}
 
     record Remote(FetchPartition asked, NodeId node) implements Source {}
   }
 
   private final LogContext log;
   private final FetchRequest request;
-  private final FetchStream stream;
+  private final FetchPump stream;
   private final Peers peers;
   private final Executor later;
 
-  private FetchCall(LogContext log, FetchRequest request, FetchStream stream, Peers peers) {
+  private FetchCall(LogContext log, FetchRequest request, FetchPump stream, Peers peers) {
     this.log = log;
     this.request = request;
     this.stream = stream;
@@ -79,16 +79,16 @@ final class FetchCall {
     try {
       validate(request);
       filter = filter(request);
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       responses.onError(ErrorMapping.status(e.error()));
       return;
     }
-    FetchStream stream =
-        new FetchStream(
+    FetchPump stream =
+        new FetchPump(
             log.replica(),
             responses,
             fetches,
-            new FetchStream.Form(responseBytesMax(request), request.getFormat(), filter));
+            new FetchPump.Form(responseBytesMax(request), request.getFormat(), filter));
     stream.attach();
     new FetchCall(log, request, stream, ClientConnection.current().peers()).start();
   }
@@ -131,7 +131,7 @@ final class FetchCall {
     try {
       return Filter.compile(expression);
     } catch (InvalidFilterException e) {
-      throw new RequestProblem(Errors.invalid("filter", "filter " + e.getMessage()));
+      throw new BrokerException(Errors.invalid("filter", "filter " + e.getMessage()));
     }
   }
 
@@ -155,7 +155,7 @@ final class FetchCall {
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new RequestProblem(Errors.invalid(field, message));
+      throw new BrokerException(Errors.invalid(field, message));
     }
   }
 
@@ -169,12 +169,12 @@ final class FetchCall {
 
   private void begin(List<Source> sources) {
     List<FetchResponse> known = new ArrayList<>();
-    List<FetchPart> local = new ArrayList<>();
+    List<PartitionReader> local = new ArrayList<>();
     Map<NodeId, FetchRequest.Builder> remote = new HashMap<>();
     for (Source source : sources) {
       switch (source) {
         case Source.Known(FetchResponse response) -> known.add(response);
-        case Source.Local(FetchPart part) -> local.add(part);
+        case Source.Local(PartitionReader part) -> local.add(part);
         case Source.Remote(FetchPartition asked, NodeId node) ->
             remote.computeIfAbsent(node, _ -> passedOn()).addPartitions(asked);
       }
@@ -184,7 +184,7 @@ final class FetchCall {
         (node, part) -> {
           try {
             proxies.add(proxy(node, part.build()));
-          } catch (RequestProblem e) {
+          } catch (BrokerException e) {
             part.getPartitionsList()
                 .forEach(asked -> known.add(FetchProxy.failed(asked, e.error())));
           }
@@ -203,7 +203,7 @@ final class FetchCall {
   private @Nullable FetchProxy goOn(NodeId node, List<FetchPartition> partitions) {
     try {
       return proxy(node, passedOn().addAllPartitions(partitions).build());
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       return null;
     }
   }
@@ -233,7 +233,8 @@ final class FetchCall {
       return CompletableFuture.completedFuture(remote(asked, group));
     }
     long until = asked.hasUntilOffset() ? asked.getUntilOffset() : Long.MAX_VALUE;
-    FetchPart part = new FetchPart(replica, asked, id, until, stream.waker(), this::elsewhere);
+    PartitionReader part =
+        new PartitionReader(replica, asked, id, until, stream.waker(), this::elsewhere);
     if (request.getFollow() && asked.getOffset() <= part.localEnd()) {
       return CompletableFuture.completedFuture(new Source.Local(part));
     }

@@ -29,6 +29,6 @@ final class FutureObserver<T> implements StreamObserver<T> {
   @Override
   public void onCompleted() {
     answer.completeExceptionally(
-        new RequestProblem(Errors.unavailable("the other node answered nothing")));
+        new BrokerException(Errors.unavailable("the other node answered nothing")));
   }
 }

@@ -112,7 +112,7 @@ final class GroupAdmin {
   CompletableFuture<KickMemberResponse> kick(KickMemberRequest request, Peers peers) {
     GroupRouting.requireName(request.getGroup());
     if (request.getMemberId().isEmpty()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("member_id", "member_id must be a member id or an instance id"));
     }
     return routing.route(

@@ -81,7 +81,7 @@ final class GroupOffsets {
 
   private CompletableFuture<DeleteOffsetsResponse> delete(String group, List<GroupOffset> offsets) {
     if (offsets.isEmpty()) {
-      throw new RequestProblem(Errors.unknownGroup(group));
+      throw new BrokerException(Errors.unknownGroup(group));
     }
     List<PartitionId> partitions =
         offsets.stream()

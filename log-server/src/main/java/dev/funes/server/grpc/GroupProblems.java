@@ -31,13 +31,13 @@ final class GroupProblems {
     };
   }
 
-  /** The same future, with a {@link RequestProblem} where it fails with a {@link GroupProblem}. */
+  /** The same future, with a {@link BrokerException} where it fails with a {@link GroupProblem}. */
   static <T> CompletableFuture<T> mapped(Placement placement, CompletableFuture<T> future) {
     return future.exceptionallyCompose(
         failure ->
             CompletableFuture.failedFuture(
                 ErrorMapping.unwrap(failure) instanceof GroupProblem problem
-                    ? new RequestProblem(error(placement, problem))
+                    ? new BrokerException(error(placement, problem))
                     : failure));
   }
 }

@@ -56,7 +56,7 @@ final class GroupRouting {
       return here.get();
     }
     if (leader == null || forwarded) {
-      throw new RequestProblem(Errors.notLeader(replica.placement(), leader));
+      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
     }
     return there
         .apply(leader)
@@ -70,18 +70,18 @@ final class GroupRouting {
             });
   }
 
-  /** Throws {@link RequestProblem} when this cannot be the name of a consumer group. */
+  /** Throws {@link BrokerException} when this cannot be the name of a consumer group. */
   static void requireName(String group) {
     requireName("group", group);
   }
 
-  /** Throws {@link RequestProblem} when this cannot be such a name. */
+  /** Throws {@link BrokerException} when this cannot be such a name. */
   static void requireName(String field, String name) {
     if (name.isEmpty()) {
-      throw new RequestProblem(Errors.invalid(field, field + " must not be empty"));
+      throw new BrokerException(Errors.invalid(field, field + " must not be empty"));
     }
     if (name.length() > NAME_LENGTH_MAX) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               field,
               "%s must have at most %d characters, has %d"
@@ -91,7 +91,7 @@ final class GroupRouting {
         name.chars()
             .allMatch(c -> c < 0x7f && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
     if (!allowed || name.equals(".") || name.equals("..")) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               field,
               field

@@ -73,13 +73,13 @@ final class GroupStates {
     return data.state();
   }
 
-  /** Throws {@link RequestProblem} when nothing at all is known of a consumer group. */
+  /** Throws {@link BrokerException} when nothing at all is known of a consumer group. */
   static void requireKnown(KeyedState state, String group) {
     if (state.groupRecord(group) == null
         && state.offsets(group).isEmpty()
         && state.historyBounds(group).newestId() == 0
         && state.bookmarkCount(group) == 0) {
-      throw new RequestProblem(Errors.unknownGroup(group));
+      throw new BrokerException(Errors.unknownGroup(group));
     }
   }
 

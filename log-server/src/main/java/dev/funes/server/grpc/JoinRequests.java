@@ -23,7 +23,7 @@ final class JoinRequests {
 
   private JoinRequests() {}
 
-  /** Throws {@link RequestProblem} that names the field at fault. */
+  /** Throws {@link BrokerException} that names the field at fault. */
   static Joining checked(JoinGroup join, String memberId, String host) {
     GroupRouting.requireName(join.getGroup());
     requireText("member_id", memberId, MEMBER_ID_LENGTH_MAX);
@@ -114,7 +114,7 @@ final class JoinRequests {
     }
   }
 
-  private static RequestProblem invalid(String field, String message) {
-    return new RequestProblem(Errors.invalid(field, message));
+  private static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
   }
 }

@@ -15,5 +15,5 @@ record LogContext(
     Leaders leaders,
     OffsetLookup offsets,
     BatchValidator validator,
-    PlainRecords records,
+    RecordMessages records,
     Executor executor) {}

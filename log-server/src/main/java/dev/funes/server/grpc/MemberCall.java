@@ -83,7 +83,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
     }
     try {
       take(request);
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       fail(e.error());
     }
     if (commitsInFlight.get() < COMMITS_IN_FLIGHT_MAX) {
@@ -107,7 +107,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
         behindCommits(() -> coordinator.leave(group, id, this));
       }
       case REQUEST_NOT_SET ->
-          throw new RequestProblem(
+          throw new BrokerException(
               Errors.invalid(
                   "request",
                   "request must be join, heartbeat, release, commit or leave, was none"));
@@ -116,7 +116,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
 
   private void join(JoinGroup join) {
     if (!group.isEmpty() && !group.equals(join.getGroup())) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("group", "group must stay " + group + " for the life of the stream"));
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
@@ -124,7 +124,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
     var joining =
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("join", "join must not come again before the first one is answered"));
     }
     group = join.getGroup();
@@ -133,7 +133,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSink {
 
   private String requireJoined() {
     if (memberId.isEmpty()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("request", "join must come first, and be answered before anything else"));
     }
     return memberId;

@@ -49,7 +49,7 @@ final class MemberForward implements MemberRouter.Handler {
   }
 
   /**
-   * Opens the stream to the coordinator; throws {@link RequestProblem} for an unknown node.
+   * Opens the stream to the coordinator; throws {@link BrokerException} for an unknown node.
    *
    * @param failures receives the error when the coordinator fails the stream or does not respond
    */

@@ -62,7 +62,7 @@ final class MemberRouter implements StreamObserver<MemberRequest> {
       handler =
           MemberForward.open(
               coordinator, responses, error -> routing.learn(join.getGroup(), coordinator, error));
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       // The coordinator has just left the cluster. The local handler redirects the client.
     }
   }

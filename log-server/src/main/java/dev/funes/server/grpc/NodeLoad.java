@@ -9,21 +9,21 @@ final class NodeLoad {
   private static final int TICK_MILLIS = 500;
 
   private final ApiLimits limits;
-  private final NodeBytes fromClients;
+  private final InFlightLimiter fromClients;
 
   /**
    * Of its own: two nodes that are full of requests for each other must still take those that the
    * other has passed on, or neither would ever get an answer.
    */
-  private final NodeBytes fromNodes;
+  private final InFlightLimiter fromNodes;
 
   private final FetchBytes fetches;
   private final AtomicInteger connections = new AtomicInteger();
 
   NodeLoad(ApiLimits limits) {
     this.limits = limits;
-    this.fromClients = new NodeBytes(limits.inFlightBytesMax());
-    this.fromNodes = new NodeBytes(limits.inFlightBytesMax());
+    this.fromClients = new InFlightLimiter(limits.inFlightBytesMax());
+    this.fromNodes = new InFlightLimiter(limits.inFlightBytesMax());
     this.fetches = new FetchBytes(limits.fetchBytesMax());
   }
 
@@ -43,11 +43,11 @@ final class NodeLoad {
     return limits;
   }
 
-  NodeBytes fromClients() {
+  InFlightLimiter fromClients() {
     return fromClients;
   }
 
-  NodeBytes fromNodes() {
+  InFlightLimiter fromNodes() {
     return fromNodes;
   }
 

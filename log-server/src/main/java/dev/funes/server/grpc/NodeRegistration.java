@@ -28,7 +28,7 @@ final class NodeRegistration {
   private final ClusterChanges changes;
   private final Peers peers;
   private final FatalHandler fatal;
-  private final RegistrationTrouble trouble = new RegistrationTrouble(System::nanoTime);
+  private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
   private volatile boolean asking;
   private boolean isSaid;
   private boolean isOver;
@@ -113,7 +113,7 @@ final class NodeRegistration {
   }
 
   private void tell(Throwable failure) {
-    String warning = trouble.failed(replica.endpoint(), failure);
+    String warning = warnings.failed(replica.endpoint(), failure);
     if (warning == null) {
       LOG.debug("this node is not registered yet", failure);
     } else {

@@ -44,12 +44,12 @@ final class OffsetCommits {
         .thenCompose(offsets -> store(request, offsets, peers));
   }
 
-  /** What a member asks to store, once it has been checked; fails with {@link RequestProblem}. */
+  /** What a member asks to store, once it has been checked; fails with {@link BrokerException}. */
   CompletableFuture<List<GroupOffset>> check(List<StoredOffset> asked, Peers peers) {
     try {
       // To a member, a partition of a deleted topic is one that it has lost.
       return check(asked, true, ErrorCode.NOT_OWNER, peers);
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -110,7 +110,7 @@ final class OffsetCommits {
   private static void requireCount(List<StoredOffset> asked) {
     int count = asked.size();
     if (count == 0 || count > OFFSETS_MAX) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("offsets", "offsets must have 1 to " + OFFSETS_MAX + ", has " + count));
     }
   }
@@ -123,7 +123,7 @@ final class OffsetCommits {
       StoredOffset asked = all.get(i);
       String field = "offsets[" + i + "]";
       if (Topics.isRecreated(found.get(i), asked.getExpectedTopicId())) {
-        throw new RequestProblem(Errors.topicRecreated(ifRecreated, asked.getTopic()));
+        throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.getTopic()));
       }
       PartitionId partition = Topics.partition(found.get(i), asked.getPartition());
       require(seen.add(partition), field, field + " names a partition again");
@@ -194,7 +194,7 @@ final class OffsetCommits {
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new RequestProblem(Errors.invalid(field, message));
+      throw new BrokerException(Errors.invalid(field, message));
     }
   }
 }

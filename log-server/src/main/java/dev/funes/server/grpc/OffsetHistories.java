@@ -46,13 +46,13 @@ final class OffsetHistories {
 
   private static void requireBounds(OffsetHistoryRequest request) {
     if (request.getCountMax() < 0 || request.getCountMax() > ENTRIES_MAX) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "count_max",
               "count_max must be 0 to " + ENTRIES_MAX + ", was " + request.getCountMax()));
     }
     if (request.getBeforeId() < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("before_id", "before_id must be 0 or more, was " + request.getBeforeId()));
     }
   }

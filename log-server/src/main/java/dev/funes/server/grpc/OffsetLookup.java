@@ -49,7 +49,7 @@ final class OffsetLookup {
     return allOf(nodes).thenCompose(_ -> ask(partitions, nodes, peers));
   }
 
-  /** Where the partition ends, by its leader; fails with a {@link RequestProblem}. */
+  /** Where the partition ends, by its leader; fails with a {@link BrokerException}. */
   CompletableFuture<Long> end(String topic, int partition, Peers peers) {
     ListOffsetsPartition latest =
         ListOffsetsPartition.newBuilder()
@@ -60,10 +60,10 @@ final class OffsetLookup {
     return list(List.of(latest), false, peers).thenApply(found -> offset(found.getFirst()));
   }
 
-  /** The offset that was found; throws {@link RequestProblem} when there is an error instead. */
+  /** The offset that was found; throws {@link BrokerException} when there is an error instead. */
   static long offset(ListedOffset found) {
     if (found.hasError()) {
-      throw new RequestProblem(found.getError());
+      throw new BrokerException(found.getError());
     }
     return found.getOffset();
   }
@@ -78,11 +78,11 @@ final class OffsetLookup {
                 PartitionId partition = Topics.partition(topic, asked.getPartition());
                 NodeId leader = leaders.of(topics.raftGroup(partition));
                 if (leader == null || (forwarded && !leaders.isSelf(leader))) {
-                  throw new RequestProblem(Errors.notLeader(replica.placement(), leader));
+                  throw new BrokerException(Errors.notLeader(replica.placement(), leader));
                 }
                 return leader;
               });
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
   }

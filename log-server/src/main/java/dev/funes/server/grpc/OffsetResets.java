@@ -33,7 +33,7 @@ final class OffsetResets {
   private final OffsetUpdates updates;
 
   /** An undo has to be the next thing that happens after the history was looked at. */
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
   OffsetResets(GroupRouting routing, GroupStates states, ResetPlans plans, OffsetUpdates updates) {
     this.routing = routing;
@@ -109,7 +109,7 @@ final class OffsetResets {
 
   private static void require(boolean holds, String field, String message) {
     if (!holds) {
-      throw new RequestProblem(Errors.invalid(field, message));
+      throw new BrokerException(Errors.invalid(field, message));
     }
   }
 
@@ -120,14 +120,14 @@ final class OffsetResets {
   private CompletableFuture<ResetOffsetsResponse> resetAlone(
       ResetOffsetsRequest request, Peers peers) {
     String group = request.getGroup();
-    if (!underWay.add(group)) {
+    if (!inFlight.add(group)) {
       throw resetting(group);
     }
     return plan(request, peers)
         .thenCompose(
             plan ->
                 updates.update(group, plan.update()).thenApply(updated -> answer(plan, updated)))
-        .whenComplete((_, _) -> underWay.remove(group));
+        .whenComplete((_, _) -> inFlight.remove(group));
   }
 
   private CompletableFuture<ResetPlan> plan(ResetOffsetsRequest request, Peers peers) {
@@ -167,7 +167,7 @@ final class OffsetResets {
                 move ->
                     held.contains(new PartitionId(move.topicId(), move.answer().getPartition())));
     if (reads) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.of(
               ErrorCode.GROUP_NOT_EMPTY,
               "shift_by counts from the stored offsets, and the members of group %s move them on: pause it before"
@@ -175,8 +175,8 @@ final class OffsetResets {
     }
   }
 
-  private static RequestProblem resetting(String group) {
-    return new RequestProblem(
+  private static BrokerException resetting(String group) {
+    return new BrokerException(
         Errors.of(ErrorCode.GROUP_RESETTING, "another reset of group " + group + " is under way"));
   }
 

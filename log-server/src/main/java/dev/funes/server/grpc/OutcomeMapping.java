@@ -29,10 +29,10 @@ final class OutcomeMapping {
     return error.hasLeader() ? response.setLeader(error.getLeader()).build() : response.build();
   }
 
-  /** Throws a {@link RequestProblem} unless the command was done. */
+  /** Throws a {@link BrokerException} unless the command was done. */
   static void requireDone(Placement placement, String subject, Outcome outcome) {
     if (!(outcome instanceof Outcome.Done)) {
-      throw new RequestProblem(error(placement, subject, outcome));
+      throw new BrokerException(error(placement, subject, outcome));
     }
   }
 

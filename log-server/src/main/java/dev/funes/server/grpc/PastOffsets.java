@@ -38,7 +38,7 @@ final class PastOffsets {
     this.group = group;
   }
 
-  /** Throws {@link RequestProblem} when the history does not reach back so far. */
+  /** Throws {@link BrokerException} when the history does not reach back so far. */
   static Collection<GroupOffset> at(KeyedState state, FetchOffsetsRequest request) {
     String group = request.getGroup();
     return switch (request.getAtCase()) {
@@ -49,12 +49,12 @@ final class PastOffsets {
     };
   }
 
-  /** Throws {@link RequestProblem} when there is no such bookmark. */
+  /** Throws {@link BrokerException} when there is no such bookmark. */
   static Bookmark bookmark(KeyedState state, String group, String name) {
     GroupStates.requireKnown(state, group);
     Bookmark bookmark = state.bookmark(group, name);
     if (bookmark == null) {
-      throw new RequestProblem(Errors.unknownBookmark(group, name));
+      throw new BrokerException(Errors.unknownBookmark(group, name));
     }
     return bookmark;
   }
@@ -63,7 +63,7 @@ final class PastOffsets {
     GroupStates.requireKnown(state, group);
     readPresent();
     if (historyId < 0 || historyId >= takenBackFromId) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "history_id",
               "history_id must be 0 to %d, the newest entry of group %s, was %d"
@@ -78,7 +78,7 @@ final class PastOffsets {
   private Collection<GroupOffset> atTime(long timeMillis) {
     GroupStates.requireKnown(state, group);
     if (timeMillis < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("timestamp_millis", "timestamp_millis must be 0 or more"));
     }
     readPresent();
@@ -110,7 +110,7 @@ final class PastOffsets {
         return;
       }
     }
-    throw new RequestProblem(
+    throw new BrokerException(
         Errors.retry("group " + group + " changes all the time", RETRY_MILLIS));
   }
 
@@ -150,7 +150,7 @@ final class PastOffsets {
     }
   }
 
-  private RequestProblem notSoFar(String field) {
+  private BrokerException notSoFar(String field) {
     List<HistoryEntry> oldest = state.history(group, takenBackFromId + 1, 1);
     boolean kept = !oldest.isEmpty() && oldest.getFirst().id() == takenBackFromId;
     String reach =
@@ -158,7 +158,8 @@ final class PastOffsets {
             ? "reaches back to entry %d of %s"
                 .formatted(takenBackFromId, Instant.ofEpochMilli(oldest.getFirst().timeMillis()))
             : "has only what came after entry " + (takenBackFromId - 1);
-    return new RequestProblem(Errors.invalid(field, "the history of group " + group + " " + reach));
+    return new BrokerException(
+        Errors.invalid(field, "the history of group " + group + " " + reach));
   }
 
   private static PartitionId id(long topicId, int partition) {

@@ -72,7 +72,7 @@ final class PeerBatches implements ReplicaBatches {
           .get()
           .getBatches()
           .asReadOnlyByteBuffer();
-    } catch (ExecutionException | RequestProblem e) {
+    } catch (ExecutionException | BrokerException e) {
       problems.add("node " + node + ": " + ErrorMapping.error(e).getMessage());
       return null;
     }

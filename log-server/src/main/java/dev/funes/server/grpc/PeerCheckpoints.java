@@ -41,7 +41,7 @@ final class PeerCheckpoints implements RemoteCheckpoints {
               .withDeadlineAfter(DESCRIBE_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .describeCheckpoint(
                   DescribeCheckpointRequest.newBuilder().setRaftGroup(group.value()).build());
-    } catch (StatusRuntimeException | RequestProblem | IllegalArgumentException e) {
+    } catch (StatusRuntimeException | BrokerException | IllegalArgumentException e) {
       throw failure(node, e);
     }
     if (response.getManifest().isEmpty()) {
@@ -75,7 +75,7 @@ final class PeerCheckpoints implements RemoteCheckpoints {
       while (pieces.hasNext()) {
         sink.accept(pieces.next().getData().asReadOnlyByteBuffer());
       }
-    } catch (StatusRuntimeException | RequestProblem | IllegalArgumentException e) {
+    } catch (StatusRuntimeException | BrokerException | IllegalArgumentException e) {
       throw failure(node, e);
     } finally {
       call.detach(former);
@@ -84,7 +84,7 @@ final class PeerCheckpoints implements RemoteCheckpoints {
   }
 
   private static IOException failure(NodeId node, RuntimeException e) {
-    Error carried = e instanceof RequestProblem problem ? problem.error() : ErrorMapping.detail(e);
+    Error carried = e instanceof BrokerException problem ? problem.error() : ErrorMapping.detail(e);
     String why = carried == null ? e.getMessage() : carried.getMessage();
     return new IOException("node " + node + ": " + why, e);
   }

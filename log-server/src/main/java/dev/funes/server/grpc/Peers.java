@@ -41,11 +41,11 @@ final class Peers implements AutoCloseable {
 
   synchronized ManagedChannel channel(NodeId id) {
     if (closed) {
-      throw new RequestProblem(Errors.unavailable("the connection is closed"));
+      throw new BrokerException(Errors.unavailable("the connection is closed"));
     }
     NodeEndpoint node = placements.get().node(id);
     if (node == null) {
-      throw new RequestProblem(Errors.unavailable("node " + id + " is not in the cluster now"));
+      throw new BrokerException(Errors.unavailable("node " + id + " is not in the cluster now"));
     }
     PeerChannel known = channels.get(id);
     if (known == null || !known.endpoint.equals(node)) {
@@ -101,7 +101,7 @@ final class Peers implements AutoCloseable {
     S bounded;
     try {
       bounded = stub.apply(channel(node)).withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
     return FutureObserver.<T>call(observer -> call.accept(bounded, observer))
@@ -115,10 +115,11 @@ final class Peers implements AutoCloseable {
     channels.values().forEach(known -> known.channel.shutdownNow());
   }
 
-  private RequestProblem problem(NodeId node, Throwable failure, Function<String, Error> noAnswer) {
+  private BrokerException problem(
+      NodeId node, Throwable failure, Function<String, Error> noAnswer) {
     Throwable cause = ErrorMapping.unwrap(failure);
     Error carried = ErrorMapping.detail(cause);
-    return new RequestProblem(
+    return new BrokerException(
         carried != null
             ? carried
             : noAnswer.apply("node " + node + " did not answer: " + cause.getMessage()));

@@ -101,7 +101,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private CompletableFuture<Topic> topic(ProduceRequest request) {
     try {
       return log.topics().find(request.getTopic());
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -124,7 +124,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     }
     ByteBuffer batch = validBatch(request);
     if (!log.leaders().isSelf(leader)) {
-      throw new RequestProblem(Errors.notLeader(log.replica().placement(), leader));
+      throw new BrokerException(Errors.notLeader(log.replica().placement(), leader));
     }
     return log.replica()
         .append(
@@ -150,7 +150,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     }
     long expected = request.getExpectedOffset();
     if (expected < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("expected_offset", "expected_offset must be 0 or more, was " + expected));
     }
     return expected;
@@ -162,12 +162,12 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
           case BATCH -> ByteViews.of(request.getBatch());
           case RECORDS -> log.records().toBatch(request.getRecords());
           case PAYLOAD_NOT_SET ->
-              throw new RequestProblem(
+              throw new BrokerException(
                   Errors.invalid("payload", "payload must be a batch or records, was neither"));
         };
     return switch (log.validator().validate(batch)) {
       case Validation.Valid _ -> batch;
-      case Validation.Invalid invalid -> throw new RequestProblem(OutcomeMapping.error(invalid));
+      case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
     };
   }
 

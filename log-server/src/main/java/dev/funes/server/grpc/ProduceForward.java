@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ProduceForward implements StreamObserver<ProduceResponse> {
   private final NodeId leader;
   private final StreamObserver<ProduceRequest> requests;
-  private final Map<Long, CompletableFuture<ProduceResponse>> underWay = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<ProduceResponse>> inFlight = new ConcurrentHashMap<>();
   private long lastId;
   private volatile boolean broken;
 
@@ -41,7 +41,7 @@ final class ProduceForward implements StreamObserver<ProduceResponse> {
   CompletableFuture<ProduceResponse> send(ProduceRequest request) {
     long id = ++lastId;
     CompletableFuture<ProduceResponse> answer = new CompletableFuture<>();
-    underWay.put(id, answer);
+    inFlight.put(id, answer);
     requests.onNext(request.toBuilder().setCorrelationId(id).setForwarded(true).build());
     if (broken) {
       answerAll("the connection to it was lost"); // it may have broken before the put
@@ -57,7 +57,7 @@ final class ProduceForward implements StreamObserver<ProduceResponse> {
 
   @Override
   public void onNext(ProduceResponse response) {
-    CompletableFuture<ProduceResponse> answer = underWay.remove(response.getCorrelationId());
+    CompletableFuture<ProduceResponse> answer = inFlight.remove(response.getCorrelationId());
     if (answer != null) {
       answer.complete(response);
     }
@@ -80,8 +80,8 @@ final class ProduceForward implements StreamObserver<ProduceResponse> {
         ProduceResponse.newBuilder()
             .setError(Errors.unknownOutcome("node " + leader + " did not answer: " + why))
             .build();
-    for (Long id : List.copyOf(underWay.keySet())) {
-      CompletableFuture<ProduceResponse> answer = underWay.remove(id);
+    for (Long id : List.copyOf(inFlight.keySet())) {
+      CompletableFuture<ProduceResponse> answer = inFlight.remove(id);
       if (answer != null) {
         answer.complete(lost);
       }

@@ -34,18 +34,18 @@ final class ProducerIds {
                               .build());
                   case ProducerIdOutcome.NotLeader(var leader) -> forward(request, leader, peers);
                   case ProducerIdOutcome.Busy(long retryAfterMillis) ->
-                      throw new RequestProblem(
+                      throw new BrokerException(
                           Errors.retry("no producer id can be had now", retryAfterMillis));
                   // Nobody has the id, if there is one: to ask again is right.
                   case ProducerIdOutcome.UnknownOutcome(String why) ->
-                      throw new RequestProblem(Errors.unavailable(why));
+                      throw new BrokerException(Errors.unavailable(why));
                 });
   }
 
   private CompletableFuture<AllocateProducerIdResponse> forward(
       AllocateProducerIdRequest request, @Nullable NodeId leader, Peers peers) {
     if (leader == null || leader.equals(replica.self()) || request.getForwarded()) {
-      throw new RequestProblem(Errors.notLeader(replica.placement(), leader));
+      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
     }
     AllocateProducerIdRequest forwarded = request.toBuilder().setForwarded(true).build();
     return peers.<LogServiceGrpc.LogServiceStub, AllocateProducerIdResponse>read(

@@ -61,14 +61,14 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
   private CompletableFuture<ForgetReplicaResponse> forget(ForgetReplicaRequest request) {
     if (request.getRaftGroup() < 0
         || request.getRaftGroup() > replica.placement().dataRaftGroupCount()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "raft_group",
               "raft_group must be 0 to %d, was %d"
                   .formatted(replica.placement().dataRaftGroupCount(), request.getRaftGroup())));
     }
     if (request.getNodeId() < 1) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("node_id", "node_id must be 1 or more, was " + request.getNodeId()));
     }
     return replica
@@ -115,12 +115,12 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
 
   private long appliedIndex(RaftGroupId id) {
     if (!replica.isHere(id)) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.unavailable("raft group " + id + " has no replica on this node"));
     }
     if (!id.isMetadata() && !replica.view().members().founded()) {
       // Whoever asks wants to give it the lead, and its clients would find no topic here.
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.unavailable("this node does not have the cluster's metadata yet"));
     }
     return replica.status(id).appliedIndex();
@@ -184,7 +184,7 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
       }
     } catch (IOException e) {
       taker.responses.onError(ErrorMapping.status(unreadable(e).error()));
-    } catch (RequestProblem e) {
+    } catch (BrokerException e) {
       taker.responses.onError(ErrorMapping.status(e.error()));
     } catch (InterruptedException e) {
       LOG.debug("this node stops while it sends a checkpoint", e);
@@ -196,14 +196,14 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
 
   private static RaftGroupId raftGroup(int number) {
     if (number < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("raft_group", "raft_group must be 0 or more, was " + number));
     }
     return new RaftGroupId(number);
   }
 
-  private static RequestProblem unreadable(IOException e) {
-    return new RequestProblem(
+  private static BrokerException unreadable(IOException e) {
+    return new BrokerException(
         Errors.unavailable("the checkpoint cannot be read: " + e.getMessage()));
   }
 

@@ -21,7 +21,7 @@ final class Removals {
    * passed on: the metadata refuses that, for good.
    *
    * @param now as all nodes see the cluster
-   * @throws RequestProblem RETRY
+   * @throws BrokerException RETRY
    */
   static void demandNoVote(NodeId node, DescribeClusterResponse now) {
     for (RaftGroup group : now.getRaftGroupsList()) {
@@ -71,7 +71,7 @@ final class Removals {
     return group.getRaftGroup() == 0;
   }
 
-  private static RequestProblem notYet(String message) {
-    return new RequestProblem(Errors.retry(message, RETRY_MILLIS));
+  private static BrokerException notYet(String message) {
+    return new BrokerException(Errors.retry(message, RETRY_MILLIS));
   }
 }

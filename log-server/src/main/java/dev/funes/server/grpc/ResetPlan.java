@@ -32,7 +32,7 @@ record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
    *
    * @param from what is stored; null: nothing
    */
-  record Wish(Topic topic, int partition, @Nullable Long from, Aim aim) {}
+  record Target(Topic topic, int partition, @Nullable Long from, Aim aim) {}
 
   /** Where an offset is to go. */
   sealed interface Aim {

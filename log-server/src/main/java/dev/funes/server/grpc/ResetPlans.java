@@ -9,7 +9,7 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetTopic;
 import dev.funes.server.grpc.ResetPlan.Aim;
 import dev.funes.server.grpc.ResetPlan.Move;
-import dev.funes.server.grpc.ResetPlan.Wish;
+import dev.funes.server.grpc.ResetPlan.Target;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
  */
 final class ResetPlans {
   private static final int QUESTIONS_EACH = 3;
-  private static final Comparator<Wish> BY_PARTITION =
-      Comparator.<Wish, String>comparing(wish -> wish.topic().name())
-          .thenComparingInt(Wish::partition);
+  private static final Comparator<Target> BY_PARTITION =
+      Comparator.<Target, String>comparing(target -> target.topic().name())
+          .thenComparingInt(Target::partition);
 
   private final Topics topics;
   private final GroupStates states;
@@ -45,10 +45,10 @@ final class ResetPlans {
     return named(request)
         .thenCompose(
             named -> {
-              ResetWishes chosen = new ResetWishes(states, state, request, named);
+              ResetTargets chosen = new ResetTargets(states, state, request, named);
               long undoneId = request.hasUndo() ? chosen.undone().id() : 0;
-              List<Wish> wishes = chosen.wishes().stream().sorted(BY_PARTITION).toList();
-              return moves(wishes, peers)
+              List<Target> targets = chosen.targets().stream().sorted(BY_PARTITION).toList();
+              return moves(targets, peers)
                   .thenApply(moves -> new ResetPlan(cause(request), undoneId, moves));
             });
   }
@@ -61,7 +61,9 @@ final class ResetPlans {
     };
   }
 
-  /** The topics that the request names; fails with {@link RequestProblem} when one is not there. */
+  /**
+   * The topics that the request names; fails with {@link BrokerException} when one is not there.
+   */
   private CompletableFuture<Map<String, Topic>> named(ResetOffsetsRequest request) {
     Set<String> names = new TreeSet<>();
     request.getTopicsList().stream().map(ResetTopic::getTopic).forEach(names::add);
@@ -75,42 +77,42 @@ final class ResetPlans {
                     .collect(Collectors.toMap(Topic::name, topic -> topic)));
   }
 
-  private CompletableFuture<List<Move>> moves(List<Wish> wishes, Peers peers) {
+  private CompletableFuture<List<Move>> moves(List<Target> targets, Peers peers) {
     List<ListOffsetsPartition> questions = new ArrayList<>();
-    for (Wish wish : wishes) {
-      questions.add(question(wish).setEarliest(true).build());
-      questions.add(question(wish).setLatest(true).build());
+    for (Target target : targets) {
+      questions.add(question(target).setEarliest(true).build());
+      questions.add(question(target).setLatest(true).build());
       questions.add(
-          wish.aim() instanceof Aim.AtTime(long millis)
-              ? question(wish).setTimestampMillis(millis).build()
-              : question(wish).setLatest(true).build());
+          target.aim() instanceof Aim.AtTime(long millis)
+              ? question(target).setTimestampMillis(millis).build()
+              : question(target).setLatest(true).build());
     }
     return lookup
         .list(questions, false, peers)
         .thenApply(
             answers -> {
               List<Move> moves = new ArrayList<>();
-              for (int i = 0; i < wishes.size(); i++) {
+              for (int i = 0; i < targets.size(); i++) {
                 int at = i * QUESTIONS_EACH;
-                moves.add(move(wishes.get(i), answers.subList(at, at + QUESTIONS_EACH)));
+                moves.add(move(targets.get(i), answers.subList(at, at + QUESTIONS_EACH)));
               }
               return moves;
             });
   }
 
-  private static Move move(Wish wish, List<ListedOffset> found) {
+  private static Move move(Target target, List<ListedOffset> found) {
     long start = OffsetLookup.offset(found.get(0));
     long end = Math.max(start, OffsetLookup.offset(found.get(1)));
     ResetOffset.Builder answer =
         ResetOffset.newBuilder()
-            .setTopic(wish.topic().name())
-            .setPartition(wish.partition())
+            .setTopic(target.topic().name())
+            .setPartition(target.partition())
             .setLogStartOffset(start)
             .setLogEndOffset(end);
-    if (wish.from() != null) {
-      answer.setFromOffset(wish.from());
+    if (target.from() != null) {
+      answer.setFromOffset(target.from());
     }
-    switch (wish.aim()) {
+    switch (target.aim()) {
       case Aim.Start() -> answer.setToOffset(start);
       case Aim.End() -> answer.setToOffset(end);
       case Aim.AtTime(long _) ->
@@ -127,12 +129,12 @@ final class ResetPlans {
         }
       }
     }
-    return new Move(wish.topic().topicId(), answer.build());
+    return new Move(target.topic().topicId(), answer.build());
   }
 
-  private static ListOffsetsPartition.Builder question(Wish wish) {
+  private static ListOffsetsPartition.Builder question(Target target) {
     return ListOffsetsPartition.newBuilder()
-        .setTopic(wish.topic().name())
-        .setPartition(wish.partition());
+        .setTopic(target.topic().name())
+        .setPartition(target.partition());
   }
 }

@@ -47,7 +47,7 @@ final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
       }
     }
     if (nodes.isEmpty()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("node_id", "node_id must be a node of the cluster, was " + asked));
     }
     List<CompletableFuture<Boolean>> starts = nodes.stream().map(this::start).toList();
@@ -90,13 +90,13 @@ final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
 
   private ReadStoredBatchesResponse read(ReadStoredBatchesRequest request) {
     if (request.getTopicId() < 0 || request.getPartition() < 0 || request.getOffset() < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid("offset", "topic_id, partition and offset must be 0 or more"));
     }
     PartitionId id = new PartitionId(request.getTopicId(), request.getPartition());
     PartitionLog log = replica.log(id);
     if (log == null) {
-      throw new RequestProblem(Errors.unavailable("it has no replica of the partition"));
+      throw new BrokerException(Errors.unavailable("it has no replica of the partition"));
     }
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
     return switch (new LogScrub(log).stored(request.getOffset(), bytes)) {
@@ -104,20 +104,20 @@ final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
           when first == request.getOffset() ->
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
       case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _) ->
-          throw new RequestProblem(
+          throw new BrokerException(
               Errors.unavailable("its batch begins at offset " + first + ", not at this one"));
       case PartitionLog.Fetch.AtEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BeyondEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BelowStart _ ->
-          throw new RequestProblem(Errors.unavailable("it has deleted the segment"));
+          throw new BrokerException(Errors.unavailable("it has deleted the segment"));
       case PartitionLog.Fetch.Damaged(Damage damage) -> {
         replica.scrubber().suspect(id, log, damage.offset());
-        throw new RequestProblem(Errors.damaged(damage));
+        throw new BrokerException(Errors.damaged(damage));
       }
     };
   }
 
-  private static RequestProblem behind(long end) {
-    return new RequestProblem(Errors.unavailable("its replica ends at offset " + end));
+  private static BrokerException behind(long end) {
+    return new BrokerException(Errors.unavailable("its replica ends at offset " + end));
   }
 }

@@ -58,7 +58,7 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
           requireName(request.getName());
           int partitions = request.getPartitionCount() == 0 ? 1 : request.getPartitionCount();
           if (partitions < 0) {
-            throw new RequestProblem(
+            throw new BrokerException(
                 Errors.invalid(
                     "partition_count", "partition_count must be 1 or more, was " + partitions));
           }
@@ -188,7 +188,7 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   private static void requireName(String name) {
     String problem = TopicName.problem(name);
     if (problem != null) {
-      throw new RequestProblem(Errors.invalid("name", problem));
+      throw new BrokerException(Errors.invalid("name", problem));
     }
   }
 

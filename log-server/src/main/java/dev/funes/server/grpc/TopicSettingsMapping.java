@@ -18,7 +18,7 @@ final class TopicSettingsMapping {
 
   private TopicSettingsMapping() {}
 
-  /** The settings that are given, and for the others those of before. Throws RequestProblem. */
+  /** The settings that are given, and for the others those of before. Throws BrokerException. */
   static LogSettings apply(TopicSettings given, LogSettings before) {
     long segmentBytes = given.hasSegmentBytes() ? given.getSegmentBytes() : before.segmentBytes();
     requireRange(
@@ -56,7 +56,7 @@ final class TopicSettingsMapping {
   private static void requireRange(String field, long value, long min, long max) {
     if (value < min || value > max) {
       String range = max == Long.MAX_VALUE ? "at least " + min : min + " to " + max;
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               "settings." + field, "settings." + field + " must be " + range + ", was " + value));
     }

@@ -45,7 +45,7 @@ final class TopicTrims {
     this.lookup = new OffsetLookup(replica, topics, leaders, barriers);
   }
 
-  /** Fails with a {@link RequestProblem}. The result is ordered by partition. */
+  /** Fails with a {@link BrokerException}. The result is ordered by partition. */
   CompletableFuture<TrimTopicResponse> trim(TrimTopicRequest request, Peers peers) {
     return barriers
         .view()

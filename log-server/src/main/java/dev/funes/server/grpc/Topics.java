@@ -20,7 +20,7 @@ final class Topics {
   /**
    * The topic of that name. A name that this node has not heard of is looked up once more behind
    * everything that was decided before, so that a topic exists here as soon as it exists anywhere.
-   * Fails with a {@link RequestProblem} when there is none; throws it when the name cannot be one.
+   * Fails with a {@link BrokerException} when there is none; throws it when the name cannot be one.
    */
   CompletableFuture<Topic> find(String name) {
     return find(name, 0);
@@ -33,7 +33,7 @@ final class Topics {
   CompletableFuture<Topic> find(String name, long expectedId) {
     String problem = TopicName.problem(name);
     if (problem != null) {
-      throw new RequestProblem(Errors.invalid("topic", problem));
+      throw new BrokerException(Errors.invalid("topic", problem));
     }
     Topic known = replica.view().topic(name);
     if (known != null && known.topicId() >= expectedId) {
@@ -45,7 +45,7 @@ final class Topics {
             view -> {
               Topic found = view.topic(name);
               if (found == null) {
-                throw new RequestProblem(Errors.unknownTopic(name));
+                throw new BrokerException(Errors.unknownTopic(name));
               }
               return found;
             });
@@ -59,7 +59,7 @@ final class Topics {
   /** The id of a partition that the topic has. */
   static PartitionId partition(Topic topic, int partition) {
     if (!topic.hasPartition(partition)) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.unknownPartition(topic.name(), partition, topic.partitionCount()));
     }
     return topic.partition(partition);

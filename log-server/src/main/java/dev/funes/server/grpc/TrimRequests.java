@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Validates requests to trim a topic. Every method throws {@link RequestProblem}. */
+/** Validates requests to trim a topic. Every method throws {@link BrokerException}. */
 final class TrimRequests {
   private TrimRequests() {}
 
   /** The requested partitions, each with its position. */
   static List<PartitionTrim> partitions(Topic topic, TrimTopicRequest request) {
     if (request.getTopicId() != 0 && request.getTopicId() != topic.topicId()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.of(
                   ErrorCode.UNKNOWN_TOPIC,
                   "topic %s has id %d, not %d"
@@ -48,7 +48,7 @@ final class TrimRequests {
 
   static void requireWithinLog(Topic topic, int partition, long offset, long endOffset) {
     if (offset > endOffset) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.overLimit(
               ErrorCode.INVALID_ARGUMENT,
               "offset",
@@ -72,7 +72,7 @@ final class TrimRequests {
     }
   }
 
-  private static RequestProblem invalid(String field, String message) {
-    return new RequestProblem(Errors.invalid(field, message));
+  private static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
   }
 }

@@ -111,7 +111,7 @@ class RaftGroupMovesTest {
   private static void assertNotYet(String message, RaftGroup... groups) {
     assertThatThrownBy(() -> Removals.demandNoVote(FOUR, cluster(groups)))
         .isInstanceOfSatisfying(
-            RequestProblem.class,
+            BrokerException.class,
             problem -> {
               assertThat(problem.error().getCode()).isEqualTo(dev.funes.proto.v1.ErrorCode.RETRY);
               assertThat(problem.error().getMessage()).startsWith(message);

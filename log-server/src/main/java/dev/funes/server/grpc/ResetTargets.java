@@ -7,7 +7,7 @@ import dev.funes.proto.v1.OffsetTarget;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetTopic;
 import dev.funes.server.grpc.ResetPlan.Aim;
-import dev.funes.server.grpc.ResetPlan.Wish;
+import dev.funes.server.grpc.ResetPlan.Target;
 import dev.funes.state.Bookmark;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
@@ -24,7 +24,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Says which partitions a reset moves, and where each is to go. Looks at no log. */
-final class ResetWishes {
+final class ResetTargets {
   private static final int PAGE_ENTRIES = 20;
 
   private final GroupStates states;
@@ -34,7 +34,7 @@ final class ResetWishes {
   private final Map<String, Topic> topics;
   private final Map<PartitionId, Long> stored = new HashMap<>();
 
-  ResetWishes(
+  ResetTargets(
       GroupStates states,
       KeyedState state,
       ResetOffsetsRequest request,
@@ -48,8 +48,8 @@ final class ResetWishes {
     }
   }
 
-  /** Throws {@link RequestProblem} when it makes no sense. */
-  List<Wish> wishes() {
+  /** Throws {@link BrokerException} when it makes no sense. */
+  List<Target> targets() {
     return switch (request.getToCase()) {
       case START -> each((_, _) -> new Aim.Start());
       case END -> each((_, _) -> new Aim.End());
@@ -64,19 +64,19 @@ final class ResetWishes {
   }
 
   /** The partitions that are named, or have a stored offset. */
-  private List<Wish> each(BiFunction<PartitionId, @Nullable Long, Aim> aim) {
-    List<Wish> wishes = new ArrayList<>();
+  private List<Target> each(BiFunction<PartitionId, @Nullable Long, Aim> aim) {
+    List<Target> targets = new ArrayList<>();
     if (request.getTopicsCount() == 0) {
-      stored.forEach((partition, from) -> add(wishes, partition, aim.apply(partition, from)));
-      if (wishes.isEmpty()) {
-        throw new RequestProblem(Errors.unknownGroup(request.getGroup()));
+      stored.forEach((partition, from) -> add(targets, partition, aim.apply(partition, from)));
+      if (targets.isEmpty()) {
+        throw new BrokerException(Errors.unknownGroup(request.getGroup()));
       }
-      return wishes;
+      return targets;
     }
     for (PartitionId partition : named()) {
-      add(wishes, partition, aim.apply(partition, stored.get(partition)));
+      add(targets, partition, aim.apply(partition, stored.get(partition)));
     }
-    return wishes;
+    return targets;
   }
 
   private Set<PartitionId> named() {
@@ -103,27 +103,27 @@ final class ResetWishes {
         by > 0 && from > Long.MAX_VALUE - by ? Long.MAX_VALUE : Math.max(0, from + by));
   }
 
-  private List<Wish> bookmarked() {
+  private List<Target> bookmarked() {
     Bookmark bookmark = PastOffsets.bookmark(state, request.getGroup(), request.getBookmark());
     Set<PartitionId> named = named();
-    List<Wish> wishes = new ArrayList<>();
+    List<Target> targets = new ArrayList<>();
     for (GroupOffset each : bookmark.offsets()) {
       PartitionId partition = id(each.topicId(), each.partition());
       if (request.getTopicsCount() == 0 || named.remove(partition)) {
-        add(wishes, partition, new Aim.Near(each.offset().offset()));
+        add(targets, partition, new Aim.Near(each.offset().offset()));
       }
     }
-    requireHeld(bookmark, wishes);
-    return wishes;
+    requireHeld(bookmark, targets);
+    return targets;
   }
 
   /** What is asked for by name has to be there; of a whole topic, some of it. */
-  private void requireHeld(Bookmark bookmark, List<Wish> wishes) {
+  private void requireHeld(Bookmark bookmark, List<Target> targets) {
     for (ResetTopic asked : request.getTopicsList()) {
       List<Integer> held =
-          wishes.stream()
-              .filter(wish -> wish.topic().name().equals(asked.getTopic()))
-              .map(Wish::partition)
+          targets.stream()
+              .filter(target -> target.topic().name().equals(asked.getTopic()))
+              .map(Target::partition)
               .toList();
       if (held.isEmpty() || !held.containsAll(asked.getPartitionsList())) {
         throw invalid(
@@ -136,15 +136,15 @@ final class ResetWishes {
                         : "one of these partitions of topic " + asked.getTopic()));
       }
     }
-    if (wishes.isEmpty()) {
+    if (targets.isEmpty()) {
       throw invalid(
           "bookmark",
           "bookmark " + bookmark.name() + " has no offset of a topic that is still there");
     }
   }
 
-  private List<Wish> targeted() {
-    List<Wish> wishes = new ArrayList<>();
+  private List<Target> targeted() {
+    List<Target> targets = new ArrayList<>();
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < request.getTargets().getTargetsCount(); i++) {
       OffsetTarget asked = request.getTargets().getTargets(i);
@@ -158,17 +158,17 @@ final class ResetWishes {
             field + ".offset", field + ".offset must be 0 or more, was " + asked.getOffset());
       }
       Aim aim = asked.hasOffset() ? new Aim.Near(asked.getOffset()) : new Aim.Exactly(null);
-      add(wishes, partition, aim);
+      add(targets, partition, aim);
     }
-    return wishes;
+    return targets;
   }
 
-  private List<Wish> undoing(HistoryEntry entry) {
-    List<Wish> wishes = new ArrayList<>();
+  private List<Target> undoing(HistoryEntry entry) {
+    List<Target> targets = new ArrayList<>();
     for (OffsetChange change : entry.changes()) {
-      add(wishes, id(change.topicId(), change.partition()), new Aim.Exactly(change.from()));
+      add(targets, id(change.topicId(), change.partition()), new Aim.Exactly(change.from()));
     }
-    return wishes;
+    return targets;
   }
 
   /** The newest entry that can be undone and was not; for an undo only. */
@@ -187,7 +187,7 @@ final class ResetWishes {
         }
       }
       if (page.size() < PAGE_ENTRIES) {
-        throw new RequestProblem(
+        throw new BrokerException(
             Errors.of(
                 ErrorCode.NOTHING_TO_UNDO,
                 "the history of group %s has no reset that could be undone"
@@ -210,15 +210,15 @@ final class ResetWishes {
   }
 
   /** Topics that are gone have nothing to move. */
-  private void add(List<Wish> wishes, PartitionId partition, Aim aim) {
+  private void add(List<Target> targets, PartitionId partition, Aim aim) {
     Topic topic = states.topic(partition.topicId());
     if (topic != null) {
-      wishes.add(new Wish(topic, partition.partition(), stored.get(partition), aim));
+      targets.add(new Target(topic, partition.partition(), stored.get(partition), aim));
     }
   }
 
-  private static RequestProblem invalid(String field, String message) {
-    return new RequestProblem(Errors.invalid(field, message));
+  private static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
   }
 
   private static PartitionId id(long topicId, int partition) {

@@ -9,18 +9,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class RegistrationTroubleTest {
+class RegistrationWarningsTest {
   private static final NodeEndpoint SELF = new NodeEndpoint(new NodeId(3), "here", 7070, 7080);
 
   // Anywhere: the clock of a JVM may begin below zero.
   private final AtomicLong nanos = new AtomicLong(-TimeUnit.MINUTES.toNanos(5));
-  private final RegistrationTrouble trouble = new RegistrationTrouble(nanos::get);
+  private final RegistrationWarnings warnings = new RegistrationWarnings(nanos::get);
 
   @Test
   void tellsTheFirstFailureWithItsReasonAndWhatToDo() {
-    RequestProblem refused = new RequestProblem(Errors.unavailable("node 1 did not answer: gone"));
+    BrokerException refused =
+        new BrokerException(Errors.unavailable("node 1 did not answer: gone"));
 
-    assertThat(trouble.failed(SELF, new CompletionException(refused)))
+    assertThat(warnings.failed(SELF, new CompletionException(refused)))
         .startsWith(
             "node 3 cannot register as here:7070 with the cluster (try 1): node 1 did not answer: gone.")
         .contains("funes cluster describe", "'id', 'host'")
@@ -29,13 +30,14 @@ class RegistrationTroubleTest {
 
   @Test
   void tellsItAgainAfterAMinuteAndNotBefore() {
-    assertThat(trouble.failed(SELF, new IllegalStateException())).contains("IllegalStateException");
+    assertThat(warnings.failed(SELF, new IllegalStateException()))
+        .contains("IllegalStateException");
 
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(60) - 1);
-    assertThat(trouble.failed(SELF, new IllegalStateException("b"))).isNull();
+    assertThat(warnings.failed(SELF, new IllegalStateException("b"))).isNull();
 
     nanos.addAndGet(1);
-    assertThat(trouble.failed(SELF, new IllegalStateException("c"))).contains("(try 3): c.");
-    assertThat(trouble.failed(SELF, new IllegalStateException("d"))).isNull();
+    assertThat(warnings.failed(SELF, new IllegalStateException("c"))).contains("(try 3): c.");
+    assertThat(warnings.failed(SELF, new IllegalStateException("d"))).isNull();
   }
 }

@@ -21,7 +21,7 @@ import java.util.Queue;
  * <p>A stream that may go on and has nothing to send takes up its turn; {@link #tick} lets others
  * pass. Any thread may call.
  */
-final class NodeBytes {
+final class InFlightLimiter {
   /** An append of 8 KiB, and what comes with it. */
   static final int SMALL_BYTES_MAX = 10 << 10;
 
@@ -42,7 +42,7 @@ final class NodeBytes {
   private long bytes;
   private long smallBytes; // of these
 
-  NodeBytes(long bytesMax) {
+  InFlightLimiter(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 

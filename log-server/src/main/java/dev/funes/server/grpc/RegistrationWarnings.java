@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  * What to tell the operator when this node cannot make itself known to the cluster: the first time
  * at once, and then once a minute at the most, because it is tried all the time. Any thread.
  */
-final class RegistrationTrouble {
+final class RegistrationWarnings {
   private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final LongSupplier nanoClock;
   private int failures;
   private @Nullable Long toldNanos;
 
-  RegistrationTrouble(LongSupplier nanoClock) {
+  RegistrationWarnings(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 

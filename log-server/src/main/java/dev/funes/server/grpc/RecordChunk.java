@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Gathers the records from an offset on for one response, those that a filter lets through if there
  * is one, until it is full or enough has been looked at. One thread.
  */
-final class PlainPiece implements Predicate<LogRecord> {
+final class RecordChunk implements Predicate<LogRecord> {
   /** Where the records come from, and which are wanted. */
   record Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
     Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
@@ -56,7 +56,7 @@ final class PlainPiece implements Predicate<LogRecord> {
   private boolean late;
   private long nextOffset;
 
-  PlainPiece(Wanted wanted, int bytesMax, LongSupplier nanos) {
+  RecordChunk(Wanted wanted, int bytesMax, LongSupplier nanos) {
     this.nanos = nanos;
     this.startedNanos = nanos.getAsLong();
     this.wanted = wanted;
@@ -70,7 +70,7 @@ final class PlainPiece implements Predicate<LogRecord> {
     if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
       beginToLook();
       if (wanted.has(logged)) {
-        Record plain = PlainRecords.toPlain(logged);
+        Record plain = RecordMessages.toPlain(logged);
         records.addRecords(plain);
         bytes += RECORD_BYTES * (1L + plain.getHeadersCount()) + (long) plain.getSerializedSize();
       }

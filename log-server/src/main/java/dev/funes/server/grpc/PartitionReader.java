@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * One partition of a Fetch stream that is read from the replica on this node. One thread at a time
  * uses it: the pump of its stream.
  */
-final class FetchPart {
+final class PartitionReader {
   static final Error MOVED = Errors.unavailable("the replica of the partition has left this node");
 
   private final Replica replica;
@@ -60,7 +60,7 @@ final class FetchPart {
    * @param wake called on the apply thread when there may be more
    * @param elsewhere where to read on when the replica here is damaged or gone
    */
-  FetchPart(
+  PartitionReader(
       Replica replica,
       FetchPartition asked,
       PartitionId id,
@@ -202,9 +202,9 @@ final class FetchPart {
    */
   private @Nullable FetchResponse records(
       ByteBuffer bytes, long nextOffset, int bytesMax, @Nullable Filter filter) {
-    PlainPiece piece =
-        new PlainPiece(
-            new PlainPiece.Wanted(asked.getTopic(), asked.getPartition(), offset, until, filter),
+    RecordChunk piece =
+        new RecordChunk(
+            new RecordChunk.Wanted(asked.getTopic(), asked.getPartition(), offset, until, filter),
             bytesMax,
             System::nanoTime);
     long reached = nextOffset;

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class NodeBytesTest {
+class InFlightLimiterTest {
   private static final long MIB = 1 << 20;
 
-  private final NodeBytes bytes = new NodeBytes(100 * MIB);
+  private final InFlightLimiter bytes = new InFlightLimiter(100 * MIB);
   private final List<String> went = new ArrayList<>();
 
   @Test

@@ -17,19 +17,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Between records in plain form and record batches, for those who call the API by hand. */
-final class PlainRecords {
+final class RecordMessages {
   private final ApiLimits limits;
   private final InstantSource clock;
 
-  PlainRecords(ApiLimits limits, InstantSource clock) {
+  RecordMessages(ApiLimits limits, InstantSource clock) {
     this.limits = limits;
     this.clock = clock;
   }
 
-  /** One batch without compression and without a producer id. Throws {@link RequestProblem}. */
+  /** One batch without compression and without a producer id. Throws {@link BrokerException}. */
   ByteBuffer toBatch(RecordList list) {
     if (list.getRecordsCount() == 0) {
-      throw new RequestProblem(Errors.invalid("records", "records must have at least one record"));
+      throw new BrokerException(Errors.invalid("records", "records must have at least one record"));
     }
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, limits.batchBytesMax());
     for (int i = 0; i < list.getRecordsCount(); i++) {
@@ -44,7 +44,7 @@ final class PlainRecords {
               plain.hasValue() ? plain.getValue().toByteArray() : null,
               headers(plain));
       if (!taken) {
-        throw new RequestProblem(batchTooLarge());
+        throw new BrokerException(batchTooLarge());
       }
     }
     return builder.build();
@@ -87,7 +87,7 @@ final class PlainRecords {
 
   private void check(String field, Record plain) {
     if (plain.getTimestampMillis() < 0) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.invalid(
               field + ".timestamp_millis",
               field + ".timestamp_millis must be 0 or more, was " + plain.getTimestampMillis()));
@@ -95,13 +95,13 @@ final class PlainRecords {
     long bytes = size(plain.getKey()) + size(plain.getValue());
     for (Header header : plain.getHeadersList()) {
       if (header.getName().isEmpty()) {
-        throw new RequestProblem(
+        throw new BrokerException(
             Errors.invalid(field + ".headers", field + ".headers has a header without a name"));
       }
       bytes += header.getSerializedSize();
     }
     if (bytes > limits.recordBytesMax()) {
-      throw new RequestProblem(
+      throw new BrokerException(
           Errors.overLimit(
               ErrorCode.RECORD_TOO_LARGE,
               field,

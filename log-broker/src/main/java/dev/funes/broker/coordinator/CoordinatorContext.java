@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link LiveGroup} needs of the coordinator. */
-interface Surroundings {
+interface CoordinatorContext {
   /** By a clock that stands still while the process does. */
   long elapsedMillis();
 

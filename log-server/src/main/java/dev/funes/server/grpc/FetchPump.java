@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Whoever has news calls {@link #wake()}, from any thread; the pump itself runs on the executor,
  * never twice at once.
  */
-final class FetchStream implements Consumer<PartitionId> {
+final class FetchPump implements Consumer<PartitionId> {
   /**
    * What the client wants to get.
    *
@@ -46,7 +46,7 @@ final class FetchStream implements Consumer<PartitionId> {
   }
 
   private record Beginning(
-      List<FetchResponse> known, List<FetchPart> local, List<FetchProxy> remote) {}
+      List<FetchResponse> known, List<PartitionReader> local, List<FetchProxy> remote) {}
 
   /** Opens one stream to a node for all that is to be read there; null when that cannot be. */
   @FunctionalInterface
@@ -78,7 +78,7 @@ final class FetchStream implements Consumer<PartitionId> {
 
   // From here on, the pump's alone.
   private final Queue<FetchResponse> ready = new ArrayDeque<>();
-  private final List<FetchPart> parts = new ArrayList<>();
+  private final List<PartitionReader> parts = new ArrayList<>();
   private final List<FetchProxy> proxies = new ArrayList<>();
   private final Map<NodeId, List<FetchPartition>> moved = new HashMap<>();
   private boolean proxiesFirst;
@@ -88,7 +88,7 @@ final class FetchStream implements Consumer<PartitionId> {
   /** What the client was last given and has not taken; 0 when it has. */
   private long stalledBytes;
 
-  FetchStream(
+  FetchPump(
       Replica replica,
       ServerCallStreamObserver<FetchResponse> responses,
       FetchContext context,
@@ -124,7 +124,10 @@ final class FetchStream implements Consumer<PartitionId> {
    * @param later for parts that go to other nodes while they are read
    */
   void start(
-      List<FetchResponse> known, List<FetchPart> local, List<FetchProxy> remote, Others later) {
+      List<FetchResponse> known,
+      List<PartitionReader> local,
+      List<FetchProxy> remote,
+      Others later) {
     others = later;
     beginning.set(new Beginning(known, local, remote));
     wake();
@@ -219,7 +222,7 @@ final class FetchStream implements Consumer<PartitionId> {
           if (proxy != null) {
             proxies.add(proxy);
           } else {
-            partitions.forEach(each -> ready.add(FetchProxy.failed(each, FetchPart.MOVED)));
+            partitions.forEach(each -> ready.add(FetchProxy.failed(each, PartitionReader.MOVED)));
           }
         });
     moved.clear();
@@ -229,13 +232,13 @@ final class FetchStream implements Consumer<PartitionId> {
     boolean sent = false;
     int stayed = 0;
     long started = System.nanoTime();
-    for (Iterator<FetchPart> each = parts.iterator(); each.hasNext() && takes(); ) {
-      FetchPart part = each.next();
+    for (Iterator<PartitionReader> each = parts.iterator(); each.hasNext() && takes(); ) {
+      PartitionReader part = each.next();
       int bytesMax = context.bytes().pieceBytesMax(form.responseBytesMax);
       sent |= send(part.next(bytesMax, form.format, form.filter));
       if (part.isDone()) {
         each.remove();
-        FetchPart.Rest rest = part.rest();
+        PartitionReader.Rest rest = part.rest();
         if (rest != null) {
           moved.computeIfAbsent(rest.node(), _ -> new ArrayList<>()).add(rest.partition());
         }
@@ -285,7 +288,7 @@ final class FetchStream implements Consumer<PartitionId> {
   private void close() {
     ended = true;
     release();
-    parts.forEach(FetchPart::close);
+    parts.forEach(PartitionReader::close);
     proxies.forEach(FetchProxy::close);
     replica.removePartitionListener(this);
   }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class PlainPieceTest {
+class RecordChunkTest {
 
-  private static final long LIMIT = PlainPiece.LOOKED_AT_NANOS_MAX;
+  private static final long LIMIT = RecordChunk.LOOKED_AT_NANOS_MAX;
 
   private final AtomicLong nanos = new AtomicLong(5);
-  private final PlainPiece piece =
-      new PlainPiece(
-          new PlainPiece.Wanted("t", 0, 10, 1_000, Filter.compile("offset == 999")),
+  private final RecordChunk piece =
+      new RecordChunk(
+          new RecordChunk.Wanted("t", 0, 10, 1_000, Filter.compile("offset == 999")),
           1 << 20,
           nanos::get);
 

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC server of one node: its services, its threads, and what a connection may do. */
-public final class ApiServer implements AutoCloseable {
+public final class GrpcListener implements AutoCloseable {
   private static final int METADATA_BYTES_MAX = 16 << 10;
 
   /**
@@ -44,7 +44,7 @@ public final class ApiServer implements AutoCloseable {
   private final Coordinator coordinator;
   private final List<ExecutorService> executors;
 
-  private ApiServer(
+  private GrpcListener(
       Server server,
       HealthReporter health,
       Peers peers,
@@ -66,7 +66,7 @@ public final class ApiServer implements AutoCloseable {
    * @param fatal is told when the cluster knows this node with another one
    * @throws IOException when the port cannot be had
    */
-  public static ApiServer start(
+  public static GrpcListener start(
       Replica replica,
       ApiAddresses addresses,
       ApiLimits limits,
@@ -145,7 +145,7 @@ public final class ApiServer implements AutoCloseable {
         timer,
         new NodeRegistration(replica, dataId, changes, peers, fatal),
         new PlacementDriver(replica, cluster));
-    return new ApiServer(
+    return new GrpcListener(
         server,
         health,
         peers,
@@ -201,7 +201,7 @@ public final class ApiServer implements AutoCloseable {
             leaders,
             lookup,
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
-            new PlainRecords(limits, clock),
+            new RecordMessages(limits, clock),
             executor);
     GroupRouting routing = new GroupRouting(replica, leaders);
     GroupStates states = new GroupStates(replica, barriers);
@@ -272,7 +272,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   private static String version() {
-    String version = ApiServer.class.getPackage().getImplementationVersion();
+    String version = GrpcListener.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
   }
 }
