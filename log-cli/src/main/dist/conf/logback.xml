@@ -1,15 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What a node logs: one line an event, on standard output, for whatever runs the node to keep. -->
+<!-- Node logging: one line per event on standard output, for the service manager to collect. -->
 <configuration>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
-    <!-- Logs the same warning or error of Ratis at most twice a minute. -->
+    <!-- Logs the same Ratis warning or error at most twice a minute. -->
     <filter class="dev.funes.server.RepeatedLogFilter"/>
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %replace(%msg %ex){'\s*[\r\n]+\s*', ' | '}%nopex%n</pattern>
     </encoder>
   </appender>
 
-  <!-- Ratis and its gRPC tell much that is part of every start and every election. -->
+  <!-- Below these levels, Ratis and gRPC log routine events of every startup and election. -->
   <logger name="org.apache.ratis" level="WARN"/>
   <logger name="org.apache.ratis.grpc" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>

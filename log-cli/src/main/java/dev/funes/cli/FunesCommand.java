@@ -13,14 +13,14 @@ import picocli.CommandLine.Spec;
 /** {@code funes} itself: what all commands share. */
 @Command(
     name = "funes",
-    description = "A replicated, partitioned commit log that forgets nothing.",
+    description = "Run and administer Funes, a replicated, partitioned commit log.",
     synopsisSubcommandLabel = "COMMAND",
     versionProvider = Version.class,
     footer = {
-      "%nStandard output carries data alone; messages go to standard error, in one line.",
+      "%nData goes to standard output. Errors and messages go to standard error.",
       "Completion for bash and zsh: source <(funes generate-completion)",
       "%nExamples:",
-      "  funes dev                                         # a whole cluster, here and now",
+      "  funes dev                                         # start a local cluster",
       "  funes topic create greetings --partitions 3",
       "  echo hello | funes produce greetings",
       "  funes consume greetings -e",
@@ -54,7 +54,7 @@ final class FunesCommand implements Callable<Integer> {
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,
-      description = "Print the stack trace of an error.")
+      description = "Print a stack trace on error.")
   private boolean verbose;
 
   @Override

@@ -111,15 +111,21 @@ public final class FunesCommandLine {
 
   private static void documentExitCodes(CommandLine commandLine) {
     Map<String, String> codes = new LinkedHashMap<>();
-    codes.put(Integer.toString(ExitCode.OK), "done");
-    codes.put(Integer.toString(ExitCode.FAILED), "failed");
-    codes.put(Integer.toString(ExitCode.USAGE), "the command line or the input is wrong");
-    codes.put(Integer.toString(ExitCode.NOT_FOUND), "no such topic, partition, group or file");
-    codes.put(Integer.toString(ExitCode.CONFLICT), "it exists already, or somebody is at it");
-    codes.put(Integer.toString(ExitCode.UNREACHABLE), "no node reached, or no answer in time");
-    codes.put(Integer.toString(ExitCode.NO_REPLY), "no reply to a request in time");
+    codes.put(Integer.toString(ExitCode.OK), "success");
+    codes.put(Integer.toString(ExitCode.FAILED), "failure");
+    codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
+    codes.put(
+        Integer.toString(ExitCode.NOT_FOUND),
+        "topic, partition, group, offset, bookmark or file not found");
+    codes.put(
+        Integer.toString(ExitCode.CONFLICT),
+        "conflict: already exists, or in use by another client or operation");
+    codes.put(
+        Integer.toString(ExitCode.UNREACHABLE),
+        "cluster unreachable or unavailable, timeout, or disk full");
+    codes.put(Integer.toString(ExitCode.NO_REPLY), "timed out waiting for the reply to a request");
     codes.put(Integer.toString(ExitCode.UNHEALTHY), "the cluster is not healthy");
-    codes.put("130", "ended by Ctrl-C");
+    codes.put("130", "interrupted by Ctrl-C");
     document(commandLine, codes);
   }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** {@code funes help}. Picocli's own help command does not reach nested subcommands. */
 @Command(
     name = "help",
-    description = "Show the help of a command.",
+    description = "Show help for a command.",
     footer = {"%nExamples:", "  funes help consume", "  funes help topic create"})
 @SuppressWarnings("NullAway.Init") // picocli sets the field before run()
 final class HelpCommand implements Runnable {

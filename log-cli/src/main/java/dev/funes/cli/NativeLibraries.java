@@ -38,7 +38,7 @@ final class NativeLibraries {
     try (InputStream bytes =
         ClassLoader.getSystemResourceAsStream(resourceDirectory + "/" + name)) {
       if (bytes == null) {
-        System.err.println("There is no " + name + " for this platform; it is not shipped.");
+        System.err.println("skipping " + name + ": not available for this platform");
         return;
       }
       Files.copy(bytes, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);

@@ -66,7 +66,7 @@ final class NodeWarmUp {
     } catch (InterruptedException e) {
       return;
     }
-    System.err.println("the warm-up has not ended within " + TOTAL_MAX.toMinutes() + " minutes");
+    System.err.println("the warm-up did not finish within " + TOTAL_MAX.toMinutes() + " minutes");
     Runtime.getRuntime().halt(1);
   }
 

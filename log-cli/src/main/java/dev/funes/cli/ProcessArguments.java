@@ -48,7 +48,8 @@ final class ProcessArguments {
       } else {
         throw new CommandFailure(
             ExitCode.USAGE,
-            "argument %d is not valid %s, and this system cannot pass such bytes on; use standard input or a file"
+            ("argument %d is not valid %s, and its original bytes are not available on this"
+                    + " system; use standard input or a file")
                 .formatted(i + 1, charset));
       }
     }

@@ -89,7 +89,8 @@ class AtomicProduceTest {
     produce("1\n", "--expect-offset", "-1", "-p", "0").failedWith(ExitCode.USAGE, "below 0: -1");
     produce("1\n", "--expect-offset", "x", "-p", "0").failedWith(ExitCode.USAGE, "--expect-offset");
     produce("1\n", "--report", "xml").failedWith(ExitCode.USAGE, "--report");
-    produce("1\n", "--atomic", "-p", "3").failedWith(ExitCode.NOT_FOUND, "no partition 3");
+    produce("1\n", "--atomic", "-p", "3")
+        .failedWith(ExitCode.NOT_FOUND, "partition 3 does not exist");
     produce("{}\nnonsense", "--atomic", "-p", "0", "-f", "json")
         .failedWith(ExitCode.USAGE, "line 2: not JSON");
     produce(fields.repeat(5), "--atomic", "-p", "0")

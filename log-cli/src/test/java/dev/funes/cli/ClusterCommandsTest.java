@@ -44,7 +44,8 @@ class ClusterCommandsTest {
         .isEqualTo("would make 0 moves\n");
     assertThat(cli.run("cluster", "balance", "-f", "json").succeeded().text())
         .isEqualTo("{\"done\":true,\"moves\":[]}\n");
-    assertThat(cli.run("cluster", "balance", "--stop").succeeded().text()).isEqualTo("stopped\n");
+    assertThat(cli.run("cluster", "balance", "--stop").succeeded().text())
+        .isEqualTo("stopped balancing\n");
     cli.run("cluster", "balance", "--stop", "--dry-run").failedWith(ExitCode.USAGE, "--dry-run");
   }
 
@@ -57,7 +58,7 @@ class ClusterCommandsTest {
     cli.run("cluster", "drain", "9").failedWith(ExitCode.USAGE, "node 9 is not in the cluster");
     cli.run("cluster", "drain", "0").failedWith(ExitCode.USAGE, "node_id must be 1 or more");
     assertThat(cli.run("cluster", "drain", "2", "--undo").succeeded().text())
-        .isEqualTo("node 2 may have raft groups\n");
+        .isEqualTo("node 2 can host raft groups again\n");
   }
 
   @Test
@@ -139,7 +140,7 @@ class ClusterCommandsTest {
   void theLeadGoesWhereItIsSent() {
     for (String node : new String[] {"3", "1"}) {
       assertThat(cli.run("cluster", "transfer-leader", "1", node).succeeded().text())
-          .isEqualTo("node " + node + " leads raft group 1\n");
+          .isEqualTo("node " + node + " is the leader of raft group 1\n");
     }
     cli.run("cluster", "transfer-leader", "0", "1").failedWith(ExitCode.USAGE, "raft_group");
     cli.run("cluster", "transfer-leader", "7", "1").failedWith(ExitCode.USAGE, "must be 1 to 3");

@@ -57,7 +57,7 @@ class CommandsTest {
         .isEqualTo("created topic " + topic + " with 6 partitions\n");
     cli.run("topic", "create", topic).failedWith(ExitCode.CONFLICT, topic);
     assertThat(cli.run("topic", "create", topic, "--if-not-exists").succeeded().text())
-        .contains("there is topic " + topic + " with 6 partitions");
+        .contains("found existing topic " + topic + " with 6 partitions");
 
     assertThat(cli.run("topic", "list").succeeded().lines())
         .anyMatch(line -> line.startsWith(topic + " "));
@@ -124,8 +124,10 @@ class CommandsTest {
     assertThat(consume("-p", "2", "-f", "%p %o %k|%v|%h\\n"))
         .containsExactly("2 0 a|1|n=v,m=x=y", "2 1 |b|n=v,m=x=y");
     assertThat(consume("-p", "0")).isEmpty();
-    cli.run("consume", topic, "-p", "3").failedWith(ExitCode.NOT_FOUND, "no partition 3");
-    cli.run("produce", topic, "x", "-p", "3").failedWith(ExitCode.NOT_FOUND, "no partition 3");
+    cli.run("consume", topic, "-p", "3")
+        .failedWith(ExitCode.NOT_FOUND, "partition 3 does not exist");
+    cli.run("produce", topic, "x", "-p", "3")
+        .failedWith(ExitCode.NOT_FOUND, "partition 3 does not exist");
   }
 
   @Test
@@ -347,7 +349,7 @@ class CommandsTest {
     }
 
     assertThat(cli.run("verify", directory.toString()).succeeded().text())
-        .contains("offsets 0 to 0", "left out: 2 records behind the newest checkpoint");
+        .contains("offsets 0 to 0", "skipped 2 records after the latest checkpoint");
     assertThat(cli.run("verify", directory.toString(), "-f", "json").succeeded().text())
         .contains("\"recordsBehindCheckpoint\":2");
   }

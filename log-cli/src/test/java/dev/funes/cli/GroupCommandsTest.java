@@ -128,9 +128,10 @@ class GroupCommandsTest {
                 .lines())
         .hasSize(3)
         .allMatch(line -> line.startsWith("{\"timeMillis\":") && line.contains(group));
-    cli.run("group", "list", "--count", "3").failedWith(ExitCode.USAGE, "--count needs --watch");
+    cli.run("group", "list", "--count", "3").failedWith(ExitCode.USAGE, "--count requires --watch");
     cli.run("group", "list", "--watch=soon").failedWith(ExitCode.USAGE, "not a duration");
-    cli.run("group", "list", "--watch=0s").failedWith(ExitCode.USAGE, "the interval is 0");
+    cli.run("group", "list", "--watch=0s")
+        .failedWith(ExitCode.USAGE, "the interval must be greater than 0");
     cli.run("group", "describe", "nobody", "--watch").failedWith(ExitCode.NOT_FOUND, "nobody");
   }
 
@@ -151,7 +152,8 @@ class GroupCommandsTest {
     assertThat(cli.run("group", "delete", group, "--yes").succeeded().text())
         .isEqualTo("deleted group " + group + "\n");
     for (String verb : List.of("describe", "pause", "resume")) {
-      cli.run("group", verb, group).failedWith(ExitCode.NOT_FOUND, "no group '" + group + "'");
+      cli.run("group", verb, group)
+          .failedWith(ExitCode.NOT_FOUND, "group '" + group + "' does not exist");
     }
   }
 

@@ -206,6 +206,6 @@ class InputTest {
     cli.runWithInput("{\"offset\":1,\"offset\":2}".getBytes(UTF_8), "offsets", "import", "g")
         .failedWith(ExitCode.USAGE, "the field 'offset' appears twice");
     produce("", "--file", directory.toString()).failedWith(ExitCode.USAGE, "is a directory");
-    produce("", "--raw", "--crlf").failedWith(ExitCode.USAGE, "not both");
+    produce("", "--raw", "--crlf").failedWith(ExitCode.USAGE, "mutually exclusive");
   }
 }

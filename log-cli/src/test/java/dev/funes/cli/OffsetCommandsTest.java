@@ -151,7 +151,7 @@ class OffsetCommandsTest {
         "{\"topic\":\"orders\",\"partition\":1,\"offset\":99999999999999999999} | \"offset\" must be",
         "{\"topic\":\"orders\",\"partition\":1,\"offset\":1,\"offset\":2} | the field 'offset' appears twice",
         "{\"topic\":\"orders\",\"partition\":1,\"ofset\":1} | unknown field \"ofset\"",
-        "{\"topic\":\"orders\",\"partition\":0,\"offset\":2} | orders/0 is there a second time",
+        "{\"topic\":\"orders\",\"partition\":0,\"offset\":2} | orders/0 appears more than once",
       })
   void damagedImportsAreRefusedWhole(String line, String message) {
     List<String> before = shown();
@@ -226,7 +226,8 @@ class OffsetCommandsTest {
         .anyMatch(line -> line.contains("\"topic\":\"orders\",\"partition\":0,\"offset\":3"))
         .anyMatch(line -> line.contains("\"topic\":\"orders\",\"partition\":1,\"offset\":2"));
     cli.run("offsets", "at", "@5", "order").failedWith(ExitCode.NOT_FOUND, "did you mean");
-    cli.run("offsets", "at", "@5", "orders:7").failedWith(ExitCode.NOT_FOUND, "no partition 7");
+    cli.run("offsets", "at", "@5", "orders:7")
+        .failedWith(ExitCode.NOT_FOUND, "partition 7 does not exist");
   }
 
   @Test
@@ -244,7 +245,7 @@ class OffsetCommandsTest {
       cli.run("offsets", command, nobody).failedWith(ExitCode.NOT_FOUND, nobody);
     }
     cli.run("offsets", "export", group, "--at", "0")
-        .failedWith(ExitCode.NOT_FOUND, "had no stored offsets at 0");
+        .failedWith(ExitCode.NOT_FOUND, "had no committed offsets at 0");
     cli.run("offsets", "bookmark", nobody, "b").failedWith(ExitCode.NOT_FOUND, nobody);
     cli.run("offsets", "diff", nobody, "1").failedWith(ExitCode.NOT_FOUND, nobody);
     cli.run("offsets", "diff", group, "17").failedWith(ExitCode.NOT_FOUND, "history_id");
@@ -256,6 +257,6 @@ class OffsetCommandsTest {
         .failedWith(ExitCode.NOT_FOUND, "partition 9");
     cli.run("offsets", "import", group, "/nowhere.json")
         .failedWith(ExitCode.NOT_FOUND, "/nowhere.json");
-    cli.run("offsets", "import", group).failedWith(ExitCode.USAGE, "has no offsets in it");
+    cli.run("offsets", "import", group).failedWith(ExitCode.USAGE, "contains no offsets");
   }
 }

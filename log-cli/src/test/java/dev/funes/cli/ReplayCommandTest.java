@@ -280,13 +280,13 @@ class ReplayCommandTest {
     failed(2, "--from: 'mistaken/x=1' is not TOPIC/PARTITION=OFFSET", "--from", "mistaken/x=1");
     failed(2, "'other' is not among the topics", "--from", "other/0=1");
     failed(3, "no partition 9: 'mistaken' has 0 to 2", "--from", "mistaken/9=1");
-    failed(3, "no topic 'nowhere'", "--into", "nowhere");
+    failed(3, "topic 'nowhere' does not exist", "--into", "nowhere");
     failed(2, "'mistaken' is one of the topics", "--into", "mistaken");
     failed(2, "--from @-1h means something else a moment later", "--from", "@-1h", "--into", "x");
     failed(2, "--id is for --into", "--id", "x");
     failed(2, "--group: its members read all", "--group", "g", "--step");
     failed(3, "nobody", "--group", "nobody", "--yes");
-    cli().run("replay", "nowhere").failedWith(3, "no topic 'nowhere'");
+    cli().run("replay", "nowhere").failedWith(3, "topic 'nowhere' does not exist");
     cli()
         .run("replay", "mistaken", "--from", "mistaken/0=1", "--to", "mistaken/1=1")
         .failedWith(2, "have no partition in common");

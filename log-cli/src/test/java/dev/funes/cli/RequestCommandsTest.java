@@ -118,8 +118,10 @@ class RequestCommandsTest {
 
   @Test
   void mistakesAreToldInOneLine() {
-    cli.run("request", "nowhere", "x").failedWith(ExitCode.NOT_FOUND, "no topic 'nowhere'");
-    cli.run("reply", "nowhere", "--exec", "cat").failedWith(ExitCode.NOT_FOUND, "no topic");
+    cli.run("request", "nowhere", "x")
+        .failedWith(ExitCode.NOT_FOUND, "topic 'nowhere' does not exist");
+    cli.run("reply", "nowhere", "--exec", "cat")
+        .failedWith(ExitCode.NOT_FOUND, "topic 'nowhere' does not exist");
     cli.run("reply", topic).failedWith(ExitCode.USAGE, "--exec");
     cli.run("reply", topic, "--exec", "cat", "-n", "0").failedWith(ExitCode.USAGE, "-n");
     cli.run("reply", topic, "--exec", "cat", "--exec-timeout", "soon")

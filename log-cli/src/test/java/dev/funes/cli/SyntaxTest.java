@@ -91,7 +91,7 @@ class SyntaxTest {
 
   @Test
   void namesTheMissingPartitionOfAList() {
-    run("consume t -e -p 0,3").failedWith(ExitCode.NOT_FOUND, "no partition 3");
+    run("consume t -e -p 0,3").failedWith(ExitCode.NOT_FOUND, "partition 3 does not exist");
   }
 
   @ParameterizedTest

@@ -61,7 +61,7 @@ class TrimCommandTest {
   void keepsTheLastRecordsOfEachPartition() {
     assertThat(trim("--to", "-3", "-y").succeeded().lines())
         .last()
-        .isEqualTo("deleted 1 record of topic " + topic);
+        .isEqualTo("deleted 1 record from topic " + topic);
 
     assertThat(remaining()).containsExactly("b", "c", "d", "x", "y");
   }
@@ -91,10 +91,11 @@ class TrimCommandTest {
   void deletesNothingInADryRunWithoutConfirmationOrAfterAMistake() {
     assertThat(trim("--to", "end", "--dry-run", "--yes").succeeded().text())
         .contains("would delete 6 records");
-    trim("--to", "end").failedWith(ExitCode.USAGE, "deleting records needs --yes");
+    trim("--to", "end").failedWith(ExitCode.USAGE, "deleting records requires --yes");
     trim("--to", "3", "-y")
         .failedWith(ExitCode.USAGE, "offset 3 is beyond the end offset 2 of partition 1");
-    trim("--to", "end", "-p", "0,2", "-y").failedWith(ExitCode.NOT_FOUND, "no partition 2");
+    trim("--to", "end", "-p", "0,2", "-y")
+        .failedWith(ExitCode.NOT_FOUND, "partition 2 does not exist");
     assertThat(trim("--to", "end", "-p", ",", "-y").exitCode()).isEqualTo(ExitCode.USAGE);
     trim("--to", "soon", "-y").failedWith(ExitCode.USAGE, "soon");
     assertThat(cli.run("topic", "trim", "missing", "--to", "end", "-y").exitCode())

@@ -15,13 +15,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "add-node",
     description = {
-      "Make a node one of the cluster.",
-      "Start it with: funes server --join. It gets its share of the raft groups with: funes cluster"
-          + " balance."
+      "Add a node to the cluster.",
+      "Start the node with 'funes server --join'. After adding it, run 'funes cluster"
+          + " balance' to move Raft groups to it."
     },
     footer = {
       "%nExamples:",
-      "  funes server --config cluster.yaml --node 4 --join      # on its machine",
+      "  funes server --config cluster.yaml --node 4 --join      # on the new node",
       "  funes cluster add-node --id 4 --host node4 --port 7070 --raft-port 7080",
       "  funes cluster balance"
     })
@@ -42,8 +42,8 @@ final class AddNodeCommand implements Callable<Integer> {
           spec.commandLine().getOut(),
           format.value(),
           done
-              ? "node %d is in the cluster".formatted(node.nodeId())
-              : "node %d is being added".formatted(node.nodeId()),
+              ? "added node %d".formatted(node.nodeId())
+              : "adding node %d".formatted(node.nodeId()),
           done,
           List.of());
     }

@@ -17,14 +17,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "balance",
     description = {
-      "Spread the replicas of data raft groups over zones and nodes, and their leads over nodes.",
-      "No more moves than needed, one raft group at a time."
+      "Balance the replicas of data Raft groups across zones and nodes, and their"
+          + " leaders across nodes.",
+      "The cluster makes only the moves that are needed, one Raft group at a time."
     },
     footer = {
       "%nExamples:",
-      "  funes cluster balance --dry-run       # what would move where",
+      "  funes cluster balance --dry-run       # show the planned moves",
       "  funes cluster balance",
-      "  funes cluster balance --stop          # nothing more than what moves now"
+      "  funes cluster balance --stop          # stop after the current move"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class BalanceCommand implements Callable<Integer> {
@@ -32,22 +33,22 @@ final class BalanceCommand implements Callable<Integer> {
   @Mixin private ChangeOptions change;
   @Mixin private FormatOption format;
 
-  @Option(names = "--dry-run", description = "Change nothing, and show what would move.")
+  @Option(names = "--dry-run", description = "Show the planned moves without making them.")
   private boolean dryRun;
 
-  @Option(names = "--stop", description = "Move nothing more than what is moving now.")
+  @Option(names = "--stop", description = "Stop balancing after the move in progress.")
   private boolean stop;
 
   @Override
   public Integer call() throws InterruptedException {
     if (stop && dryRun) {
-      throw new CommandFailure(ExitCode.USAGE, "--stop moves nothing, so it excludes --dry-run");
+      throw new CommandFailure(ExitCode.USAGE, "--stop and --dry-run are mutually exclusive");
     }
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = change.admin()) {
       if (stop) {
         admin.stopBalancing();
-        Moves.print(out, format.value(), "stopped", true, List.of());
+        Moves.print(out, format.value(), "stopped balancing", true, List.of());
         return ExitCode.OK;
       }
       List<RaftGroupMove> moves = admin.balance(dryRun);
@@ -56,7 +57,7 @@ final class BalanceCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       boolean done = change.await(spec, admin, Placed::isSettled);
-      Moves.print(out, format.value(), done ? "raft groups are spread" : "balancing", done, moves);
+      Moves.print(out, format.value(), done ? "the cluster is balanced" : "balancing", done, moves);
     }
     return ExitCode.OK;
   }

@@ -29,8 +29,10 @@ final class ChangeOptions {
   @Option(
       names = "--no-wait",
       description = {
-        "End as soon as the cluster has stored what is asked; it goes on by itself.",
-        "Otherwise wait, for as long as --timeout says, here 30m by default."
+        "Exit as soon as the cluster has accepted the change. The change continues in the"
+            + " background.",
+        "Without this option, the command waits up to --timeout, which defaults to 30m"
+            + " for this command."
       })
   private boolean noWait;
 
@@ -67,7 +69,7 @@ final class ChangeOptions {
       if (cluster != null && isDone.test(cluster)) {
         return true;
       }
-      String now = cluster == null ? "the cluster does not answer" : progress(cluster);
+      String now = cluster == null ? "the cluster is not responding" : progress(cluster);
       if (!now.equals(shown) && !now.isEmpty()) {
         shown = now;
         err.println(now);
@@ -76,7 +78,8 @@ final class ChangeOptions {
       if (System.nanoTime() - deadlineNanos > 0) {
         throw new CommandFailure(
             ExitCode.UNREACHABLE,
-            "not done in time; the cluster goes on with it" + (now.isEmpty() ? "" : ": " + now),
+            "timed out waiting for the change, which continues in the background"
+                + (now.isEmpty() ? "" : ": " + now),
             "funes cluster describe",
             null);
       }
@@ -102,7 +105,7 @@ final class ChangeOptions {
         String why = String.valueOf(e.getMessage());
         if (!why.equals(shown)) {
           shown = why;
-          spec.commandLine().getErr().println("trying again: " + why);
+          spec.commandLine().getErr().println("retrying: " + why);
           spec.commandLine().getErr().flush();
         }
       }

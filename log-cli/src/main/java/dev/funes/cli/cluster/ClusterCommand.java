@@ -7,8 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "cluster",
     description = {
-      "Say how the cluster fares, with exit code 10 when it is not healthy; and add, empty, replace"
-          + " and remove nodes.",
+      "Show cluster health (exit code 10 if unhealthy); add, drain, replace or remove" + " nodes.",
     },
     subcommands = {
       StatusCommand.class,

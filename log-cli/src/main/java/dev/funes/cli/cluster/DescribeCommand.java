@@ -26,11 +26,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "describe",
     description = {
-      "Show the nodes, and the raft groups with their leaders and how far each replica is behind.",
-      "NODES are where it should be, the preferred leader first; VOTERS where Raft has it now.",
-      "LAG is in Raft entries behind the leader's commit: node:lag. A replica that was away for longer than the Raft"
-          + " log is kept copies a checkpoint from its leader, which is shown behind it.",
-      "DAMAGED are batches that the disk has changed, since the node started; see 'funes cluster scrub'."
+      "Show the nodes and Raft groups, with leaders and replica lag.",
+      "NODES is the desired placement, with the preferred leader first. VOTERS is the"
+          + " current Raft membership.",
+      "LAG shows node:entries, the number of Raft entries by which each replica trails"
+          + " the leader's commit index. If a replica needs entries that the Raft log no"
+          + " longer has, it copies a checkpoint, and LAG shows the progress.",
+      "DAMAGED counts the corrupt batches found since the node started. See 'funes"
+          + " cluster scrub'."
     },
     footer = {
       "%nExamples:",
@@ -99,11 +102,12 @@ final class DescribeCommand implements Callable<Integer> {
     long left = scrub.corruptBatches() - scrub.repairedBatches();
     return scrub.corruptBatches() == 0
         ? "0"
-        : "%d (%s)".formatted(scrub.corruptBatches(), left == 0 ? "repaired" : left + " left");
+        : "%d (%s)"
+            .formatted(scrub.corruptBatches(), left == 0 ? "repaired" : left + " not repaired");
   }
 
   private static String state(ClusterDescription cluster, NodeDescription node) {
-    String state = !node.reachable() ? "no answer" : node.diskShort() ? "disk full" : "up";
+    String state = !node.reachable() ? "unreachable" : node.diskShort() ? "disk full" : "up";
     ClusterMember member = Placed.member(cluster, node.address().nodeId());
     if (member == null || member.duty() == NodeDuty.ACTIVE) {
       return state;

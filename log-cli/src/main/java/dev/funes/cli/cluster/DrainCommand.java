@@ -19,12 +19,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "drain",
     description = {
-      "Move all data raft groups away from a node, one at a time, and keep new ones away from it.",
-      "As many nodes must be left as the replication factor says."
+      "Move all data Raft groups off a node, one at a time, and stop placing Raft"
+          + " groups on it.",
+      "The number of remaining nodes must be at least the replication factor."
     },
     footer = {
       "%nExamples:",
-      "  funes cluster drain 4 --dry-run       # what would move where",
+      "  funes cluster drain 4 --dry-run       # show the planned moves",
       "  funes cluster drain 4",
       "  funes cluster drain 4 --undo && funes cluster balance"
     })
@@ -34,28 +35,34 @@ final class DrainCommand implements Callable<Integer> {
   @Mixin private ChangeOptions change;
   @Mixin private FormatOption format;
 
-  @Parameters(paramLabel = "NODE", description = "Its id.")
+  @Parameters(paramLabel = "NODE", description = "ID of the node to drain.")
   private int node;
 
-  @Option(names = "--dry-run", description = "Change nothing, and show what would move.")
+  @Option(names = "--dry-run", description = "Show the planned moves without making them.")
   private boolean dryRun;
 
   @Option(
       names = "--undo",
-      description = "It may have raft groups again. What has moved stays where it is.")
+      description =
+          "Allow Raft groups on the node again. Raft groups that have already moved do not"
+              + " move back.")
   private boolean undo;
 
   @Override
   public Integer call() throws InterruptedException {
     if (undo && dryRun) {
-      throw new CommandFailure(ExitCode.USAGE, "--undo moves nothing, so it excludes --dry-run");
+      throw new CommandFailure(ExitCode.USAGE, "--undo and --dry-run are mutually exclusive");
     }
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = change.admin()) {
       if (undo) {
         admin.undrainNode(node);
         Moves.print(
-            out, format.value(), "node %d may have raft groups".formatted(node), true, List.of());
+            out,
+            format.value(),
+            "node %d can host raft groups again".formatted(node),
+            true,
+            List.of());
         Hints.say(spec, "funes cluster balance");
         return ExitCode.OK;
       }
@@ -68,7 +75,7 @@ final class DrainCommand implements Callable<Integer> {
       Moves.print(
           out,
           format.value(),
-          (done ? "node %d has no data raft group" : "node %d is being drained").formatted(node),
+          (done ? "drained node %d" : "draining node %d").formatted(node),
           done,
           moves);
     }

@@ -31,8 +31,9 @@ final class HealthOptions {
   @Option(
       names = "--wait-healthy",
       description =
-          "Wait until the cluster is healthy and all replicas have caught up (none is more than 50 Raft"
-              + " entries behind, and each has applied what was committed when the wait began), for as long as --timeout says, here 60s by default.")
+          "Wait until the cluster is healthy and all replicas have caught up: each is at"
+              + " most 50 Raft entries behind and has applied everything committed before the wait"
+              + " began. Waits up to --timeout, which defaults to 60s with this option.")
   private boolean waitHealthy;
 
   private List<String> pending = List.of();
@@ -85,7 +86,8 @@ final class HealthOptions {
     }
     throw failure != null
         ? failure
-        : new CommandFailure(ExitCode.UNREACHABLE, "the cluster did not answer in time");
+        : new CommandFailure(
+            ExitCode.UNREACHABLE, "timed out waiting for a response from the cluster");
   }
 
   /** The exit code for this answer. Names the replicas that alone kept the wait from ending. */

@@ -43,7 +43,7 @@ final class Moves {
                 move.raftGroup(),
                 ids(move.from()),
                 ids(move.to()),
-                move.movesData() ? "data" : "lead");
+                move.movesData() ? "data" : "leader");
           }
           table.print(out);
         }

@@ -10,35 +10,36 @@ final class NodeOptions {
       names = "--id",
       required = true,
       paramLabel = "ID",
-      description = "Its id: 1 to 1,000,000, and never that of a node that was removed.")
+      description =
+          "ID of the new node, 1 to 1,000,000. The ID of a removed node cannot be reused.")
   private int id;
 
   @Option(
       names = "--host",
       required = true,
       paramLabel = "HOST",
-      description = "Its host, as the other nodes resolve it; not its advertised host.")
+      description = "Host that other nodes use to reach the new node (not its advertised host).")
   private String host;
 
   @Option(
       names = {"-p", "--port"},
       required = true,
       paramLabel = "PORT",
-      description = "Its port for clients.")
+      description = "Client port of the new node.")
   private int port;
 
   @Option(
       names = "--raft-port",
       required = true,
       paramLabel = "PORT",
-      description = "Its port for the other nodes.")
+      description = "Raft port of the new node.")
   private int raftPort;
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
       defaultValue = "",
-      description = "Where it runs, such as a rack or a site.")
+      description = "Zone of the new node, such as a rack or site.")
   private String zone;
 
   ClusterNode node() {

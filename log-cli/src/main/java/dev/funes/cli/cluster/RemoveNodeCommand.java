@@ -16,13 +16,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "remove-node",
     description = {
-      "Forget a node for ever. Refused while a data raft group is placed on it or counts its vote.",
-      "Its id is not given again. Stop the process afterwards; its data directory can go."
+      "Permanently remove a node from the cluster.",
+      "Drain the node first: it cannot be removed while it is a replica or voter of a"
+          + " data Raft group. Afterwards, stop its process; you can then delete its data"
+          + " directory. The node ID cannot be reused."
     },
     footer = {
       "%nExamples:",
       "  funes cluster drain 4 && funes cluster remove-node 4",
-      "  funes cluster remove-node 4 --drain          # the same"
+      "  funes cluster remove-node 4 --drain          # equivalent"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class RemoveNodeCommand implements Callable<Integer> {
@@ -30,16 +32,16 @@ final class RemoveNodeCommand implements Callable<Integer> {
   @Mixin private ChangeOptions change;
   @Mixin private FormatOption format;
 
-  @Parameters(paramLabel = "NODE", description = "Its id.")
+  @Parameters(paramLabel = "NODE", description = "ID of the node to remove.")
   private int node;
 
-  @Option(names = "--drain", description = "Move its raft groups away first, and wait for that.")
+  @Option(names = "--drain", description = "Drain the node before removing it.")
   private boolean drain;
 
   @Override
   public Integer call() throws InterruptedException {
     if (drain && !change.waits()) {
-      throw new CommandFailure(ExitCode.USAGE, "--drain has to wait, so it excludes --no-wait");
+      throw new CommandFailure(ExitCode.USAGE, "--drain and --no-wait are mutually exclusive");
     }
     try (Admin admin = change.admin()) {
       if (drain) {
@@ -51,7 +53,7 @@ final class RemoveNodeCommand implements Callable<Integer> {
       Moves.print(
           spec.commandLine().getOut(),
           format.value(),
-          (done ? "node %d is removed" : "node %d is being removed").formatted(node),
+          (done ? "removed node %d" : "removing node %d").formatted(node),
           done,
           List.of());
     }

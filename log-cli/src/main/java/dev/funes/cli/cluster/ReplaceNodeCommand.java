@@ -18,13 +18,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replace-node",
     description = {
-      "Put a new node in the place of one that is gone for good, or has lost its data.",
-      "The new one has an id of its own, and takes over every raft group, one at a time. Then the"
-          + " old one is removed; its process must not run again."
+      "Replace a node that has failed permanently or lost its data.",
+      "The new node needs a new ID. It takes over the old node's Raft groups one at a"
+          + " time, and then the old node is removed. Do not start the old node again."
     },
     footer = {
       "%nExamples:",
-      "  funes server --config cluster.yaml --node 4 --join      # on its machine",
+      "  funes server --config cluster.yaml --node 4 --join      # on the new node",
       "  funes cluster replace-node 2 --id 4 --host node4 --port 7070 --raft-port 7080"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -34,10 +34,10 @@ final class ReplaceNodeCommand implements Callable<Integer> {
   @Mixin private NodeOptions options;
   @Mixin private FormatOption format;
 
-  @Parameters(paramLabel = "NODE", description = "The id of the node that is gone.")
+  @Parameters(paramLabel = "NODE", description = "ID of the node to replace.")
   private int node;
 
-  @Option(names = "--dry-run", description = "Change nothing, and show what would move.")
+  @Option(names = "--dry-run", description = "Show the planned moves without making them.")
   private boolean dryRun;
 
   @Override
@@ -54,7 +54,7 @@ final class ReplaceNodeCommand implements Callable<Integer> {
       Moves.print(
           out,
           format.value(),
-          (done ? "node %d is replaced by node %d" : "node %d is being replaced by node %d")
+          (done ? "replaced node %d with node %d" : "replacing node %d with node %d")
               .formatted(node, successor.nodeId()),
           done,
           moves);

@@ -28,8 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "scrub",
     description = {
-      "Let nodes read all their segments now, to find what their disks have changed and to repair it from other replicas.",
-      "Shows how far they are and ends when they are done; they go on when it is interrupted. Exit code 10 when damage is left."
+      "Check all segments for corruption now, and repair them from other replicas.",
+      "The command waits until the scrub finishes. If you interrupt it, the scrub"
+          + " continues on the nodes. It exits with code 10 if any corruption could not be"
+          + " repaired."
     },
     footer = {
       "%nExamples:",
@@ -43,10 +45,13 @@ final class ScrubCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
 
-  @Option(names = "--node", paramLabel = "ID", description = "This node only. Default: all.")
+  @Option(
+      names = "--node",
+      paramLabel = "ID",
+      description = "Scrub only this node. Default: all nodes.")
   private int node;
 
-  @Option(names = "--no-wait", description = "End when the nodes have begun.")
+  @Option(names = "--no-wait", description = "Exit as soon as the scrub has started.")
   private boolean noWait;
 
   @Mixin private FormatOption format;
@@ -67,7 +72,7 @@ final class ScrubCommand implements Callable<Integer> {
       print(started, before, after);
       if (!started.unreachable().isEmpty()) {
         throw new CommandFailure(
-            ExitCode.UNREACHABLE, "these nodes do not answer: " + started.unreachable());
+            ExitCode.UNREACHABLE, "these nodes are unreachable: " + started.unreachable());
       }
       boolean left = after.values().stream().anyMatch(each -> each.damagedSegments() > 0);
       if (left || noWait) {
@@ -103,7 +108,7 @@ final class ScrubCommand implements Callable<Integer> {
         }
       } else if (System.nanoTime() - answeredNanos > patience) {
         throw new CommandFailure(
-            ExitCode.UNREACHABLE, "a node that has begun does not answer any more");
+            ExitCode.UNREACHABLE, "a node stopped responding during the scrub");
       }
       if (Terminal.onStandardError()) {
         now.forEach(
@@ -141,7 +146,7 @@ final class ScrubCommand implements Callable<Integer> {
               });
       case TABLE -> {
         if (noWait) {
-          out.println("begun on nodes " + started.nodes());
+          out.println("started the scrub on nodes " + started.nodes());
           out.flush();
         } else {
           table(started, before, after).print(out);

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "status",
-    description = "Say in one line whether the cluster is healthy, and if not, why.",
+    description = "Show whether the cluster is healthy, and list any problems.",
     footer = {
       "%nExamples:",
       "  funes cluster status",
@@ -40,7 +40,7 @@ final class StatusCommand implements Callable<Integer> {
   static void print(ClusterDescription cluster, PrintWriter out) {
     long leaders = cluster.raftGroups().stream().filter(group -> group.leader() != null).count();
     out.println(
-        "%s: cluster %s, %d of %d nodes answer, %d of %d raft groups have a leader"
+        "%s: cluster %s, %d of %d nodes reachable, %d of %d raft groups have a leader"
             .formatted(
                 health(cluster),
                 cluster.clusterId(),

@@ -17,12 +17,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "transfer-leader",
     description = {
-      "Give the lead of a data raft group to another of its replicas, and let it belong there.",
-      "After a failure it returns to that node, until somebody says otherwise."
+      "Transfer leadership of a data Raft group to another replica.",
+      "The node becomes the preferred leader, so leadership returns to it after a failover."
     },
     footer = {
       "%nExamples:",
-      "  funes cluster describe                # shows raft groups, leaders and replicas",
+      "  funes cluster describe                # list Raft groups and replicas",
       "  funes cluster transfer-leader 2 3"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -31,10 +31,16 @@ final class TransferLeaderCommand implements Callable<Integer> {
   @Mixin private ChangeOptions change;
   @Mixin private FormatOption format;
 
-  @Parameters(index = "0", paramLabel = "RAFT-GROUP", description = "Its number, from 1.")
+  @Parameters(
+      index = "0",
+      paramLabel = "RAFT-GROUP",
+      description = "Number of the data Raft group, starting at 1.")
   private int raftGroup;
 
-  @Parameters(index = "1", paramLabel = "NODE", description = "The id of one of its replicas.")
+  @Parameters(
+      index = "1",
+      paramLabel = "NODE",
+      description = "ID of the new leader. It must be a replica of the Raft group.")
   private int node;
 
   @Override
@@ -45,7 +51,9 @@ final class TransferLeaderCommand implements Callable<Integer> {
       Moves.print(
           spec.commandLine().getOut(),
           format.value(),
-          (done ? "node %d leads raft group %d" : "node %d is to lead raft group %d")
+          (done
+                  ? "node %d is the leader of raft group %d"
+                  : "node %d will become the leader of raft group %d")
               .formatted(node, raftGroup),
           done,
           List.of());

@@ -29,15 +29,15 @@ public final class Connection {
       names = {"-s", "--server"},
       paramLabel = "HOST:PORT",
       description =
-          "Nodes of the cluster, with commas between them; one is enough. Default: FUNES_SERVER,"
-              + " else localhost:7070.")
+          "Comma-separated node addresses; one is enough. Default: FUNES_SERVER if set,"
+              + " otherwise localhost:7070.")
   private @Nullable String servers;
 
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "How long to wait for an answer, such as 500ms or 30s. Default: 10s.")
+      description = "How long to wait for a response, such as 500ms or 30s. Default: 10s.")
   private @Nullable Duration timeout;
 
   private @Nullable Waiting waiting;
@@ -69,7 +69,7 @@ public final class Connection {
   public Duration timeout(Duration absent) {
     Duration given = timeout != null ? timeout : inherited("--timeout", absent);
     if (given.isZero()) {
-      throw new CommandFailure(ExitCode.USAGE, "--timeout: must be more than 0");
+      throw new CommandFailure(ExitCode.USAGE, "--timeout: must be greater than 0");
     }
     return given;
   }

@@ -23,14 +23,15 @@ public final class Deletion {
       throws IOException {
     if (!Terminal.onStandardInput()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "deleting " + what + " needs --yes when nobody can be asked");
+          ExitCode.USAGE,
+          "deleting " + what + " requires --yes when standard input is not a terminal");
     }
     PrintWriter err = spec.commandLine().getErr();
-    err.print(consequence + " Type the name to go on: ");
+    err.print(consequence + " Type the name to confirm: ");
     err.flush();
     String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
     if (!name.equals(typed)) {
-      throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
+      throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was deleted");
     }
   }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Turns whatever ended a command into an exit code and one line. */
 public final class Failures {
   private static final String CHECK_NODES =
-      "is it up? 'funes dev' starts a cluster here; --server or FUNES_SERVER name another";
+      "check that the cluster is running; set its address with --server or"
+          + " FUNES_SERVER, or start a local cluster with 'funes dev'";
 
   private Failures() {}
 
@@ -35,7 +36,7 @@ public final class Failures {
           new CommandFailure(
               ExitCode.FAILED,
               "internal error: " + cause.getClass().getSimpleName() + ": " + oneLine(cause),
-              "--verbose prints where it happened",
+              "run the command with --verbose for a stack trace",
               cause);
     };
   }
@@ -79,11 +80,12 @@ public final class Failures {
           case UNREACHABLE -> CHECK_NODES;
           case UNAVAILABLE, TIMEOUT -> "funes cluster status";
           case DISK_FULL ->
-              "'funes cluster describe' shows the disks; reading, trimming and deleting topics go on";
+              "'funes cluster describe' shows free disk space; you can still read, trim and"
+                  + " delete topics";
           case OFFSET_OUT_OF_RANGE ->
               failure instanceof OffsetOutOfRangeException range && range.isTopicRecreated()
                   ? "run the command again to read the new topic"
-                  : "funes offsets reset GROUP --to start moves a group to what is still there";
+                  : "'funes offsets reset GROUP --to start' resets a group to the oldest retained record";
           default -> null;
         };
     return new CommandFailure(exitCode, oneLine(failure), hint, failure);

@@ -17,15 +17,15 @@ public final class FilterOptions {
         names = "--filter",
         paramLabel = "EXPR",
         description =
-            "Only records for which this is true, such as 'json.total > 100 && headers.source =="
-                + " \"web\"'; the nodes judge them. See docs/replay.md.")
+            "Read only records that match this expression, such as 'json.total > 100 &&"
+                + " headers.source == \"web\"'. The server evaluates the filter. See docs/replay.md.")
     private @Nullable String filter;
 
     @Option(
         names = "--key",
         paramLabel = "K",
         converter = Arguments.AnyBytes.class,
-        description = "Only records with this key.")
+        description = "Read only records with this key.")
     private @Nullable String key;
   }
 

@@ -17,7 +17,7 @@ public final class Groups {
       return new CommandFailure(
           ExitCode.CONFLICT,
           String.valueOf(failure.getMessage()),
-          "funes group describe " + group + " shows its members",
+          "'funes group describe " + group + "' lists the members",
           failure);
     }
     if (failure.code() != ErrorCode.UNKNOWN_GROUP) {
@@ -27,7 +27,10 @@ public final class Groups {
     String closest = Suggestions.closest(group, names);
     return new CommandFailure(
         ExitCode.NOT_FOUND,
-        "no group '" + group + "'" + (closest == null ? "" : "; did you mean '" + closest + "'?"),
+        "group '"
+            + group
+            + "' does not exist"
+            + (closest == null ? "" : "; did you mean '" + closest + "'?"),
         "funes group list",
         failure);
   }

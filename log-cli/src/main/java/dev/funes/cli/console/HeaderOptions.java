@@ -14,7 +14,7 @@ public final class HeaderOptions {
       names = {"-H", "--header"},
       paramLabel = "NAME=VALUE",
       converter = Arguments.AnyBytes.class,
-      description = "A header of every record; may be repeated.")
+      description = "Add this header to every record. May be repeated.")
   private List<String> headers = new ArrayList<>();
 
   /** True when none was given. */

@@ -23,19 +23,21 @@ public final class TextOptions {
   @Option(
       names = "--raw",
       description =
-          "Keep every byte of the input. By default a byte order mark is dropped and UTF-16 is"
+          "Read the input unchanged. By default, a byte order mark is removed and UTF-16 is"
               + " converted to UTF-8.")
   private boolean raw;
 
   @Option(
       names = "--crlf",
-      description = "Drop the carriage return of Windows line ends. By default it is kept.")
+      description =
+          "Remove the carriage return from Windows (CR LF) line endings. By default, it is"
+              + " kept.")
   private boolean crlf;
 
   /** Rejects options that contradict each other. */
   public void check() {
     if (raw && crlf) {
-      throw new ParameterException(spec.commandLine(), "give --raw or --crlf, not both");
+      throw new ParameterException(spec.commandLine(), "--raw and --crlf are mutually exclusive");
     }
   }
 
@@ -90,7 +92,7 @@ public final class TextOptions {
         warn(
             "line "
                 + line
-                + " ends with CR LF, and the carriage return stays in the value; --crlf drops it");
+                + " ends with CR LF, and the value keeps the carriage return; use --crlf to remove it");
       }
       return !crlf;
     }
@@ -98,12 +100,12 @@ public final class TextOptions {
     @Override
     public void foundOnlyCarriageReturns() {
       warn(
-          "the input has carriage returns but no line feed, so it is one record; tr '\\r' '\\n' splits it");
+          "the input has carriage returns but no line feed, so it is one record; use tr '\\r' '\\n' to split it");
     }
 
     private void warn(String message) {
       PrintWriter err = spec.commandLine().getErr();
-      err.println("warning: " + message + ", --raw keeps it without this warning");
+      err.println("warning: " + message + ", or --raw to silence this warning");
       err.flush();
     }
   }

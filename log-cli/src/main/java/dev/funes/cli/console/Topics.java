@@ -28,12 +28,12 @@ public final class Topics {
     String closest = Suggestions.closest(topic, names);
     return new CommandFailure(
         ExitCode.NOT_FOUND,
-        "no topic '"
+        "topic '"
             + topic
-            + "'"
+            + "' does not exist"
             + (closest == null || closest.equals(topic) ? "" : "; did you mean '" + closest + "'?"),
         names.isEmpty()
-            ? "there are no topics yet: funes topic create " + topic
+            ? "the cluster has no topics; create one with: funes topic create " + topic
             : "funes topic list",
         failure);
   }
@@ -44,8 +44,9 @@ public final class Topics {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
           partitionCount == 1
-              ? "no partition %d: '%s' has only partition 0".formatted(partition, topic)
-              : "no partition %d: '%s' has 0 to %d"
+              ? "partition %d does not exist: topic '%s' has only partition 0"
+                  .formatted(partition, topic)
+              : "partition %d does not exist: topic '%s' has partitions 0 to %d"
                   .formatted(partition, topic, partitionCount - 1));
     }
   }

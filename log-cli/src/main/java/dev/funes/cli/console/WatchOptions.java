@@ -29,10 +29,10 @@ public final class WatchOptions {
       fallbackValue = "2s",
       paramLabel = "INTERVAL",
       converter = DurationConverter.class,
-      description = "Show it again every 2s, or so often, until Ctrl-C.")
+      description = "Refresh the output at this interval until Ctrl-C. Default interval: 2s.")
   private @Nullable Duration interval;
 
-  @Option(names = "--count", paramLabel = "N", description = "With --watch: end after N rounds.")
+  @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N updates.")
   private @Nullable Integer count;
 
   /** True when it is shown more than once. */
@@ -49,14 +49,15 @@ public final class WatchOptions {
   public int run(CommandSpec spec, FormatOption format, Round round) throws InterruptedException {
     if (count != null && (interval == null || count < 1)) {
       throw new ParameterException(
-          spec.commandLine(), "--count needs --watch, and is at least 1: " + count);
+          spec.commandLine(), "--count requires --watch and must be at least 1, was " + count);
     }
     if (interval == null) {
       round.show();
       return ExitCode.OK;
     }
     if (interval.isZero()) {
-      throw new ParameterException(spec.commandLine(), "--watch: the interval is 0");
+      throw new ParameterException(
+          spec.commandLine(), "--watch: the interval must be greater than 0");
     }
     CountDownLatch over = new CountDownLatch(1);
     try (Interruption interruption = Interruption.listen(over::countDown)) {

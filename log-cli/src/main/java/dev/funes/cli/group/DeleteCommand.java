@@ -19,9 +19,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "delete",
     description = {
-      "Forget a consumer group that has no members: its offsets, their history and its bookmarks.",
-      "There is no way back.",
-      "On a terminal the name has to be typed again, unless --yes is given."
+      "Delete a consumer group with its committed offsets, offset history and bookmarks.",
+      "The group must have no members. This cannot be undone.",
+      "Without --yes, the command asks you to type the group name."
     },
     footer = {
       "%nExamples:",
@@ -38,7 +38,7 @@ final class DeleteCommand implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
   @Override
@@ -48,7 +48,7 @@ final class DeleteCommand implements Callable<Integer> {
           spec,
           "a group",
           name,
-          "This forgets the offsets of '%s' and their history.".formatted(name));
+          "This deletes group '%s' with its offsets, history and bookmarks.".formatted(name));
     }
     try (Admin admin = connection.admin()) {
       try {

@@ -20,13 +20,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "describe",
     description = {
-      "Show a consumer group: its state, coordinator and members, and for each partition who reads"
-          + " it, how far it is read, and how far that is behind."
+      "Show a consumer group's state, coordinator and members, and each partition's"
+          + " owner, committed offset and lag."
     },
     footer = {
-      "%nLAG counts the records that can still be read; BEHIND is how long the oldest of them has been waiting; RATE is records"
-          + " committed a second, over the last minute. A partition in parentheses is to be let go"
-          + " of.",
+      "%nLAG is the number of retained records that the group has yet to consume."
+          + " BEHIND is the age of the oldest of them. RATE is the number of records committed"
+          + " per second over the last minute. Parentheses around a member mean that the"
+          + " partition is being revoked from it.",
       "%nExamples:",
       "  funes group describe shipping",
       "  funes group describe shipping --watch",

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code funes group}. */
 @Command(
     name = "group",
-    description = "Show consumer groups, pause and resume them, send members away, delete them.",
+    description = "List, describe, pause, resume and delete consumer groups; evict members.",
     subcommands = {
       ListCommand.class,
       DescribeCommand.class,
@@ -16,7 +16,8 @@ import picocli.CommandLine.Command;
       DeleteCommand.class
     },
     footer = {
-      "%nTo join one: funes consume TOPIC... -g GROUP. Its offsets: funes offsets.",
+      "%nTo join a group, run 'funes consume TOPIC... -g GROUP'. To manage its offsets,"
+          + " see 'funes offsets'.",
       "%nExamples:",
       "  funes group list",
       "  funes group describe shipping --watch",

@@ -17,13 +17,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "kick",
     description = {
-      "Send a member of a consumer group away, one that is stuck, say.",
-      "What it reads goes to the others at once, and its commits are refused from then on. Its"
-          + " process is told, and may join again."
+      "Evict a member from a consumer group, for example when it is stuck.",
+      "Its partitions are reassigned immediately and its commits are rejected. The"
+          + " consumer is notified and may rejoin."
     },
     footer = {
       "%nExamples:",
-      "  funes group describe shipping             # shows the members",
+      "  funes group describe shipping             # list the members",
       "  funes group kick shipping shipping-7"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -34,10 +34,7 @@ final class KickCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
 
-  @Parameters(
-      index = "1",
-      paramLabel = "MEMBER",
-      description = "The id of the member, or its instance id.")
+  @Parameters(index = "1", paramLabel = "MEMBER", description = "The member ID or instance ID.")
   private String member;
 
   @Override
@@ -50,7 +47,7 @@ final class KickCommand implements Callable<Integer> {
       }
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.println("sent member " + member + " of group " + group + " away");
+    out.println("evicted member " + member + " from group " + group);
     out.flush();
     Hints.say(spec, "funes group describe " + group);
     return ExitCode.OK;

@@ -19,7 +19,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "List the consumer groups: their state, members, and stored offsets.",
+    description =
+        "List consumer groups with their state and their numbers of members and committed"
+            + " offsets.",
     footer = {
       "%nStates: empty, stable, rebalancing, resetting, paused.",
       "%nExamples:",

@@ -17,8 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "pause",
     description = {
-      "Stop delivery to all members of a consumer group, until it is resumed.",
-      "They keep their partitions, and who joins meanwhile reads nothing either."
+      "Pause delivery to all members of a consumer group.",
+      "Members keep their partitions. Members that join while the group is paused are"
+          + " also paused."
     },
     footer = {"%nExamples:", "  funes group pause shipping"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()

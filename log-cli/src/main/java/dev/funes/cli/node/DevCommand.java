@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dev",
     description = {
-      "Run a whole cluster in this process, for development. Ctrl-C ends it.",
-      "What is written is gone at the end, unless --data names a folder."
+      "Run a development cluster in a single process. Press Ctrl-C to stop it.",
+      "The data is deleted on exit unless --data is specified."
     },
     footer = {
       "%nExamples:",
@@ -58,14 +58,16 @@ public final class DevCommand implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Where the data is kept. Default: a temporary folder.")
+      description = "Data directory. Default: a temporary directory.")
   private @Nullable Path data;
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       defaultValue = "" + DEFAULT_PORT,
-      description = "The port of the first node; the others have the next ones. Default: 7070.")
+      description =
+          "Client port of the first node. The other nodes use the following ports. Default:"
+              + " 7070.")
   private int port;
 
   @Option(
@@ -79,14 +81,16 @@ public final class DevCommand implements Callable<Integer> {
       names = "--advertised-host",
       paramLabel = "HOST",
       description =
-          "The host that clients are told to connect to. Default: --bind if that is a single address, else 127.0.0.1.")
+          "Host that clients are told to connect to. Default: --bind if that is a single"
+              + " address, otherwise 127.0.0.1.")
   private @Nullable String advertisedHost;
 
   @Option(
       names = "--advertised-port",
       paramLabel = "PORT",
       description =
-          "The port that clients are told for the first node, if ports are mapped; the other nodes have the next ones. Default: --port.")
+          "Port that clients are told to use for the first node, if ports are mapped. The"
+              + " other nodes advertise the following ports. Default: --port.")
   private @Nullable Integer advertisedPort;
 
   @Override
@@ -145,7 +149,8 @@ public final class DevCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try (DevCluster cluster = start(directory)) {
       if (!awaitLeaders(cluster) && !interruption.isRequested()) {
-        throw new CommandFailure(ExitCode.UNHEALTHY, "the cluster found no leaders in a minute");
+        throw new CommandFailure(
+            ExitCode.UNHEALTHY, "the cluster did not elect leaders within one minute");
       }
       printWelcome(cluster.addresses(), directory, out);
       ended.await();
@@ -177,7 +182,7 @@ public final class DevCommand implements Callable<Integer> {
     out.printf(
         """
         %d node%s up: %s
-        data in %s%s
+        data directory: %s%s
 
         In another terminal:
           %sfunes topic create greetings --partitions 3
@@ -185,13 +190,13 @@ public final class DevCommand implements Callable<Integer> {
           funes consume greetings -e
           funes cluster describe
 
-        Ctrl-C ends the cluster.
+        Press Ctrl-C to stop the cluster.
         """,
         nodes,
         nodes == 1 ? " is" : "s are",
         String.join(", ", addresses),
         directory,
-        data == null ? ", and gone at the end (--data DIR keeps it)" : "",
+        data == null ? " (deleted on exit; use --data DIR to keep the data)" : "",
         server);
     out.flush();
   }

@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
     name = "server",
     description = {
       "Run one node of a cluster until it is stopped.",
-      "FILE is the same on every node; conf/cluster.yaml of the distribution explains it."
+      "All nodes use the same configuration file. See conf/cluster.yaml in the"
+          + " distribution for an example."
     },
     footer = {
       "%nExamples:",
@@ -43,23 +44,24 @@ public final class ServerCommand implements Callable<Integer> {
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "The configuration of the cluster, in YAML.")
+      description = "The cluster configuration file (YAML).")
   private Path config;
 
   @Option(
       names = "--node",
       paramLabel = "ID",
-      description = "The node to run. Required unless --check is given.")
+      description = "ID of the node to run. Required unless --check is given.")
   private @Nullable Integer node;
 
-  @Option(names = "--check", description = "Validate FILE and list its nodes. Starts nothing.")
+  @Option(names = "--check", description = "Validate FILE, list its nodes and exit.")
   private boolean check;
 
   @Option(
       names = "--join",
       description = {
-        "Come to a cluster that is there already, and wait to be added: funes cluster add-node.",
-        "FILE names at least one of its nodes beside this one."
+        "Join an existing cluster. The node waits until it is added with 'funes cluster"
+            + " add-node' or 'replace-node'.",
+        "FILE must list this node and at least one node of that cluster."
       })
   private boolean join;
 

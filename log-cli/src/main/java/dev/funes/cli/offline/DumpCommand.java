@@ -31,9 +31,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dump",
     description = {
-      "Print what is in segment files: one line a batch, or with --records one a record.",
-      "Works without a node, and beside one that runs. Exit code 1 when something is damaged.",
-      "What is behind the node's newest checkpoint is told apart: it may not be committed."
+      "Print the record batches or records in segment files.",
+      "The command reads the files directly, whether or not the node is running. It"
+          + " exits with code 1 if it finds corruption.",
+      "Batches written after the node's latest checkpoint are marked, because they may"
+          + " not be committed."
     },
     footer = {
       "%nExamples:",
@@ -51,10 +53,10 @@ public final class DumpCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE|DIR",
-      description = "A segment file, or a folder with some in it or below.")
+      description = "A segment file, or a directory to search recursively.")
   private Path path;
 
-  @Option(names = "--records", description = "Print the records, not only the batches.")
+  @Option(names = "--records", description = "Print one line per record instead of one per batch.")
   private boolean records;
 
   @Mixin private FormatOption format;
@@ -83,7 +85,7 @@ public final class DumpCommand implements Callable<Integer> {
       out.println(place);
       out.println(
           "      OFFSETS             RECORDS  POSITION     BYTES  CODEC   EPOCH  PRODUCER"
-              + "            GREATEST TIMESTAMP");
+              + "            MAX TIMESTAMP");
     }
     ByteSink sink = new ByteSink(streams.out());
     RecordFormat recordFormat =
@@ -143,7 +145,7 @@ public final class DumpCommand implements Callable<Integer> {
   private void printCheckpoint(Finding.Whole whole, PrintWriter out) {
     if (format.value() == OutputFormat.TABLE && !whole.inCheckpoint() && !behindCheckpoint) {
       behindCheckpoint = true;
-      out.println("  behind the newest checkpoint:");
+      out.println("  after the latest checkpoint:");
     }
   }
 

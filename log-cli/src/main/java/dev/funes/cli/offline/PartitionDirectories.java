@@ -19,7 +19,7 @@ final class PartitionDirectories {
   static List<Path> below(Path directory) throws IOException {
     requireThere(directory);
     if (!Files.isDirectory(directory)) {
-      throw new CommandFailure(ExitCode.USAGE, "not a folder: " + directory);
+      throw new CommandFailure(ExitCode.USAGE, "not a directory: " + directory);
     }
     // Not through links further down, but a data directory may be one.
     Path start = Files.isSymbolicLink(directory) ? directory.toRealPath() : directory;
@@ -42,7 +42,7 @@ final class PartitionDirectories {
 
   static void requireThere(Path path) {
     if (!Files.exists(path)) {
-      throw new CommandFailure(ExitCode.NOT_FOUND, "no such file or folder: " + path);
+      throw new CommandFailure(ExitCode.NOT_FOUND, "no such file or directory: " + path);
     }
   }
 

@@ -22,13 +22,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Check that the segments in a folder are whole: every checksum, and no gap in the offsets.",
-      "DIR is a partition's folder or any folder above, such as a node's data folder. Nothing is"
-          + " changed. Replicas of a partition that are equal have the same digest. Exit code 1 when"
-          + " something is damaged.",
-      "In a node's folder this is about what its newest checkpoint lists, which after a clean stop is"
-          + " all; the rest comes from the Raft log when the node starts. In a copy of a partition's"
-          + " folder it is about everything."
+      "Check segment files for checksum errors and offset gaps.",
+      "The command changes nothing. It prints a digest for each partition; identical"
+          + " replicas have the same digest. It exits with code 1 if it finds corruption.",
+      "In a node's data directory, it checks the data in the latest checkpoint. After a"
+          + " clean shutdown, that is all data; otherwise the node recovers the rest from the"
+          + " Raft log at startup. In a copy of a partition directory, it checks everything."
     },
     footer = {
       "%nExamples:",
@@ -40,15 +39,18 @@ import picocli.CommandLine.Spec;
 public final class VerifyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "DIR", description = "Where to look.")
+  @Parameters(
+      paramLabel = "DIR",
+      description =
+          "A partition directory or any directory above one, such as a node's data directory.")
   private Path directory;
 
   @Option(
       names = "--digest-every",
       paramLabel = "OFFSETS",
       description =
-          "With -f json: also a digest for the batches of every so many offsets, to compare replicas"
-              + " whose segments begin at different offsets.")
+          "With -f json, also print a digest for each range of this many offsets. Use it to"
+              + " compare replicas whose segments start at different offsets.")
   private @Nullable Integer digestEvery;
 
   @Mixin private FormatOption format;
@@ -58,7 +60,7 @@ public final class VerifyCommand implements Callable<Integer> {
     int every = digestEvery == null ? 0 : digestEvery;
     if (digestEvery != null && every < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--digest-every: " + every + " is less than 1");
+          spec.commandLine(), "--digest-every must be at least 1, was " + every);
     }
     PrintWriter out = spec.commandLine().getOut();
     int partitions = 0;
@@ -125,7 +127,7 @@ public final class VerifyCommand implements Callable<Integer> {
         out.println(
             "%-7s %s: offsets %d to %d, %d batches in %d segment%s, %s, sha256 %s"
                 .formatted(
-                    result.isWhole() ? "whole" : "DAMAGED",
+                    result.isWhole() ? "intact" : "DAMAGED",
                     result.name(),
                     result.startOffset(),
                     result.endOffset(),
@@ -136,7 +138,7 @@ public final class VerifyCommand implements Callable<Integer> {
                     result.digest()));
         if (result.laterRecords() > 0) {
           out.println(
-              "        left out: %s records behind the newest checkpoint, which may not be committed"
+              "        skipped %s records after the latest checkpoint; they may be uncommitted"
                   .formatted(Sizes.count(result.laterRecords())));
         }
         result.problems().forEach(problem -> out.println("        " + problem));

@@ -13,13 +13,13 @@ public final class ApplyOptions {
   @Option(
       names = DRY_RUN,
       description =
-          "Only print how the offsets would move. The default when standard input and output are a"
-              + " terminal.")
+          "Show the changes without applying them. This is the default when standard input"
+              + " and output are both a terminal.")
   private boolean dryRun;
 
   @Option(
       names = {YES, "-y"},
-      description = "Move them. The default in scripts and pipes.")
+      description = "Apply the changes. This is the default in scripts and pipes.")
   private boolean yes;
 
   /** Whether either was typed. */
@@ -34,7 +34,7 @@ public final class ApplyOptions {
 
   static boolean isDryRun(boolean dryRun, boolean yes, boolean onTerminal) {
     if (dryRun && yes) {
-      throw new CommandFailure(ExitCode.USAGE, YES + " or " + DRY_RUN + ", not both");
+      throw new CommandFailure(ExitCode.USAGE, YES + " and " + DRY_RUN + " are mutually exclusive");
     }
     return dryRun || (onTerminal && !yes);
   }

@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "at",
     description = {
-      "Show where an instant lies in every partition of topics: the offset of the first record that"
-          + " is not older.",
-      "One cut through all of them; with -f json it can be given to 'offsets import'."
+      "Look up offsets by time: show the first record at or after that time in each"
+          + " partition.",
+      "The output of -f json is valid input for 'funes offsets import'."
     },
     footer = {
       "%nExamples:",
@@ -56,7 +56,7 @@ final class AtCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "TOPIC[:P,...]",
-      description = "Topics, or only some partitions of them.")
+      description = "Topics, each with an optional list of partitions.")
   private List<String> topics;
 
   @Mixin private FormatOption format;
@@ -85,7 +85,7 @@ final class AtCommand implements Callable<Integer> {
       case Place.At _, Place.BeforeEnd _ ->
           throw new CommandFailure(
               ExitCode.USAGE,
-              where + " is not the same place in every partition: use @timestamp, start or end");
+              "'" + where + "' is an offset, not a time: use @timestamp, start or end");
     };
   }
 
@@ -101,7 +101,7 @@ final class AtCommand implements Callable<Integer> {
 
   private void print(SortedMap<TopicPartition, ListedOffset> cut) {
     PrintWriter out = spec.commandLine().getOut();
-    Table table = new Table("PARTITION", "OFFSET", "RECORD OF");
+    Table table = new Table("PARTITION", "OFFSET", "TIMESTAMP");
     cut.forEach(
         (partition, listed) -> {
           Long timestamp = listed.timestampMillis();

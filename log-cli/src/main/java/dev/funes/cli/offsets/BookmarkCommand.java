@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "bookmark",
-    description = "Give the stored offsets of a consumer group, as they are now, a name.",
+    description = "Save a consumer group's current committed offsets under a name.",
     footer = {
       "%nExamples:",
       "  funes offsets bookmark shipping before-deploy",
@@ -34,10 +34,10 @@ final class BookmarkCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "NAME",
-      description = "1 to 249 of a-z, A-Z, 0-9, '.', '_' and '-'.")
+      description = "Bookmark name: 1 to 249 characters from a-z, A-Z, 0-9, '.', '_' and '-'.")
   private String name;
 
-  @Option(names = "--replace", description = "Take the name from an older bookmark.")
+  @Option(names = "--replace", description = "Overwrite an existing bookmark with this name.")
   private boolean replace;
 
   @Mixin private FormatOption format;

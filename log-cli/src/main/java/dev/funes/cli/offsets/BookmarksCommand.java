@@ -38,7 +38,7 @@ final class BookmarksCommand implements Callable<Integer> {
   @Parameters(paramLabel = "GROUP", description = "The consumer group.")
   private String group;
 
-  @Option(names = "--delete", paramLabel = "NAME", description = "Forget this one.")
+  @Option(names = "--delete", paramLabel = "NAME", description = "Delete this bookmark.")
   private @Nullable String delete;
 
   @Mixin private FormatOption format;
@@ -60,7 +60,7 @@ final class BookmarksCommand implements Callable<Integer> {
         List<OffsetBookmark> bookmarks = calls.ask(() -> admin.bookmarks(group));
         print(group, bookmarks, format.value(), spec.commandLine().getOut());
         if (bookmarks.isEmpty()) {
-          Hints.say(spec, "none yet: funes offsets bookmark " + group + " NAME");
+          Hints.say(spec, "create a bookmark with: funes offsets bookmark " + group + " NAME");
         }
       }
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "commit",
-    description = "Store offsets for a consumer group: all that are given, or none.",
+    description = "Commit offsets for a consumer group atomically.",
     footer = {
       "%nExamples:",
       "  funes offsets commit shipping orders/0=120",

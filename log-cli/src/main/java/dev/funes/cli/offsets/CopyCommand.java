@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "copy",
     description = {
-      "Give a consumer group the stored offsets of another one, in one reset.",
-      "On a terminal it only shows what it would do, until --yes."
+      "Copy committed offsets from one consumer group to another in a single reset.",
+      "On a terminal, this is a dry run unless --yes is specified."
     },
     footer = {
       "%nExamples:",
@@ -33,10 +33,10 @@ final class CopyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
 
-  @Parameters(index = "0", paramLabel = "FROM", description = "The group that has the offsets.")
+  @Parameters(index = "0", paramLabel = "FROM", description = "The source group.")
   private String from;
 
-  @Parameters(index = "1", paramLabel = "TO", description = "The group that gets them.")
+  @Parameters(index = "1", paramLabel = "TO", description = "The destination group.")
   private String to;
 
   @Mixin private ExactOption exact;

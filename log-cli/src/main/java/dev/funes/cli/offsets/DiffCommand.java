@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "diff",
     description = {
-      "Compare the stored offsets of a consumer group at two moments: @timestamp, @-1h, the id of an"
-          + " entry of the history, bookmark:NAME, or now.",
-      "Prints only partitions whose offset differs."
+      "Compare a consumer group's committed offsets at two points in its history.",
+      "A point is @timestamp, @-1h for an hour ago, a history entry ID, bookmark:NAME"
+          + " or now. By default, only partitions whose offsets differ are shown."
     },
     footer = {
       "%nExamples:",
@@ -46,7 +46,7 @@ final class DiffCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "GROUP", description = "The consumer group.")
   private String group;
 
-  @Parameters(index = "1", paramLabel = "A", description = "The first moment.")
+  @Parameters(index = "1", paramLabel = "A", description = "The first point in the history.")
   private String first;
 
   @Parameters(
@@ -54,10 +54,10 @@ final class DiffCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "B",
       defaultValue = "now",
-      description = "The second moment. Default: now.")
+      description = "The second point in the history. Default: now.")
   private String second;
 
-  @Option(names = "--all", description = "Print partitions whose offset is the same, too.")
+  @Option(names = "--all", description = "Also show partitions whose offset is unchanged.")
   private boolean all;
 
   @Mixin private FormatOption format;

@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 final class ExactOption {
   @Option(
       names = "--exact",
-      description = "Forget the offsets that are not among these. Default: they stay.")
+      description =
+          "Delete the group's committed offsets for partitions that are not in the source."
+              + " By default, they are kept.")
   private boolean exact;
 
   /** Moves the stored offsets of a group to these, in one reset. */

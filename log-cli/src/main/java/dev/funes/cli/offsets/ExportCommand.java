@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "export",
-    description = "Write the stored offsets of a consumer group as JSON, for 'offsets import'.",
+    description = "Export a consumer group's committed offsets as JSON for 'funes offsets import'.",
     footer = {
       "%nExamples:",
       "  funes offsets export shipping offsets.json",
@@ -43,7 +43,7 @@ final class ExportCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "Where to write to; what is there is replaced. Default: standard output.")
+      description = "Output file; an existing file is overwritten. Default: standard output.")
   private @Nullable Path file;
 
   @Option(
@@ -51,7 +51,8 @@ final class ExportCommand implements Callable<Integer> {
       paramLabel = "WHEN",
       defaultValue = "now",
       description =
-          "As they were: @timestamp, @-1h, the id of an entry of the history, or bookmark:NAME.")
+          "Export the offsets as of this point: @timestamp, @-1h for an hour ago, a history"
+              + " entry ID or bookmark:NAME. Default: now.")
   private String at;
 
   @Override
@@ -64,7 +65,8 @@ final class ExportCommand implements Callable<Integer> {
         throw moment.at() == null
             ? new GroupCalls(admin, group).unknown()
             : new CommandFailure(
-                ExitCode.NOT_FOUND, "group '%s' had no stored offsets at %s".formatted(group, at));
+                ExitCode.NOT_FOUND,
+                "group '%s' had no committed offsets at %s".formatted(group, at));
       }
     }
     Path target = file;

@@ -46,8 +46,10 @@ record GroupCalls(Admin admin, String group) {
           withHint(
               ExitCode.CONFLICT,
               failure,
-              "funes offsets reset moves a group while it runs; funes group describe " + group);
-      case BOOKMARK_EXISTS -> withHint(ExitCode.CONFLICT, failure, "--replace moves it to now");
+              "use 'funes offsets reset' while the group has members; to list them: funes group describe "
+                  + group);
+      case BOOKMARK_EXISTS ->
+          withHint(ExitCode.CONFLICT, failure, "use --replace to overwrite the bookmark");
       case INVALID_ARGUMENT ->
           MOMENT_FIELDS.contains(failure.field())
               ? withHint(ExitCode.NOT_FOUND, failure, "funes offsets history " + group)
@@ -62,9 +64,10 @@ record GroupCalls(Admin admin, String group) {
         ExitCode.NOT_FOUND,
         "group '"
             + group
-            + "' has no stored offsets"
+            + "' has no committed offsets"
             + didYouMean(group, admin.listGroups().stream().map(GroupInfo::name).toList()),
-        "funes offsets show lists those that have; --topic names what a new one is to read",
+        "'funes offsets show' lists the groups; to set offsets for a new group, use"
+            + " 'funes offsets reset' with --topic",
         null);
   }
 

@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "history",
     description = {
-      "Show what was committed and reset, newest first.",
-      "An id of it names the offsets after that entry, for 'offsets diff' and 'offsets export --at'."
+      "Show a consumer group's commits and resets, newest first.",
+      "In 'funes offsets diff' and 'funes offsets export --at', an entry ID refers to"
+          + " the offsets just after that entry."
     },
     footer = {
       "%nExamples:",
@@ -53,16 +54,16 @@ final class HistoryCommand implements Callable<Integer> {
       names = {"-n", "--count"},
       paramLabel = "N",
       defaultValue = "20",
-      description = "How many entries at most. Default: ${DEFAULT-VALUE}.")
+      description = "Maximum number of entries. Default: ${DEFAULT-VALUE}.")
   private int count;
 
-  @Option(names = "--resets", description = "Only what is not a commit.")
+  @Option(names = "--resets", description = "Omit commits; show only resets and other changes.")
   private boolean resets;
 
   @Option(
       names = "--before",
       paramLabel = "ID",
-      description = "Only entries before this one. Default: from the newest.")
+      description = "Show only entries older than this ID. Default: start at the newest entry.")
   private long before;
 
   @Mixin private FormatOption format;
@@ -70,17 +71,17 @@ final class HistoryCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (count < 1) {
-      throw new CommandFailure(ExitCode.USAGE, "-n is below 1");
+      throw new CommandFailure(ExitCode.USAGE, "--count must be at least 1, was " + count);
     }
     if (before < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--before is below 0");
+      throw new CommandFailure(ExitCode.USAGE, "--before must be at least 0, was " + before);
     }
     boolean more;
     try (Admin admin = connection.admin()) {
       more = print(admin);
     }
     if (more) {
-      Hints.say(spec, "-n for more of them");
+      Hints.say(spec, "increase -n to see older entries");
     }
     return ExitCode.OK;
   }
@@ -115,7 +116,7 @@ final class HistoryCommand implements Callable<Integer> {
   }
 
   private static void printTable(List<OffsetHistoryEntry> entries, PrintWriter out) {
-    Table table = new Table("ID", "TIME", "WHAT", "MEMBER", "PARTITIONS", "CHANGES");
+    Table table = new Table("ID", "TIME", "CAUSE", "MEMBER", "PARTITIONS", "CHANGES");
     for (OffsetHistoryEntry entry : entries) {
       table.row(
           entry.id(),

@@ -28,10 +28,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Move the stored offsets of a consumer group to those of a file, in one reset.",
-      "It reads what 'offsets export', 'offsets at -f json' and 'offsets show -f json' print: JSON"
-          + " objects with topic, partition and offset; an offset that is null is forgotten.",
-      "On a terminal it only shows what it would do, until --yes."
+      "Set a consumer group's committed offsets from a file in a single reset.",
+      "The input is JSON objects with topic, partition and offset, as printed by"
+          + " 'offsets export', 'offsets at -f json' and 'offsets show -f json'. A null offset"
+          + " deletes the committed offset.",
+      "On a terminal, this is a dry run unless --yes is specified."
     },
     footer = {
       "%nExamples:",
@@ -57,7 +58,7 @@ final class ImportCommand implements Callable<Integer> {
       paramLabel = "FILE",
       converter = Arguments.AnyBytes.class,
       defaultValue = STDIN,
-      description = "What to read. Default: standard input.")
+      description = "Input file. Default: standard input.")
   private String file;
 
   @Mixin private ExactOption exact;
@@ -83,20 +84,21 @@ final class ImportCommand implements Callable<Integer> {
   private List<OffsetTarget> read() throws IOException {
     boolean fromStdin = file.equals(STDIN);
     if (fromStdin && Terminal.onBothEnds()) {
-      throw new CommandFailure(ExitCode.USAGE, "name the FILE, or pipe it in");
+      throw new CommandFailure(
+          ExitCode.USAGE, "missing FILE: specify a file or pipe the offsets to standard input");
     }
     String name = fromStdin ? "standard input" : file;
     try (InputStream in = fromStdin ? streams.in() : InputFiles.open(TypedBytes.path(file))) {
       List<OffsetTarget> targets = OffsetLines.read(in);
       if (targets.isEmpty()) {
-        throw new CommandFailure(ExitCode.USAGE, name + " has no offsets in it");
+        throw new CommandFailure(ExitCode.USAGE, name + " contains no offsets");
       }
       return targets;
     } catch (BadInputException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "line %d of %s: %s; nothing was changed".formatted(e.lineNumber(), name, e.getMessage()),
-          "funes offsets export GROUP shows what it has to look like",
+          "'funes offsets export GROUP' shows the expected format",
           e);
     }
   }

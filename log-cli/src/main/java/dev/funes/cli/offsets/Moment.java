@@ -17,7 +17,7 @@ record Moment(String typed, @Nullable OffsetsAt at) {
   static final String BOOKMARK = "bookmark:";
 
   private static final String LANGUAGE =
-      "now, @timestamp, @-1h for an hour ago, the id of an entry of the history, or bookmark:NAME";
+      "now, @timestamp, @-1h for an hour ago, a history entry ID or bookmark:NAME";
 
   static Moment parse(String text, InstantSource clock) {
     if (text.equals("now")) {

@@ -25,9 +25,9 @@ public record Moves(CommandSpec spec, String group, ResetResult result, boolean 
       case TABLE -> table().print(out);
     }
     if (dryRun) {
-      Hints.say(spec, "nothing was changed; to do it: " + TypedAgain.withYes(spec, replaced));
+      Hints.say(spec, "this was a dry run; to apply it: " + TypedAgain.withYes(spec, replaced));
     } else if (result.undoneId() == 0) {
-      Hints.say(spec, "to go back: funes offsets undo " + group + " " + ApplyOptions.YES);
+      Hints.say(spec, "to undo this: funes offsets undo " + group + " " + ApplyOptions.YES);
     } else {
       Hints.say(spec, "funes offsets history " + group + " --resets");
     }
@@ -81,7 +81,7 @@ public record Moves(CommandSpec spec, String group, ResetResult result, boolean 
           ? asked + " is before the start of the log"
           : asked + " is beyond the end of the log";
     }
-    return offset.toOffset() == null ? "forgotten" : "";
+    return offset.toOffset() == null ? "deleted" : "";
   }
 
   private void printJson(ResetOffset offset, PrintWriter out) {

@@ -73,7 +73,7 @@ final class OffsetLines {
         }
         OffsetTarget target = target();
         if (!seen.add(target.partition())) {
-          throw bad(PartitionName.print(target.partition()) + " is there a second time");
+          throw bad(PartitionName.print(target.partition()) + " appears more than once");
         }
         targets.add(target);
       }

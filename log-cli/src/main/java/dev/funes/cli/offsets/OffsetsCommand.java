@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** {@code funes offsets}. */
 @Command(
     name = "offsets",
-    description = "Show, commit and move the stored offsets of consumer groups, and their history.",
+    description = "Show, commit and reset the offsets of consumer groups, and view their history.",
     subcommands = {
       ShowCommand.class,
       CommitCommand.class,

@@ -32,10 +32,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "reset",
     description = {
-      "Move the stored offsets of a consumer group, also while it runs: its members let go, and"
-          + " begin again at the new offsets.",
-      "An offset beyond the log is moved to its start or end. 'funes offsets undo' takes it back.",
-      "On a terminal it only shows what it would do, until --yes."
+      "Reset a consumer group's committed offsets. Running members release their"
+          + " partitions and resume from the new offsets.",
+      "An out-of-range offset is clamped to the start or end of the log. 'funes offsets"
+          + " undo' reverts the reset.",
+      "On a terminal, this is a dry run unless --yes is specified."
     },
     footer = {
       "%nExamples:",
@@ -61,8 +62,8 @@ final class ResetCommand implements Callable<Integer> {
       names = "--topic",
       paramLabel = "TOPIC[:P,...]",
       description =
-          "Only this topic, or only these partitions of it; may be repeated. Default: every"
-              + " partition that the group has a stored offset for.")
+          "Reset only this topic, or only these partitions of it. May be repeated. Default:"
+              + " every partition for which the group has a committed offset.")
   private List<String> topics = new ArrayList<>();
 
   @Mixin private ApplyOptions apply;
@@ -74,22 +75,24 @@ final class ResetCommand implements Callable<Integer> {
         names = "--to",
         paramLabel = "WHERE",
         description =
-            "start (earliest), end (latest), an offset, @timestamp, @-1h for an hour ago, or"
-                + " bookmark:NAME. A time is"
-                + " the same instant in every partition.")
+            "The new position: start (earliest), end (latest), an offset, @timestamp, @-1h"
+                + " for an hour ago, or bookmark:NAME. A time refers to the same instant in every"
+                + " partition.")
     private @Nullable String to;
 
     @Option(
         names = "--shift-by",
         paramLabel = "N",
-        description = "So many records on, or back when it is negative.")
+        description =
+            "Move the offsets forward by N records, or back if N is negative. If the group"
+                + " has active members, pause it first.")
     private @Nullable Long shiftBy;
 
     @Option(
         names = "--by-duration",
         paramLabel = "DURATION",
         converter = DurationConverter.class,
-        description = "To what was written so long before now: 1h is --to @-1h.")
+        description = "Reset to this long ago; 1h is equivalent to --to @-1h.")
     private @Nullable Duration byDuration;
   }
 
@@ -136,7 +139,11 @@ final class ResetCommand implements Callable<Integer> {
       case Place.AtTime(long millis) -> new ResetTo.Timestamp(millis);
       case Place.BeforeEnd before ->
           throw new CommandFailure(
-              ExitCode.USAGE, "--to " + to + ": to count back use --shift-by " + to);
+              ExitCode.USAGE,
+              "--to "
+                  + to
+                  + ": negative offsets are not allowed; to move back, use --shift-by "
+                  + to);
     };
   }
 

@@ -23,9 +23,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Show where a consumer group reads on, how many records it is behind the end, and how long the"
-          + " next one has been waiting.",
-      "Without GROUP: the names of the groups that have stored offsets."
+      "Show a consumer group's committed offsets and its lag in records and in time.",
+      "Without GROUP, list the names of all consumer groups."
     },
     footer = {
       "%nExamples:",

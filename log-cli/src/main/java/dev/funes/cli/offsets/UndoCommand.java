@@ -16,10 +16,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "undo",
     description = {
-      "Take back the last reset, import, copy or deletion: every offset that it moved is again what"
-          + " it was before, exactly, also where there was none.",
-      "What was committed since is passed over. A second undo goes one reset further back.",
-      "On a terminal it only shows what it would do, until --yes."
+      "Undo the last reset, import, copy or deletion of a consumer group's offsets.",
+      "Each affected partition returns to its previous committed offset, or to none if"
+          + " it had none. Later commits to those partitions are overwritten. Run the command"
+          + " again to undo the change before that.",
+      "On a terminal, this is a dry run unless --yes is specified."
     },
     footer = {
       "%nExamples:",

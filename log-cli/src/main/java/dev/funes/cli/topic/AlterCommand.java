@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "alter",
-    description = "Change settings of a topic. What is not given stays as it is.",
+    description = "Change a topic's settings. Settings that you omit keep their values.",
     footer = {
       "%nExamples:",
       "  funes topic alter orders --retention 30d",
@@ -43,7 +43,7 @@ final class AlterCommand implements Callable<Integer> {
     if (changes.equals(TopicSettings.DEFAULTS)) {
       throw new ParameterException(
           spec.commandLine(),
-          "nothing to change: give --retention, --retention-bytes, --segment-bytes or"
+          "nothing to change: specify --retention, --retention-bytes, --segment-bytes or"
               + " --segment-age");
     }
     try (Admin admin = connection.admin()) {

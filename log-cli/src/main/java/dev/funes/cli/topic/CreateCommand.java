@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "create",
-    description = "Create a topic. Exit code 4 when there is one of this name.",
+    description = "Create a topic. Exits with code 4 if the topic already exists.",
     footer = {
       "%nExamples:",
       "  funes topic create orders --partitions 6",
@@ -34,17 +34,19 @@ final class CreateCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
 
-  @Parameters(paramLabel = "TOPIC", description = "1 to 249 of a-z A-Z 0-9 . _ -")
+  @Parameters(
+      paramLabel = "TOPIC",
+      description = "Topic name: 1 to 249 characters from a-z, A-Z, 0-9, '.', '_' and '-'.")
   private String name;
 
   @Option(
       names = {"-p", "--partitions"},
       paramLabel = "N",
       defaultValue = "1",
-      description = "How many partitions. Default: ${DEFAULT-VALUE}.")
+      description = "Number of partitions. Default: ${DEFAULT-VALUE}.")
   private int partitions;
 
-  @Option(names = "--if-not-exists", description = "Succeed when there is one of this name.")
+  @Option(names = "--if-not-exists", description = "Succeed if the topic already exists.")
   private boolean ifNotExists;
 
   @Mixin private FormatOption format;
@@ -53,7 +55,7 @@ final class CreateCommand implements Callable<Integer> {
   public Integer call() {
     if (partitions < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--partitions: " + partitions + " is less than 1");
+          spec.commandLine(), "--partitions must be at least 1, was " + partitions);
     }
     try (Admin admin = connection.admin()) {
       TopicInfo topic;
@@ -65,7 +67,7 @@ final class CreateCommand implements Callable<Integer> {
           throw e;
         }
         topic = admin.topic(name);
-        done = "there is";
+        done = "found existing";
       }
       print(topic, done);
     }

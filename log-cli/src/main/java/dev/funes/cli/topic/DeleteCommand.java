@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "delete",
     description = {
-      "Delete a topic and all its records. There is no way back.",
-      "On a terminal the name has to be typed again, unless --yes is given."
+      "Delete a topic and all its records. This cannot be undone.",
+      "Without --yes, the command asks you to type the topic name."
     },
     footer = {"%nExamples:", "  funes topic delete orders", "  funes topic delete orders --yes"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -33,13 +33,14 @@ final class DeleteCommand implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
   @Override
   public Integer call() throws IOException {
     if (!yes) {
-      Deletion.confirm(spec, "a topic", name, "This deletes every record of '%s'.".formatted(name));
+      Deletion.confirm(
+          spec, "a topic", name, "This deletes topic '%s' and all its records.".formatted(name));
     }
     try (Admin admin = connection.admin()) {
       admin.deleteTopic(name);

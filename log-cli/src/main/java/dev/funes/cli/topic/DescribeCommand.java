@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "describe",
-    description = "Show a topic's settings and where its partitions are and how far they go.",
+    description =
+        "Show a topic's settings and each partition's leader, replicas, offsets and size.",
     footer = {
       "%nExamples:",
       "  funes topic describe orders",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "list",
     aliases = "ls",
-    description = "List the topics, by name.",
+    description = "List topics, sorted by name.",
     footer = {"%nExamples:", "  funes topic list", "  funes topic list -f json | jq -r .name"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ListCommand implements Callable<Integer> {

@@ -17,14 +17,17 @@ final class SettingOptions {
   @Option(
       names = "--retention",
       paramLabel = "DURATION",
-      description = "How long records are kept, such as 12h or 30d, or forever. Default: 7d.")
+      description =
+          "How long to retain records, such as 12h, 30d or forever. Default for a new"
+              + " topic: 7d.")
   private @Nullable String retention;
 
   @Option(
       names = "--retention-bytes",
       paramLabel = "SIZE",
       description =
-          "How much of a partition is kept, such as 10GiB, or unbounded. Default: unbounded.")
+          "Size to retain per partition, such as 10GiB or unbounded. Default for a new"
+              + " topic: unbounded.")
   private @Nullable String retentionBytes;
 
   @Option(
@@ -32,16 +35,16 @@ final class SettingOptions {
       paramLabel = "SIZE",
       converter = SizeConverter.class,
       description =
-          "How large a segment file is, from 1MiB to 1GiB; capped at a quarter of --retention-bytes."
-              + " Default: 256MiB.")
+          "Segment file size, 1MiB to 1GiB; capped at a quarter of --retention-bytes."
+              + " Default for a new topic: 256MiB.")
   private @Nullable Long segmentBytes;
 
   @Option(
       names = "--segment-age",
       paramLabel = "DURATION",
       description =
-          "When a segment ends although it is not full; capped at a tenth of --retention."
-              + " Default: 7d.")
+          "Age at which a segment is rolled even if it is not full; capped at a tenth of"
+              + " --retention. Default for a new topic: 7d.")
   private @Nullable String segmentAge;
 
   /** What was given; the rest is left to the cluster. */

@@ -75,7 +75,7 @@ final class TrimCommand implements Callable<Integer> {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
   @Mixin private FormatOption format;
@@ -138,7 +138,10 @@ final class TrimCommand implements Callable<Integer> {
       printTable(planned, spec.commandLine().getErr());
     }
     Deletion.confirm(
-        spec, "records", name, "This deletes %s of '%s'.".formatted(records(planned), name));
+        spec,
+        "records",
+        name,
+        "This deletes %s from topic '%s'.".formatted(records(planned), name));
   }
 
   private void print(List<TrimmedPartition> trimmed) {
@@ -148,7 +151,7 @@ final class TrimCommand implements Callable<Integer> {
       case TABLE -> {
         printTable(trimmed, out);
         out.println(
-            "%s %s of topic %s"
+            "%s %s from topic %s"
                 .formatted(dryRun ? "would delete" : "deleted", records(trimmed), name));
         out.flush();
       }
