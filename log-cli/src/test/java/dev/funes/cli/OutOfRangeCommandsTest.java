@@ -8,7 +8,7 @@ import dev.funes.cli.console.StandardStreams;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import dev.funes.server.testing.FunesCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

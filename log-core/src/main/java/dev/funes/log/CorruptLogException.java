@@ -14,7 +14,7 @@ public final class CorruptLogException extends IOException {
   private final transient Path file;
   private final long position;
 
-  CorruptLogException(Path file, long position, String problem) {
+  public CorruptLogException(Path file, long position, String problem) {
     super(file + " is corrupt at byte " + position + ": " + problem);
     this.file = file;
     this.position = position;

@@ -1,5 +1,11 @@
 package dev.funes.log;
 
+import dev.funes.io.Directories;
+import dev.funes.io.PastCache;
+import dev.funes.io.Pieces;
+import dev.funes.io.SystemCalls;
+import dev.funes.io.WriteBack;
+import dev.funes.io.WriteBuffer;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +34,7 @@ public final class DirectWriter implements AutoCloseable {
   /** Opened for each write, for a repair may put another file in the place of a segment's. */
   private final Map<Path, FileChannel> unforced = new LinkedHashMap<>();
 
-  private final SegmentNames names = new SegmentNames(SegmentFiles::syncDirectory);
+  private final SegmentNames names = new SegmentNames(Directories::sync);
   private final List<Range> toEvict = new ArrayList<>();
   private @Nullable WriteBuffer buffer; // made when it is first needed
   private int blockBytes = NOT_KNOWN; // of the file system of the partitions

@@ -1,5 +1,7 @@
 package dev.funes.log;
 
+import dev.funes.io.Directories;
+import dev.funes.io.FileSystemSync;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -427,7 +429,7 @@ public final class PartitionLog implements AutoCloseable {
         GradualDeletion.delete(each);
       }
     }
-    SegmentFiles.deleteTree(directory);
+    Directories.deleteTree(directory);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.funes.log;
 
+import dev.funes.io.Directories;
+import dev.funes.io.WriteBack;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -397,7 +399,7 @@ final class Segment {
       Files.move(whole.path(), file, StandardCopyOption.ATOMIC_MOVE);
       Path directory = file.toAbsolutePath().getParent();
       if (directory != null) {
-        SegmentFiles.syncDirectory(directory);
+        Directories.sync(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(file + " could not be replaced durably", e);

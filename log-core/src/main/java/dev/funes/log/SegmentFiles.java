@@ -1,18 +1,15 @@
 package dev.funes.log;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The names of a partition's files, and the few things done to them as files. */
+/** The names of a partition's files, and the lock on their length. */
 final class SegmentFiles {
   private static final String LOG = ".log";
   private static final String INDEX = ".index";
@@ -78,25 +75,5 @@ final class SegmentFiles {
 
   private static boolean isSegmentFile(String name) {
     return name.matches("0\\d{19}\\.(log|index)");
-  }
-
-  /** Makes the names in a directory durable. */
-  static void syncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
-
-  /** Removes a directory and all in it; one that is not there is fine. */
-  static void deleteTree(Path directory) throws IOException {
-    try (Stream<Path> tree = Files.walk(directory)) {
-      for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    } catch (NoSuchFileException e) {
-      if (Files.exists(directory)) {
-        throw e;
-      }
-    }
   }
 }

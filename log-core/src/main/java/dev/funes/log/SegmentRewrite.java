@@ -1,5 +1,6 @@
 package dev.funes.log;
 
+import dev.funes.io.Pace;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;

@@ -1,5 +1,8 @@
 package dev.funes.log;
 
+import dev.funes.io.Directories;
+import dev.funes.io.FileSystemSync;
+import dev.funes.io.WriteBack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,10 +108,10 @@ final class SegmentSync {
       return;
     }
     directoryChanged = false; // First: a file that is created meanwhile sets it again.
-    SegmentFiles.syncDirectory(directory);
+    Directories.sync(directory);
     Path parent = directory.toAbsolutePath().getParent();
     if (parent != null) {
-      SegmentFiles.syncDirectory(parent);
+      Directories.sync(parent);
     }
   }
 

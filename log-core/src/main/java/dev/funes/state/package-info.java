@@ -1,11 +1,8 @@
 /**
- * What a raft group keeps by key: consumer groups with their offsets, history and bookmarks, and
- * what producers wrote last.
- *
- * <p>One RocksDB database for each raft group and node, written only by the apply thread, each
- * batch of changes together with the Raft index it belongs to. RocksDB's own write-ahead log is
- * off, because the Raft log already is one: after a restart the state is that of the newest
- * checkpoint and the Raft log brings the rest. No other package sees RocksDB.
+ * The keyed state of a Raft group: consumer groups with their offsets, history and bookmarks, and
+ * each producer's latest sequence numbers. Each replica has one RocksDB database, written only by
+ * the apply thread. RocksDB's write-ahead log is off: a restart restores the newest checkpoint and
+ * replays the Raft log. No other package imports RocksDB.
  */
 @NullMarked
 package dev.funes.state;

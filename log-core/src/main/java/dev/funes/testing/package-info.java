@@ -1,4 +1,4 @@
-/** What the tests of several modules need, and the nodes that the build itself starts. */
+/** Utilities shared by the tests of several modules and by the nodes that the build starts. */
 @NullMarked
 package dev.funes.testing;
 

@@ -1,4 +1,7 @@
-/** Numbers, sizes and durations as people write them. Depends on the JDK only. */
+/**
+ * Parses and formats human-readable numbers, sizes and durations. This package depends only on the
+ * JDK.
+ */
 @NullMarked
 package dev.funes.units;
 

@@ -9,13 +9,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** Record batches for tests. */
-final class Batches {
+public final class Batches {
   static final int BYTES_MAX = 8 << 20;
 
   private Batches() {}
 
   /** One batch with a record for each value, all with the same timestamp. */
-  static ByteBuffer of(long timestampMillis, String... values) {
+  public static ByteBuffer of(long timestampMillis, String... values) {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, BYTES_MAX);
     for (String value : values) {
       builder.append(timestampMillis, null, value.getBytes(UTF_8), List.of());

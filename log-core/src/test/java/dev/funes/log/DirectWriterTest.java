@@ -3,6 +3,8 @@ package dev.funes.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.funes.io.Pace;
+import dev.funes.io.WriteBuffer;
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.funes.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.funes.io.Pace;
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.funes.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.funes.io.FileSystemSync;
 import dev.funes.log.PartitionLog.Fetch;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package dev.funes.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.io.Directories;
+import dev.funes.io.WriteBackFaults;
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.PartitionLog.TimestampHit;
 import dev.funes.record.LogRecord;
@@ -335,7 +337,7 @@ class PartitionLogTest {
   void neverCallsAForceASuccessAfterOneHasFailed() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a"), 1, 0);
-      SegmentFiles.deleteTree(directory());
+      Directories.deleteTree(directory());
       assertThatThrownBy(log::force).isInstanceOf(IOException.class);
 
       Files.createDirectory(directory());
@@ -349,7 +351,7 @@ class PartitionLogTest {
   void doesNotCallAForceASuccessWhenThePagesWereLostBefore() throws IOException {
     try (PartitionLog log = PartitionLog.create(directory(), SMALL)) {
       log.append(Batches.of(1, "a"), 1, 0);
-      WriteBack.failed(SegmentFiles.log(directory(), 0));
+      WriteBackFaults.fail(SegmentFiles.log(directory(), 0));
 
       assertThatThrownBy(log::force).isInstanceOf(IOException.class);
     }

@@ -3,6 +3,7 @@ package dev.funes.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.funes.io.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ class RestoreTest {
       appendTheRest(log);
       assertThat(log.digest()).isEqualTo(atEnd);
     }
-    SegmentFiles.deleteTree(directory);
+    Directories.deleteTree(directory);
   }
 
   @Test
@@ -151,7 +152,7 @@ class RestoreTest {
     assertThat(refusal.file()).as("byte %d", at).isEqualTo(file);
     assertThat(refusal.position()).as("byte %d", at).isBetween(0L, (long) at);
     assertThat(refusal).hasMessageContaining(file.toString());
-    SegmentFiles.deleteTree(directory);
+    Directories.deleteTree(directory);
   }
 
   private CorruptLogException refusal(Path directory, Verification verification) {

@@ -1,9 +1,6 @@
 /**
- * The values that name things in a cluster: nodes, raft groups, topics, partitions, and how they
- * are placed.
- *
- * <p>All of them are immutable and may be shared by any thread. They know nothing of Raft, RocksDB
- * or gRPC, so that every other package can speak in them.
+ * Immutable values that identify nodes, Raft groups, topics and partitions and describe their
+ * placement. They do not depend on Ratis, RocksDB or gRPC, so every other package can use them.
  */
 @NullMarked
 package dev.funes.cluster;

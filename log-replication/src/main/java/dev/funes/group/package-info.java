@@ -1,7 +1,7 @@
 /**
- * What is replicated of a consumer group: who is a member, who holds which partition since when,
- * and a reset that is under way. Values without behaviour; the coordinator computes the next one,
- * and apply stores it and judges commits by it.
+ * The replicated state of a consumer group: its members, their partition assignments and any
+ * pending offset reset. These are plain values. The group coordinator computes the next state; the
+ * apply step stores it and validates offset commits against it.
  */
 @NullMarked
 package dev.funes.group;

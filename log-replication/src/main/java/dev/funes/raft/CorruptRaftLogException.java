@@ -11,7 +11,7 @@ public final class CorruptRaftLogException extends IOException {
   private final transient Path file;
   private final long position;
 
-  CorruptRaftLogException(Path file, long position, String why) {
+  public CorruptRaftLogException(Path file, long position, String why) {
     super(file + " is damaged at position " + position + ": " + why);
     this.file = file;
     this.position = position;

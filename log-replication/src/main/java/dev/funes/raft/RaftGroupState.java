@@ -49,9 +49,9 @@ public interface RaftGroupState extends AutoCloseable {
   TermIndexed latestCheckpoint();
 
   /**
-   * Called from time to time and after {@link RaftNode#triggerCheckpoint}, unless {@link
-   * #latestCheckpoint} has all that was applied: begins or takes a checkpoint when one is due,
-   * without holding up the apply thread for long.
+   * Called from time to time and after {@link dev.funes.raft.node.RaftNode#triggerCheckpoint},
+   * unless {@link #latestCheckpoint} has all that was applied: begins or takes a checkpoint when
+   * one is due, without holding up the apply thread for long.
    *
    * @throws IOException when this node cannot write; it then stops
    */

@@ -163,7 +163,7 @@ public record RaftSettings(
   }
 
   /** The local address that the node listens on for other nodes. */
-  String listenHost(NodeEndpoint self) {
+  public String listenHost(NodeEndpoint self) {
     return bindHost == null ? self.host() : bindHost;
   }
 

@@ -7,11 +7,11 @@ public class RaftUnavailableException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  RaftUnavailableException(String message) {
+  public RaftUnavailableException(String message) {
     super(message);
   }
 
-  RaftUnavailableException(String message, Throwable cause) {
+  public RaftUnavailableException(String message, Throwable cause) {
     super(message, cause);
   }
 }

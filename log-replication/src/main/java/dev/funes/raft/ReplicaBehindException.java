@@ -5,7 +5,7 @@ public final class ReplicaBehindException extends RaftUnavailableException {
 
   private static final long serialVersionUID = 1;
 
-  ReplicaBehindException(String message) {
+  public ReplicaBehindException(String message) {
     super(message);
   }
 }

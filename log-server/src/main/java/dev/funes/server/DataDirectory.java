@@ -1,6 +1,6 @@
 package dev.funes.server;
 
-import dev.funes.replication.Disk;
+import dev.funes.replication.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

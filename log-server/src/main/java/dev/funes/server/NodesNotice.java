@@ -3,7 +3,7 @@ package dev.funes.server;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
-import dev.funes.replication.MetadataGroup;
+import dev.funes.replication.metadata.MetadataGroup;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

@@ -7,7 +7,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
-import dev.funes.replication.ScrubStatus;
+import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;

@@ -57,6 +57,7 @@ class ImportRulesTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
+              "dev.funes.io..",
               "dev.funes.log..",
               "dev.funes.state..",
               "dev.funes.cluster..",
@@ -80,7 +81,8 @@ class ImportRulesTest {
   static final ArchRule THE_LOG_STANDS_ALONE =
       noClasses()
           .that()
-          .resideInAnyPackage("dev.funes.record..", "dev.funes.log..", "dev.funes.state..")
+          .resideInAnyPackage(
+              "dev.funes.record..", "dev.funes.io..", "dev.funes.log..", "dev.funes.state..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -130,6 +132,7 @@ class ImportRulesTest {
               "dev.funes.server..",
               "dev.funes.replication..",
               "dev.funes.raft..",
+              "dev.funes.io..",
               "dev.funes.log..");
 
   @ArchTest

@@ -13,7 +13,7 @@ import dev.funes.client.TopicSettings;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribeReplicaRequest;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
-import dev.funes.raft.RaftGroupDirectory;
+import dev.funes.raft.storage.RaftGroupDirectory;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;

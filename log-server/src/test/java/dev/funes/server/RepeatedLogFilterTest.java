@@ -28,7 +28,7 @@ class RepeatedLogFilterTest {
   void otherRaftGroupsMessagesAndLoggersAreNotAffected() {
     for (int retry = 0; retry < 10; retry++) {
       passes(RATIS, failure("1C5F563F2FF1", retry), 0);
-      assertThat(passes("dev.funes.raft.RaftNode", "the same", 0)).isTrue();
+      assertThat(passes("dev.funes.raft.node.RaftNode", "the same", 0)).isTrue();
     }
 
     assertThat(passes(RATIS, failure("1C5F563F2FF1", 10), 0)).isFalse();

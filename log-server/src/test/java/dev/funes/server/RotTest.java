@@ -22,7 +22,7 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.Record;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
-import dev.funes.replication.ScrubStatus;
+import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;

@@ -2,7 +2,7 @@ package dev.funes.broker.coordinator;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.Member;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import java.util.Set;
 
 /** What may happen to a consumer group. */

@@ -1,7 +1,7 @@
 package dev.funes.broker.coordinator;
 
 import dev.funes.cluster.NodeId;
-import dev.funes.replication.Outcome;
+import dev.funes.replication.command.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**

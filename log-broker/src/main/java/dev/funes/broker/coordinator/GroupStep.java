@@ -7,7 +7,7 @@ import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
 import dev.funes.group.PendingReset;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

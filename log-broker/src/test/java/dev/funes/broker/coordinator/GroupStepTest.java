@@ -10,7 +10,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Held;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -12,7 +12,7 @@ import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
 import dev.funes.log.LogSettings;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.state.OffsetCause;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,7 +12,7 @@ import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.OfflineCheckpoint;
+import dev.funes.replication.apply.OfflineCheckpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import dev.funes.log.Digest;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.OfflineCheckpoint;
+import dev.funes.replication.apply.OfflineCheckpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;

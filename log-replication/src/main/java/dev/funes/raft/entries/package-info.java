@@ -1,6 +1,6 @@
 /**
- * The way of Raft entries from node to node: a TCP connection for each stream of entries, beside
- * Ratis' gRPC (docs/adr/0033).
+ * Transports Raft entries between nodes. Each stream of entries has its own TCP connection,
+ * separate from the gRPC channels of Ratis (docs/adr/0033).
  */
 @NullMarked
 package dev.funes.raft.entries;

@@ -7,7 +7,7 @@ import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AdvertisedAddressRequest;
 import dev.funes.proto.v1.AdvertisedAddressResponse;
 import dev.funes.proto.v1.NodeAddress;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -2,8 +2,8 @@ package dev.funes.server.grpc;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.DataGroup;
-import dev.funes.replication.Replica;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

@@ -9,8 +9,8 @@ import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
 import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
-import dev.funes.replication.Outcome;
-import dev.funes.replication.Replica;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 
 /** Names for the stored offsets of a consumer group at one time. */

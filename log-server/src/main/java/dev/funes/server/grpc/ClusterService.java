@@ -21,7 +21,7 @@ import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 

@@ -11,7 +11,7 @@ import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

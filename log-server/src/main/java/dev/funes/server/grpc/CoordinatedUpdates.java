@@ -2,7 +2,7 @@ package dev.funes.server.grpc;
 
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.cluster.Placement;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -7,7 +7,7 @@ import dev.funes.log.Damage;
 import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.NodeAddress;
-import dev.funes.replication.DiskReserve;
+import dev.funes.replication.disk.DiskReserve;
 import org.jspecify.annotations.Nullable;
 
 /** The errors that the API answers with, one factory a kind. */

@@ -13,7 +13,7 @@ import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.TopicRecreated;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayList;
 import java.util.HashMap;

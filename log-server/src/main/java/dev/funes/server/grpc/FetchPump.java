@@ -6,7 +6,7 @@ import dev.funes.filter.Filter;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchResponse;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.funes.proto.v1.ListGroupsRequest;
 import dev.funes.proto.v1.ListGroupsResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

@@ -14,7 +14,7 @@ import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc.GroupServiceStub;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListedOffset;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.state.StoredOffset;

@@ -8,7 +8,7 @@ import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.FetchOffsetsResponse;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.Error;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -5,7 +5,7 @@ import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.raft.FatalHandler;
 import dev.funes.record.BatchValidator;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;

@@ -1,7 +1,7 @@
 package dev.funes.server.grpc;
 
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;

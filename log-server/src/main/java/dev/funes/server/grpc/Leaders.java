@@ -4,7 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Error;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

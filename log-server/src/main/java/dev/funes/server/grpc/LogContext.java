@@ -1,7 +1,7 @@
 package dev.funes.server.grpc;
 
 import dev.funes.record.BatchValidator;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.Executor;
 
 /**

@@ -7,7 +7,7 @@ import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.RegisterNodeRequest;
 import dev.funes.proto.v1.RegisterNodeResponse;
 import dev.funes.raft.FatalHandler;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;

@@ -11,12 +11,12 @@ import dev.funes.proto.v1.NodeScrub;
 import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
 import dev.funes.raft.RaftGroupStatus;
-import dev.funes.replication.CopyProgress;
-import dev.funes.replication.DiskReserve;
-import dev.funes.replication.Movement;
-import dev.funes.replication.Replica;
-import dev.funes.replication.ScrubStatus;
-import dev.funes.replication.Stalls;
+import dev.funes.replication.checkpoint.CopyProgress;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.membership.Movement;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.scrub.ScrubStatus;
+import dev.funes.replication.stall.Stalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 

@@ -10,7 +10,7 @@ import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.StoredOffset;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.funes.proto.v1.ListOffsetsResponse;
 import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.Context;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.funes.server.grpc;
 
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.state.OffsetChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.record.BatchValidator;
-import dev.funes.replication.Outcome;
+import dev.funes.replication.command.Outcome;
 
 /** Between what the replica says and what the API says. */
 final class OutcomeMapping {

@@ -20,7 +20,7 @@ import dev.funes.proto.v1.OffsetOutOfRange;
 import dev.funes.proto.v1.RecordList;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

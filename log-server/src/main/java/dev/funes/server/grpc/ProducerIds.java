@@ -4,8 +4,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
-import dev.funes.replication.ProducerIdOutcome;
-import dev.funes.replication.Replica;
+import dev.funes.replication.metadata.ProducerIdOutcome;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

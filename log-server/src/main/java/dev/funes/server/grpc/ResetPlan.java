@@ -3,7 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.cluster.Topic;
 import dev.funes.group.OffsetTarget;
 import dev.funes.proto.v1.ResetOffset;
-import dev.funes.replication.OffsetUpdate;
+import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.state.OffsetCause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import dev.funes.proto.v1.ReadStoredBatchesResponse;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

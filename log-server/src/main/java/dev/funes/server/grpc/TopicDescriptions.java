@@ -11,7 +11,7 @@ import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.Partition;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc.TopicServiceStub;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

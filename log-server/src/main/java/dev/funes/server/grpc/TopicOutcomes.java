@@ -3,7 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.ErrorCode;
-import dev.funes.replication.TopicOutcome;
+import dev.funes.replication.metadata.TopicOutcome;
 
 /** What the API says when a change to the topics was not made. */
 final class TopicOutcomes {

@@ -11,7 +11,7 @@ import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
 import dev.funes.proto.v1.TrimTopicResponse;
 import dev.funes.proto.v1.TrimmedPartition;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 
 /** Finds topics by name, and what carries their partitions. Any thread may call. */

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DescribeClusterResponse;
-import dev.funes.replication.Replica;
+import dev.funes.replication.node.Replica;
 import dev.funes.server.FunesNode;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.ForgetOutcome;
+import dev.funes.replication.membership.ForgetOutcome;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;

@@ -25,7 +25,7 @@ public enum KnownBad {
       List.of(
           new ClassPatch(
               "log-replication-",
-              "dev/funes/raft/RatisSettings",
+              "dev/funes/raft/ratis/RatisSettings",
               "log",
               KnownBad::switchUnsafeFlushOn),
           new ClassPatch(

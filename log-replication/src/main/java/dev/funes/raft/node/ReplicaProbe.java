@@ -1,0 +1,84 @@
+package dev.funes.raft.node;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.ReplicaProgress;
+import dev.funes.raft.ratis.LastingAppender;
+import dev.funes.raft.ratis.RatisIds;
+import dev.funes.raft.ratis.StateMachineAdapter;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.CachedEntries;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the progress of a replica that may be stuck, and acts on its leadership. Any thread. */
+public final class ReplicaProbe {
+
+  private final LocalRaftGroup group;
+  private final RaftServer.Division division;
+  private final StateMachineAdapter adapter;
+
+  private ReplicaProbe(LocalRaftGroup group) {
+    this.group = group;
+    this.division = group.division();
+    this.adapter = (StateMachineAdapter) division.getStateMachine();
+  }
+
+  /** Null when the raft group does not run on the node. */
+  public static @Nullable ReplicaProbe of(RaftNode node, RaftGroupId id) {
+    try {
+      LocalRaftGroup group = node.local(id);
+      return group.hasLeft() ? null : new ReplicaProbe(group);
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** Takes no lock that a stuck replica may hold. */
+  public ReplicaProgress progress() {
+    DivisionInfo info = division.getInfo();
+    RaftLog log = division.getRaftLog();
+    return new ReplicaProgress(
+        CachedEntries.lastIndex(log),
+        log.getFlushIndex(),
+        log.getLastCommittedIndex(),
+        info.getLastAppliedIndex(),
+        adapter.getLifeCycleState() != LifeCycle.State.RUNNING,
+        adapter.leaderRequests().leader(info.getCurrentTerm()),
+        followers(info));
+  }
+
+  private List<ReplicaProgress.Follower> followers(DivisionInfo info) {
+    long term = info.getCurrentTerm();
+    adapter.appenders().values().removeIf(appender -> appender.term() < term);
+    List<ReplicaProgress.Follower> followers = new ArrayList<>();
+    if (info.isLeader()) {
+      for (RaftPeer voter : division.getRaftConf().getCurrentPeers()) {
+        LastingAppender appender = adapter.appenders().get(voter.getId());
+        if (appender != null) {
+          followers.add(appender.follower());
+        }
+      }
+    }
+    return followers;
+  }
+
+  /** Replaces the thread and the streams that send entries to a follower. May block. */
+  public void restartSending(NodeId follower) {
+    LastingAppender appender = adapter.appenders().get(RatisIds.peerId(follower));
+    if (appender != null && division.getInfo().isLeader()) {
+      appender.getLeaderState().restart(appender);
+    }
+  }
+
+  /** Transfers leadership, if this replica has it, to a follower that keeps up. May block. */
+  public void transferLeadership(Placement placement) {
+    LeadHandover.run(RatisIds.node(division.getId().toString()), placement, List.of(group));
+  }
+}

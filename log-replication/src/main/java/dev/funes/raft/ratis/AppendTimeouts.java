@@ -1,0 +1,106 @@
+package dev.funes.raft.ratis;
+
+import java.lang.reflect.Field;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.TimeoutExecutor;
+import org.apache.ratis.util.function.CheckedRunnable;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The timeouts of what is sent to one follower, which are all equally long. Ratis keeps each until
+ * it is over, answered or not, and wakes a thread for it (docs/adr/0011). Here those of entries go
+ * once all entries are answered, and only the oldest has a timer. Thread-safe.
+ */
+final class AppendTimeouts implements TimeoutExecutor {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AppendTimeouts.class);
+
+  private record Timeout(long dueNanos, CheckedRunnable<?> task) {}
+
+  private final TimeoutExecutor timer;
+  private final LongSupplier nanos;
+  private final Queue<Timeout> waiting = new ArrayDeque<>();
+  private boolean timed;
+  private boolean nextHasEntries;
+
+  AppendTimeouts(TimeoutExecutor timer, LongSupplier nanos) {
+    this.timer = timer;
+    this.nanos = nanos;
+  }
+
+  /** Takes over from the timer of an appender that has not been started. */
+  static AppendTimeouts of(GrpcLogAppender appender) {
+    AppendTimeouts timeouts = new AppendTimeouts(TimeoutExecutor.getInstance(), System::nanoTime);
+    try {
+      Field field = GrpcLogAppender.class.getDeclaredField("scheduler");
+      field.setAccessible(true);
+      field.set(appender, timeouts);
+      return timeouts;
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("expected the GrpcLogAppender of Ratis 3.3.0", e);
+    }
+  }
+
+  /**
+   * The next timeout is for this request.
+   *
+   * @param answered whether no request with entries before it waits for its answer
+   */
+  synchronized void sending(boolean hasEntries, boolean answered) {
+    nextHasEntries = hasEntries;
+    if (answered) {
+      waiting.clear();
+    }
+  }
+
+  @Override
+  public synchronized <T extends Throwable> void onTimeout(
+      TimeDuration timeout, CheckedRunnable<T> task, Consumer<T> onFailure) {
+    if (!nextHasEntries) {
+      timer.onTimeout(timeout, task, onFailure);
+      return;
+    }
+    waiting.add(new Timeout(nanos.getAsLong() + timeout.toLong(TimeUnit.NANOSECONDS), task));
+    if (!timed) {
+      timeOldest();
+    }
+  }
+
+  private synchronized void timeOldest() {
+    Timeout oldest = waiting.peek();
+    timed = oldest != null;
+    if (oldest != null) {
+      long millis = Math.ceilDiv(Math.max(0, oldest.dueNanos - nanos.getAsLong()), 1_000_000);
+      TimeDuration left = TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
+      timer.onTimeout(left, this::runDue, LOG, () -> "a timeout of entries has failed");
+    }
+  }
+
+  private void runDue() throws Throwable {
+    try {
+      for (Timeout due = takeDue(); due != null; due = takeDue()) {
+        due.task.run();
+      }
+    } finally {
+      timeOldest();
+    }
+  }
+
+  private synchronized @Nullable Timeout takeDue() {
+    Timeout oldest = waiting.peek();
+    return oldest != null && oldest.dueNanos - nanos.getAsLong() <= 0 ? waiting.remove() : null;
+  }
+
+  @Override
+  public synchronized int getTaskCount() {
+    return waiting.size();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.funes.raft.ratis;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteOutput;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/** Bytes in several pieces, into Ratis' messages and out of them without a copy. */
+final class ByteStrings {
+  private ByteStrings() {}
+
+  /** One after the other. Tiny neighbours may become one piece; none is divided. */
+  static ByteString join(List<ByteBuffer> pieces) {
+    return ByteString.copyFrom(pieces.stream().map(UnsafeByteOperations::unsafeWrap).toList());
+  }
+
+  /** Not read-only, for then checksums and sockets would copy them; nobody may write to them. */
+  static List<ByteBuffer> pieces(ByteString bytes) {
+    Pieces pieces = new Pieces();
+    try {
+      UnsafeByteOperations.unsafeWriteTo(bytes, pieces);
+    } catch (IOException e) {
+      throw new IllegalStateException("expected no I/O in memory", e);
+    }
+    return pieces.found;
+  }
+
+  private static final class Pieces extends ByteOutput {
+    private final List<ByteBuffer> found = new ArrayList<>();
+
+    @Override
+    public void writeLazy(byte[] array, int offset, int length) {
+      writeLazy(ByteBuffer.wrap(array, offset, length));
+    }
+
+    @Override
+    public void writeLazy(ByteBuffer buffer) {
+      found.add(buffer.slice());
+    }
+
+    @Override
+    public void write(byte value) {
+      write(new byte[] {value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] array, int offset, int length) {
+      write(ByteBuffer.wrap(array, offset, length));
+    }
+
+    @Override
+    public void write(ByteBuffer buffer) {
+      found.add(ByteBuffer.allocate(buffer.remaining()).put(buffer).flip());
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.funes.raft.ratis;
+
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.function.CheckedSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes entries from a leader, on the thread that has read them. Ratis 3.3.0 by itself looks at the
+ * leader's term under the lock of the raft group and adds the entries to the log after it. A vote
+ * for another leader may come in between, and then two things can lose what was acknowledged:
+ *
+ * <ul>
+ *   <li>The vote was given by a log without the entries, but the old leader counts them as held
+ *       here. So the term is looked at once more before they are confirmed.
+ *   <li>Entries of the new leader are added first, and the old ones then replace them. So a raft
+ *       group takes one message with entries after the other, whoever sent them; and it does not
+ *       begin to ask for the lead itself meanwhile, nor decide whether it needs a checkpoint.
+ * </ul>
+ */
+final class EntryIntake implements InvocationHandler {
+
+  private final RaftServer server;
+
+  private EntryIntake(RaftServer server) {
+    this.server = server;
+  }
+
+  /** The same server, for the network: entries, and a lead that is given, take another way. */
+  static RaftServer before(RaftServer server) {
+    return (RaftServer)
+        Proxy.newProxyInstance(
+            RaftServer.class.getClassLoader(),
+            new Class<?>[] {RaftServer.class},
+            new EntryIntake(server));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    if (arguments != null && arguments.length == 1) {
+      if (arguments[0] instanceof AppendEntriesRequestProto request
+          && method.getName().equals("appendEntriesAsync")) {
+        return take(request);
+      }
+      if (arguments[0] instanceof StartLeaderElectionRequestProto request) {
+        return inTurn(request.getServerRequest(), () -> server.startLeaderElection(request));
+      }
+      if (arguments[0] instanceof InstallSnapshotRequestProto request) {
+        return inTurn(request.getServerRequest(), () -> server.installSnapshot(request));
+      }
+    }
+    try {
+      return method.invoke(server, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+    try {
+      RaftServer.Division division = division(request.getServerRequest());
+      LeaderRequests requests = adapter(division).leaderRequests();
+      requests.received(request);
+      return request.getEntriesCount() == 0
+          ? append(division, request)
+          : takeEntries(division, request).whenComplete((_, failure) -> requests.ended(failure));
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static CompletableFuture<AppendEntriesReplyProto> takeEntries(
+      RaftServer.Division division, AppendEntriesRequestProto request) {
+    try {
+      adapter(division).data().leaderCommitted(request.getLeaderCommit());
+      Lock turn = turn(division);
+      turn.lock();
+      try {
+        return append(division, ReceivedEntries.detached(request))
+            .thenApply(reply -> confirmed(division, request.getLeaderTerm(), reply));
+      } finally {
+        turn.unlock();
+      }
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Handles a leadership transfer or a checkpoint notice while no entries are being added. */
+  private <T> T inTurn(RaftRpcRequestProto header, CheckedSupplier<T, IOException> call)
+      throws IOException {
+    Lock turn = turn(division(header));
+    turn.lock();
+    try {
+      return call.get();
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  private RaftServer.Division division(RaftRpcRequestProto header) throws IOException {
+    return server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+  }
+
+  private static Lock turn(RaftServer.Division division) {
+    return adapter(division).turn();
+  }
+
+  private static StateMachineAdapter adapter(RaftServer.Division division) {
+    return (StateMachineAdapter) division.getStateMachine();
+  }
+
+  /** By the server they would be handed to another thread, for which this one would wait. */
+  private static CompletableFuture<AppendEntriesReplyProto> append(
+      RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
+    return ((RaftServerAsynchronousProtocol) division).appendEntriesAsync(request);
+  }
+
+  private static AppendEntriesReplyProto confirmed(
+      RaftServer.Division division, long leaderTerm, AppendEntriesReplyProto reply) {
+    if (reply.getResult() != AppendResult.SUCCESS) {
+      return reply;
+    }
+    long term = settledTerm(division);
+    return term == leaderTerm
+        ? reply
+        : reply.toBuilder()
+            .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+            .setResult(AppendResult.NOT_LEADER)
+            .setTerm(term)
+            .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+            .build();
+  }
+
+  /** Ratis looks at the log for a vote, and takes its term, under this one lock. */
+  private static long settledTerm(RaftServer.Division division) {
+    synchronized (division) {
+      return division.getInfo().getCurrentTerm();
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.funes.raft.ratis;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.RaftUnavailableException;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.jspecify.annotations.Nullable;
+
+/** What Ratis is asked for a raft group and only says yes or no to. Any thread. */
+public final class RatisCalls {
+
+  /** A request; one that cannot even be made may throw. */
+  public interface Call {
+    CompletableFuture<RaftClientReply> make() throws IOException;
+  }
+
+  private final RaftGroupId group;
+
+  public RatisCalls(RaftGroupId group) {
+    this.group = group;
+  }
+
+  /**
+   * Fails with {@link RaftUnavailableException} whatever the reason, also when the time is over.
+   *
+   * @param what is asked, for the message
+   */
+  public CompletableFuture<Void> make(String what, int millisMax, Call call) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    try {
+      var _ = call.make().whenComplete((reply, failure) -> finish(result, what, reply, failure));
+    } catch (IOException | RuntimeException e) {
+      finish(result, what, null, e);
+    }
+    return result
+        .orTimeout(millisMax, MILLISECONDS)
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    failure instanceof TimeoutException
+                        ? new RaftUnavailableException(
+                            message(what) + " took more than " + millisMax + " ms")
+                        : failure));
+  }
+
+  private void finish(
+      CompletableFuture<Void> result,
+      String what,
+      @Nullable RaftClientReply reply,
+      @Nullable Throwable failure) {
+    if (reply != null && reply.isSuccess()) {
+      result.complete(null);
+      return;
+    }
+    Throwable cause = failure != null ? Submissions.unwrapped(failure) : null;
+    if (cause == null && reply != null) {
+      cause = reply.getException();
+    }
+    String message = message(what) + " failed: " + Submissions.text(cause);
+    result.completeExceptionally(
+        cause == null
+            ? new RaftUnavailableException(message)
+            : new RaftUnavailableException(message, cause));
+  }
+
+  private String message(String what) {
+    return "raft group " + group + ": " + what;
+  }
+}

@@ -1,0 +1,253 @@
+package dev.funes.replication.apply;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.io.Pieces;
+import dev.funes.log.DirectWriter;
+import dev.funes.log.LogScrub;
+import dev.funes.log.PartitionLog;
+import dev.funes.raft.EntryData;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.DirectAppend;
+import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.MalformedEntryException;
+import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.disk.PartitionFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The batches of {@link DirectAppend} commands, which are in the segments and not in the Raft log.
+ * The data of an entry is these batches one after the other, headers and all.
+ *
+ * <p>Invariant: before a batch is overwritten, the {@link CommitMark} covers its entry, unless a
+ * new leader has discarded that entry.
+ */
+public final class DirectData implements EntryData {
+
+  private static final Logger LOG = LoggerFactory.getLogger(DirectData.class);
+
+  private final PartitionFiles files;
+  private final CommitMark committed;
+  private final Function<PartitionId, @Nullable PartitionLog> logs;
+  private final BooleanSupplier leads;
+  private final DirectWriter writer = new DirectWriter();
+  private final MissingBatches missing = new MissingBatches();
+
+  /** From this Raft index on this process has written all batches, and they were whole. */
+  private volatile long wholeFrom = Long.MAX_VALUE;
+
+  /** Batches before this Raft index may have left the page cache. */
+  private volatile long cachedFrom;
+
+  /**
+   * @param partitions the directory of all partitions of the raft group
+   * @param logs the partitions that this replica has come to
+   * @param leads whether consumers come here; else the page cache is left to other raft groups
+   */
+  DirectData(
+      Path partitions,
+      CommitMark committed,
+      Function<PartitionId, @Nullable PartitionLog> logs,
+      BooleanSupplier leads) {
+    this.files = new PartitionFiles(partitions);
+    this.committed = committed;
+    this.logs = logs;
+    this.leads = leads;
+  }
+
+  /** Batches back to back in one segment. */
+  private record Run(DirectAppend first, int bytes) {
+
+    boolean isFollowedBy(DirectAppend next) {
+      return first.partition().equals(next.partition())
+          && first.place().plus(bytes).equals(next.place());
+    }
+  }
+
+  /** Committed batches of which this replica has the header alone. */
+  public MissingBatches missing() {
+    return missing;
+  }
+
+  /**
+   * Appends the batch of a committed command to a log that ends at its offset. It gets its offsets
+   * also when it is missing here, as on every replica, and is damage then. Apply thread only.
+   */
+  void append(DirectAppend append, PartitionLog log, long index, long timeMillis)
+      throws IOException {
+    RecordBatch header = append.batch();
+    boolean whole = index >= wholeFrom || read(List.of(append)).whole();
+    if (!log.appendWritten(append.place(), header, timeMillis, whole && index >= cachedFrom)) {
+      Found found = read(List.of(append));
+      discard(index);
+      log.append(found.bytes(), header.leaderEpoch(), timeMillis);
+      whole = found.whole();
+    }
+    if (!whole) {
+      LogScrub scrub = new LogScrub(log);
+      scrub.distrust();
+      missing.add(new SegmentId(append.partition(), scrub.segmentOf(header.baseOffset())));
+    }
+  }
+
+  /**
+   * Allows later appends to overwrite the place of a committed entry's batch, which was rejected or
+   * is copied elsewhere. Apply thread only.
+   */
+  void discard(long index) throws IOException {
+    committed.sync(index);
+  }
+
+  @Override
+  public void leaderCommitted(long index) {
+    committed.advance(index);
+  }
+
+  @Override
+  public long committedIndex() {
+    return committed.index();
+  }
+
+  @Override
+  public void write(long term, long index, ByteBuffer command, List<ByteBuffer> data)
+      throws IOException {
+    List<DirectAppend> appends = appends(command);
+    if (isOfAnotherTerm(appends, term)) {
+      return;
+    }
+    boolean whole = isWhole(appends, new Pieces(data));
+    if (!whole) {
+      committed.sync(index); // A leader sends placeholders only for committed entries.
+    }
+    Pieces batches = new Pieces(data);
+    for (Run run : runs(appends)) {
+      List<ByteBuffer> bytes = batches.take(run.bytes);
+      if (!isTaken(run.first)) {
+        write(index, run.first, bytes);
+      }
+    }
+    if (!whole) {
+      wholeFrom = index + 1;
+    } else if (wholeFrom > index) {
+      wholeFrom = index;
+    }
+  }
+
+  private static boolean isWhole(List<DirectAppend> appends, Pieces data) {
+    return appends.stream()
+        .allMatch(each -> RecordBatch.crcMatches(data.take(each.batch().sizeBytes())));
+  }
+
+  private void write(long index, DirectAppend first, List<ByteBuffer> batches) throws IOException {
+    Path directory = directory(first);
+    if (DirectWriter.overwrites(directory, first.place())) {
+      // The leader reuses a place only after it has rejected the batch there. This replica may not
+      // have applied that entry yet, but the leader's commit index covers it.
+      committed.sync();
+    }
+    if (leads.getAsBoolean()) {
+      writer.write(directory, first.place(), batches);
+    } else {
+      cachedFrom = index + 1;
+      writer.writeUncached(directory, first.place(), batches);
+    }
+  }
+
+  @Override
+  public void force() throws IOException {
+    writer.force();
+  }
+
+  /**
+   * Whether the places were chosen in an earlier term than the entry's. Other batches may be there
+   * by now, so these are never written, and apply always rejects them.
+   */
+  private static boolean isOfAnotherTerm(List<DirectAppend> appends, long term) {
+    return appends.stream().allMatch(each -> each.batch().leaderEpoch() != term);
+  }
+
+  private boolean isTaken(DirectAppend append) {
+    PartitionLog log = logs.apply(append.partition());
+    return log != null && log.isTaken(append.place());
+  }
+
+  private static List<Run> runs(List<DirectAppend> appends) {
+    List<Run> runs = new ArrayList<>();
+    for (DirectAppend each : appends) {
+      int bytes = each.batch().sizeBytes();
+      Run last = runs.isEmpty() ? null : runs.getLast();
+      if (last != null && last.isFollowedBy(each)) {
+        runs.set(runs.size() - 1, new Run(last.first, last.bytes + bytes));
+      } else {
+        runs.add(new Run(each, bytes));
+      }
+    }
+    return runs;
+  }
+
+  private Path directory(DirectAppend append) {
+    return files.directory(append.partition(), append.topicName());
+  }
+
+  @Override
+  public Found read(long term, ByteBuffer command) {
+    List<DirectAppend> appends = appends(command);
+    Found found = read(appends);
+    return new Found(found.bytes(), found.whole() || isOfAnotherTerm(appends, term));
+  }
+
+  private Found read(List<DirectAppend> appends) {
+    ByteBuffer data =
+        ByteBuffer.allocate(appends.stream().mapToInt(each -> each.batch().sizeBytes()).sum());
+    boolean whole = true;
+    for (DirectAppend each : appends) {
+      if (!isThere(each, data)) {
+        putStandIn(each, data);
+        whole = false;
+      }
+    }
+    return new Found(data.flip(), whole);
+  }
+
+  /**
+   * The header and then zeros, which its checksum gives away. The batch was trimmed, damaged, or,
+   * mostly, refused: then others were written over it.
+   */
+  private static void putStandIn(DirectAppend append, ByteBuffer into) {
+    into.put(append.header().duplicate());
+    into.put(new byte[append.batch().sizeBytes() - RecordBatch.HEADER_BYTES]);
+  }
+
+  private boolean isThere(DirectAppend append, ByteBuffer into) {
+    try {
+      return DirectWriter.read(directory(append), append.place(), append.batch(), into);
+    } catch (IOException e) {
+      LOG.warn("a batch of {} cannot be read back", append.partition(), e);
+      return false;
+    }
+  }
+
+  /** None of an entry that makes no sense: it is skipped when it is applied. */
+  private static List<DirectAppend> appends(ByteBuffer command) {
+    List<DirectAppend> appends = new ArrayList<>();
+    try {
+      for (Command each : Entry.decode(command).commands()) {
+        if (each instanceof DirectAppend direct) {
+          appends.add(direct);
+        }
+      }
+    } catch (MalformedEntryException | UnknownCommandException e) {
+      LOG.debug("an entry makes no sense", e);
+    }
+    return appends;
+  }
+}

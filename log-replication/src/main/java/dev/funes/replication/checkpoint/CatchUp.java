@@ -1,0 +1,51 @@
+package dev.funes.replication.checkpoint;
+
+import dev.funes.raft.FatalHandler;
+import dev.funes.replication.disk.DiskReserve;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the copies of checkpoints that a node makes at one time share. Any thread. */
+public final class CatchUp {
+
+  private final Throttle throttle;
+  private final FatalHandler fatal;
+  private final Supplier<DiskReserve.State> disk;
+  private volatile @Nullable RemoteCheckpoints remote;
+
+  /**
+   * @param fatal told when the disk fails
+   * @param disk how the disk stands: nothing is copied below the reserve, or what has no room
+   */
+  public CatchUp(long bytesPerSecond, FatalHandler fatal, Supplier<DiskReserve.State> disk) {
+    this.fatal = fatal;
+    this.disk = disk;
+    this.throttle = new Throttle(bytesPerSecond, System::nanoTime);
+  }
+
+  /** How to reach the other nodes; nothing is copied before that is known. */
+  public void readFrom(RemoteCheckpoints others) {
+    remote = others;
+  }
+
+  RemoteCheckpoints remote() throws IOException {
+    RemoteCheckpoints others = remote;
+    if (others == null) {
+      throw new IOException("this node does not reach the others yet");
+    }
+    return others;
+  }
+
+  Supplier<DiskReserve.State> disk() {
+    return disk;
+  }
+
+  FatalHandler fatal() {
+    return fatal;
+  }
+
+  Throttle throttle() {
+    return throttle;
+  }
+}

@@ -1,0 +1,263 @@
+package dev.funes.replication.checkpoint;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.TermIndexed;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.disk.ForceFailedException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies checkpoints of one raft group from its leader, one after the other, each on a thread of
+ * its own. What is here already of one that did not come to its end is not copied again.
+ *
+ * <p>The raft group goes over to a copy some time after it was made. The leader may have the next
+ * one copied before that; it waits, as it would change the same files.
+ */
+public final class CheckpointCopies implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CheckpointCopies.class);
+  private static final long RETRY_MILLIS = 500;
+  private static final long RETRY_MILLIS_MAX = 15_000;
+
+  /** Makes one copy. */
+  @FunctionalInterface
+  public interface Job {
+    /** Null when the node has nothing that would help. */
+    @Nullable TermIndexed copy(RemoteCheckpoints remote, Running running) throws IOException;
+  }
+
+  /** The disk has become full meanwhile. */
+  static final class NoRoomException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    NoRoomException(String message) {
+      super(message);
+    }
+  }
+
+  /** One copy that is under way. */
+  public static final class Running {
+    private final NodeId from;
+    private final Throttle throttle;
+    private final Supplier<DiskReserve.State> disk;
+    private final CompletableFuture<@Nullable TermIndexed> done = new CompletableFuture<>();
+    private final AtomicLong doneBytes = new AtomicLong();
+    private volatile long totalBytes;
+    private volatile boolean cancelled;
+
+    Running(NodeId from, Throttle throttle, Supplier<DiskReserve.State> disk) {
+      this.from = from;
+      this.disk = disk;
+      this.throttle = throttle;
+    }
+
+    public NodeId from() {
+      return from;
+    }
+
+    public void total(long bytes) {
+      totalBytes = bytes;
+    }
+
+    /** Is here, wherever it came from; negative for what turned out to be damaged. */
+    void have(long bytes) {
+      doneBytes.addAndGet(bytes);
+    }
+
+    /** Before bytes from the other node are written. */
+    public void receive(int bytes) throws IOException {
+      requireGoingOn();
+      if (disk.get().isShort()) {
+        throw new NoRoomException("the disk of this node is below its reserve");
+      }
+      throttle.take(bytes);
+      have(bytes);
+    }
+
+    /** So much is still to come. */
+    void requireRoom(long bytes) throws IOException {
+      DiskReserve.State now = disk.get();
+      long room = now.freeBytes() - now.reserveBytes();
+      if (bytes > room) {
+        throw new NoRoomException(
+            "it takes %d bytes more, and the disk of this node has %d beside its reserve"
+                .formatted(bytes, Math.max(0, room)));
+      }
+    }
+
+    void requireGoingOn() throws IOException {
+      if (cancelled) {
+        throw new IOException("node " + from + " does not lead any more, or this node stops");
+      }
+    }
+  }
+
+  private final RaftGroupId group;
+  private final CatchUp catchUp;
+  private @Nullable Running running; // guarded by this, as all below
+  private @Nullable Thread thread;
+  private int failures;
+  private boolean awaited; // a copy that was made, and not gone over to yet
+  private boolean closed;
+
+  public CheckpointCopies(RaftGroupId group, CatchUp catchUp) {
+    this.group = group;
+    this.catchUp = catchUp;
+  }
+
+  /**
+   * Begins a copy; one that is still under way is given up. The future is completed by the thread
+   * of the copy, or at once when it is given up.
+   */
+  public synchronized CompletableFuture<@Nullable TermIndexed> start(NodeId from, Job job) {
+    giveUp("a newer copy begins");
+    if (closed) {
+      return CompletableFuture.failedFuture(new IOException("this node stops"));
+    }
+    Running next = new Running(from, catchUp.throttle(), catchUp.disk());
+    Thread former = thread;
+    running = next;
+    thread =
+        Thread.ofPlatform()
+            .daemon()
+            .name("funes-catch-up-" + group)
+            .start(() -> run(next, job, former));
+    return next.done;
+  }
+
+  /** A copy from another node than this is of no use to Ratis any more. */
+  public synchronized void leaderIs(NodeId leader) {
+    Running now = running;
+    if (now != null && !now.from.equals(leader)) {
+      giveUp("node " + now.from + " does not lead any more");
+    }
+  }
+
+  /** The raft group has gone over to the copy that was made last. */
+  public synchronized void goneOver() {
+    awaited = false;
+    notifyAll();
+  }
+
+  private synchronized void awaitGoneOver() throws InterruptedIOException {
+    try {
+      while (awaited) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("given up before the copy began");
+    }
+  }
+
+  /** Null when nothing is copied. */
+  public synchronized @Nullable CopyProgress progress() {
+    Running now = running;
+    return now == null ? null : new CopyProgress(now.from, now.doneBytes.get(), now.totalBytes);
+  }
+
+  /** Waits for the thread, so that nothing is written any more. */
+  @Override
+  public void close() {
+    Thread last;
+    synchronized (this) {
+      closed = true;
+      giveUp("this node stops");
+      last = thread;
+    }
+    join(last);
+  }
+
+  private void giveUp(String why) {
+    Running now = running;
+    if (now != null) {
+      running = null;
+      now.cancelled = true;
+      if (thread != null) {
+        thread.interrupt();
+      }
+      // Not with our lock held by who hangs on it: Ratis only notes it.
+      now.done.completeExceptionally(new IOException(why));
+    }
+  }
+
+  private void run(Running now, Job job, @Nullable Thread former) {
+    join(former);
+    try {
+      awaitGoneOver();
+      now.requireGoingOn();
+      LOG.info("raft group {}: copying a checkpoint from node {}", group, now.from);
+      TermIndexed copied = job.copy(catchUp.remote(), now);
+      LOG.info(
+          "raft group {}: {}",
+          group,
+          copied == null
+              ? "node " + now.from + " has no checkpoint that would help"
+              : "copied the checkpoint of index " + copied.index() + " from node " + now.from);
+      ended(now, true, copied != null);
+      now.done.complete(copied);
+    } catch (IOException | RuntimeException e) {
+      failed(now, e);
+    } catch (Error e) {
+      ended(now, false, false);
+      now.done.completeExceptionally(e);
+      throw e;
+    }
+  }
+
+  /** The leader asks again at once, so the answer waits a little, and longer each time. */
+  private void failed(Running now, Exception failure) {
+    if (failure instanceof ForceFailedException) {
+      catchUp.fatal().fatal("raft group " + group + ": " + failure.getMessage(), failure);
+    } else if (!now.cancelled) {
+      LOG.warn(
+          "raft group {}: the copy of a checkpoint from node {} stopped and will go on: {}",
+          group,
+          now.from,
+          failure.toString());
+      try {
+        Thread.sleep(retryMillis());
+      } catch (InterruptedException e) {
+        LOG.debug("the wait ends early", e);
+      }
+    }
+    ended(now, false, false);
+    now.done.completeExceptionally(failure);
+  }
+
+  private synchronized long retryMillis() {
+    return Math.min(RETRY_MILLIS << Math.min(failures++, 10), RETRY_MILLIS_MAX);
+  }
+
+  private synchronized void ended(Running now, boolean well, boolean made) {
+    if (well) {
+      failures = 0;
+    }
+    if (now.equals(running)) {
+      running = null;
+      awaited = made; // Nobody goes over to one that was given up.
+    }
+  }
+
+  private static void join(@Nullable Thread thread) {
+    boolean interrupted = false;
+    while (thread != null && thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,207 @@
+package dev.funes.replication.checkpoint;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.log.SegmentPosition;
+import dev.funes.log.SegmentPrefix;
+import dev.funes.log.checkpoint.CheckpointStore;
+import dev.funes.log.checkpoint.Manifest;
+import dev.funes.log.checkpoint.ManifestPartition;
+import dev.funes.raft.TermIndexed;
+import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.PartitionFiles;
+import dev.funes.replication.disk.SetAside;
+import dev.funes.state.KeyedState;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the newest checkpoint of a data raft group from another node, checks all of it, and makes
+ * it the one that the raft group goes over to.
+ */
+public final class CheckpointCopy {
+
+  private final RaftGroupId group;
+  private final Path directory;
+  private final CheckpointSwitch files;
+  private final RemoteCheckpoints remote;
+  private final CheckpointCopies.Running running;
+
+  /**
+   * @param directory of the raft group
+   */
+  public CheckpointCopy(
+      RaftGroupId group,
+      Path directory,
+      CheckpointSwitch files,
+      RemoteCheckpoints remote,
+      CheckpointCopies.Running running) {
+    this.group = group;
+    this.directory = directory;
+    this.files = files;
+    this.remote = remote;
+    this.running = running;
+  }
+
+  /**
+   * Makes the copy, or finds it made.
+   *
+   * @param firstIndex of the other node's Raft log
+   * @param own the newest checkpoint that this node has itself
+   * @return what the raft group can go over to; null when the other node has nothing that would
+   *     help
+   */
+  public @Nullable TermIndexed copy(long firstIndex, TermIndexed own) throws IOException {
+    Manifest made = files.arrivedManifest();
+    if (made != null && made.index() > own.index() && made.index() + 1 >= firstIndex) {
+      return new TermIndexed(made.term(), made.index());
+    }
+    files.unseal();
+    CheckpointListing listing = remote.describe(running.from(), group);
+    if (listing == null || listing.index() <= own.index()) {
+      return null;
+    }
+    Path incoming = files.incoming();
+    Disk.createDirectories(incoming);
+    Manifest manifest = manifest(listing, incoming);
+    try {
+      plan(listing, manifest, incoming);
+      copyState(listing, incoming.resolve(Checkpointer.STATE));
+      copySegments(manifest, incoming.resolve(PartitionFiles.DIRECTORY));
+    } catch (CheckpointCopies.NoRoomException e) {
+      Disk.deleteTree(incoming); // Else nobody could write any more where this node has a replica.
+      throw e;
+    }
+    running.requireGoingOn();
+    files.seal();
+    return new TermIndexed(manifest.term(), manifest.index());
+  }
+
+  private Manifest manifest(CheckpointListing listing, Path incoming) throws IOException {
+    Path arriving = incoming.resolve(CheckpointStore.MANIFEST + ".tmp");
+    try (FileChannel out =
+        FileChannel.open(
+            arriving,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      ByteBuffer bytes = listing.manifest().duplicate();
+      while (bytes.hasRemaining()) {
+        out.write(bytes);
+      }
+      Disk.force(out, arriving);
+    }
+    Manifest manifest = CheckpointStore.manifest(arriving);
+    if (manifest.index() != listing.index() || manifest.term() != listing.term()) {
+      throw new IOException(
+          "node "
+              + running.from()
+              + " sent the manifest of index "
+              + manifest.index()
+              + " for that of "
+              + listing.index());
+    }
+    Files.move(
+        arriving,
+        incoming.resolve(CheckpointStore.MANIFEST),
+        StandardCopyOption.ATOMIC_MOVE,
+        StandardCopyOption.REPLACE_EXISTING);
+    return manifest;
+  }
+
+  /** How much there is to copy; refused when it cannot fit. */
+  private void plan(CheckpointListing listing, Manifest manifest, Path incoming)
+      throws IOException {
+    long total = listing.files().stream().mapToLong(CheckpointFile::sizeBytes).sum();
+    long missing = total;
+    Path former = SetAside.newest(group, directory);
+    PartitionFiles copied = new PartitionFiles(incoming.resolve(PartitionFiles.DIRECTORY));
+    for (ManifestPartition each : manifest.partitions()) {
+      PartitionId id = new PartitionId(each.topicId(), each.partition());
+      List<SegmentCopy.Own> here = own(id, each.topicName(), former);
+      Path there = copied.directory(id, each.topicName());
+      for (SegmentPosition segment : each.checkpoint().segments()) {
+        total += segment.positionBytes();
+        missing += SegmentCopy.missingBytes(here, there, segment);
+      }
+    }
+    running.total(total);
+    running.requireRoom(missing);
+  }
+
+  /**
+   * Where this node may have segments of a partition.
+   *
+   * @param former the files of a replica that was found damaged
+   */
+  private List<SegmentCopy.Own> own(PartitionId id, String topicName, @Nullable Path former) {
+    List<SegmentCopy.Own> own = new ArrayList<>();
+    own.add(new SegmentCopy.Own(partition(directory, id, topicName), false));
+    if (former != null) {
+      own.add(new SegmentCopy.Own(partition(former, id, topicName), true));
+    }
+    return own;
+  }
+
+  private static Path partition(Path groupFiles, PartitionId id, String topicName) {
+    return new PartitionFiles(groupFiles.resolve(PartitionFiles.DIRECTORY))
+        .directory(id, topicName);
+  }
+
+  private void copyState(CheckpointListing listing, Path target) throws IOException {
+    Disk.createDirectories(target);
+    Set<Path> wanted = new HashSet<>();
+    for (CheckpointFile file : listing.files()) {
+      Path named = target.resolve(Path.of(file.name()).getFileName());
+      if (!wanted.add(named)) {
+        throw new IOException("node " + running.from() + " lists " + file.name() + " twice");
+      }
+      CopiedFile.copy(remote, running, group, listing.index(), file, named);
+    }
+    deleteOthers(target, wanted);
+    Path tried = files.incoming().resolve("tried");
+    KeyedState.restore(target, tried).close(); // reads all of it, from a copy
+    Disk.deleteTree(tried);
+  }
+
+  private void copySegments(Manifest manifest, Path target) throws IOException {
+    Disk.createDirectories(target);
+    Path former = SetAside.newest(group, directory);
+    PartitionFiles copied = new PartitionFiles(target);
+    SegmentCopy copy = new SegmentCopy(remote, running, group, manifest.index(), System::nanoTime);
+    Set<Path> partitions = new HashSet<>();
+    for (ManifestPartition each : manifest.partitions()) {
+      PartitionId id = new PartitionId(each.topicId(), each.partition());
+      Path partition = copied.directory(id, each.topicName());
+      partitions.add(partition);
+      Files.createDirectories(partition);
+      List<SegmentCopy.Own> own = own(id, each.topicName(), former);
+      Set<Path> segments = new HashSet<>();
+      for (SegmentPosition segment : each.checkpoint().segments()) {
+        copy.copy(own, partition, segment);
+        segments.add(SegmentPrefix.file(partition, segment.baseOffset()));
+      }
+      deleteOthers(partition, segments);
+    }
+    deleteOthers(target, partitions);
+  }
+
+  /** What an earlier, given up copy brought. */
+  private static void deleteOthers(Path directory, Set<Path> wanted) throws IOException {
+    for (Path each : Disk.list(directory)) {
+      if (!wanted.contains(each)) {
+        Disk.deleteTree(each);
+      }
+    }
+  }
+}

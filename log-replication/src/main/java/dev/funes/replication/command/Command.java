@@ -1,0 +1,69 @@
+package dev.funes.replication.command;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.AppendPlace;
+import dev.funes.log.LogSettings;
+import dev.funes.record.RecordBatch;
+import java.nio.ByteBuffer;
+
+/** Everything that may enter the Raft log of a data raft group. */
+public sealed interface Command permits Command.OfPartition, Command.ExpireProducers, GroupCommand {
+
+  /** Concerns one partition. */
+  sealed interface OfPartition extends Command {
+    PartitionId partition();
+  }
+
+  /**
+   * One validated record batch for the end of a partition. The bytes must not change until the
+   * outcome is known: they are copied once, into the Raft entry.
+   *
+   * @param expectedOffset append only if the partition ends here; {@link #ANY_OFFSET}: wherever it
+   *     does
+   */
+  record Append(PartitionId partition, ByteBuffer batch, long expectedOffset)
+      implements OfPartition {
+    public static final long ANY_OFFSET = -1;
+
+    public Append {
+      if (expectedOffset < ANY_OFFSET) {
+        throw new IllegalArgumentException("expected offset -1 or more, was " + expectedOffset);
+      }
+    }
+
+    /** Wherever the partition ends. */
+    public Append(PartitionId partition, ByteBuffer batch) {
+      this(partition, batch, ANY_OFFSET);
+    }
+  }
+
+  /**
+   * A batch that is in the partition's segment already, and only there: the entry has its header.
+   * Appended only if the partition ends at the offset, and in the leader's term, that the header
+   * names. Where the partition ends in another place, the batch is copied there.
+   *
+   * @param topicName as in {@link PutPartition}: a replica may not have come to that yet
+   * @param header as it lies there, with base offset and leader epoch
+   */
+  record DirectAppend(PartitionId partition, String topicName, AppendPlace place, ByteBuffer header)
+      implements OfPartition {
+
+    /** The header as that of a batch of which nothing else is here. */
+    public RecordBatch batch() {
+      return RecordBatch.headerAt(header, header.position());
+    }
+  }
+
+  /** Makes a partition, or gives the one that is there these settings. */
+  record PutPartition(PartitionId partition, String topicName, LogSettings settings)
+      implements OfPartition {}
+
+  /** Removes a partition of a deleted topic. */
+  record DropPartition(PartitionId partition) implements OfPartition {}
+
+  /** Moves the log start offset forward. An offset beyond the end changes nothing. */
+  record TrimBefore(PartitionId partition, long startOffset) implements OfPartition {}
+
+  /** Forgets the producers that were last heard of before this time. */
+  record ExpireProducers(long beforeMillis) implements Command {}
+}

@@ -1,0 +1,208 @@
+package dev.funes.replication.node;
+
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.FatalHandler;
+import dev.funes.raft.RaftSettings;
+import dev.funes.raft.RaftVoters;
+import dev.funes.raft.node.RaftNode;
+import dev.funes.replication.checkpoint.CatchUp;
+import dev.funes.replication.checkpoint.CopyProgress;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.data.DataGroups;
+import dev.funes.replication.data.DiskWatch;
+import dev.funes.replication.data.ReplicaConfig;
+import dev.funes.replication.data.Upkeep;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.membership.ForgetOutcome;
+import dev.funes.replication.membership.Membership;
+import dev.funes.replication.membership.Movement;
+import dev.funes.replication.membership.Mover;
+import dev.funes.replication.membership.ReplicaPeers;
+import dev.funes.replication.metadata.Founding;
+import dev.funes.replication.metadata.MetadataGroup;
+import dev.funes.replication.stall.StallRecovery;
+import dev.funes.replication.stall.StallWatch;
+import dev.funes.replication.stall.Stalls;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link Replica} is made of, and the order in which it goes down. */
+final class ReplicaParts {
+
+  private final RaftNode raft;
+  private final MetadataGroup metadata;
+  private final DataGroups dataGroups;
+  private final Membership membership;
+  private final Mover mover;
+  private final ScheduledExecutorService upkeep;
+  private final ExecutorService background;
+  private final DiskWatch disk;
+  private final CatchUp catchUp;
+  private final StallRecovery recovery;
+  private final StallWatch stalls;
+  private volatile @Nullable ReplicaPeers peers;
+
+  private ReplicaParts(
+      NodeId self,
+      FatalHandler fatal,
+      ReplicaStart start,
+      ScheduledExecutorService upkeep,
+      ExecutorService background,
+      DiskWatch disk) {
+    this.raft = start.raft();
+    this.metadata = start.metadata();
+    this.dataGroups = start.dataGroups();
+    this.membership = start.membership();
+    this.mover = start.mover();
+    this.upkeep = upkeep;
+    this.background = background;
+    this.disk = disk;
+    this.catchUp = start.catchUp();
+    Supplier<Placement> placements = () -> metadata.view().placement();
+    this.recovery =
+        new StallRecovery(self, raft, placements, membership, this::appliedIndex, fatal);
+    this.stalls = new StallWatch(self, raft, placements, this::copying, recovery);
+  }
+
+  static ReplicaParts start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
+      throws IOException {
+    String name = config.self().toString();
+    ExecutorService background =
+        Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("funes-checkpoint-" + name).factory());
+    ScheduledExecutorService upkeep = Upkeep.start(name);
+    DiskWatch disk = DiskWatch.of(config, settings.directory());
+    boolean started = false;
+    try {
+      ReplicaStart start = ReplicaStart.run(config, settings, fatal, upkeep, background, disk);
+      ReplicaParts parts = new ReplicaParts(config.self(), fatal, start, upkeep, background, disk);
+      disk.begin(
+          parts::dataGroups,
+          group -> {
+            var _ = parts.raft.triggerCheckpoint(group);
+          },
+          fatal);
+      parts.beginUpkeep(config);
+      started = true;
+      return parts;
+    } finally {
+      if (!started) {
+        disk.close();
+        upkeep.shutdownNow();
+        background.shutdown();
+      }
+    }
+  }
+
+  private void beginUpkeep(ReplicaConfig config) {
+    Founding founding = new Founding(metadata, config.placement());
+    var _ = Upkeep.every(upkeep, Founding.LOOK_MILLIS, founding::look);
+    metadata.addListener(_ -> dataGroups.topicsChanged());
+    membership.start();
+    stalls.start();
+  }
+
+  CatchUp catchUp() {
+    return catchUp;
+  }
+
+  RaftNode raft() {
+    return raft;
+  }
+
+  MetadataGroup metadata() {
+    return metadata;
+  }
+
+  DiskReserve diskReserve() {
+    return disk.reserve();
+  }
+
+  @Nullable DataGroup dataGroup(RaftGroupId id) {
+    return dataGroups.get(id);
+  }
+
+  Collection<DataGroup> dataGroups() {
+    return dataGroups.all();
+  }
+
+  List<Consumer<PartitionId>> partitionListeners() {
+    return dataGroups.partitionListeners();
+  }
+
+  List<Consumer<RaftGroupId>> leadershipListeners() {
+    return dataGroups.leadershipListeners();
+  }
+
+  @Nullable CopyProgress copying(RaftGroupId id) {
+    DataGroup group = dataGroups.get(id);
+    return id.isMetadata()
+        ? metadata.groupState().copying()
+        : group == null ? null : group.groupState().copying();
+  }
+
+  Stalls stalls(RaftGroupId id) {
+    return stalls.stalls(id);
+  }
+
+  StallRecovery recovery() {
+    return recovery;
+  }
+
+  void connect(ReplicaPeers reached) {
+    peers = reached;
+    // A stalled follower gets no leadership and replaces no voter, however small its lag is.
+    raft.askAppliedIndexes(
+        (node, id) ->
+            stalls(id).followers().containsKey(node)
+                ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))
+                : appliedIndex(node, id));
+    membership.connect(reached);
+  }
+
+  private CompletableFuture<Long> appliedIndex(NodeId node, RaftGroupId id) {
+    ReplicaPeers reached = peers;
+    NodeEndpoint endpoint = metadata.view().placement().node(node);
+    if (endpoint == null) {
+      return CompletableFuture.failedFuture(
+          new IOException("node " + node + " is not in the cluster"));
+    }
+    return reached == null
+        ? CompletableFuture.failedFuture(new IOException("this node is still starting"))
+        : reached.appliedIndex(endpoint, id);
+  }
+
+  CompletableFuture<ForgetOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
+    return mover.forget(id, lost, onlyAsk);
+  }
+
+  Movement movement(RaftGroupId id) {
+    RaftVoters voters = raft.voters(id);
+    return new Movement(voters.nodes(), voters.settled(), membership.doing(id));
+  }
+
+  void close() {
+    stalls.close();
+    disk.close();
+    membership.close();
+    upkeep.shutdownNow();
+    dataGroups.close();
+    try {
+      raft.close();
+    } finally {
+      background.shutdown();
+    }
+  }
+}

@@ -1,0 +1,272 @@
+package dev.funes.replication.propose;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.AppendPlace;
+import dev.funes.raft.Submission;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.DirectAppend;
+import dev.funes.replication.command.Command.OfPartition;
+import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.Reply;
+import dev.funes.replication.disk.Partitions.Partition;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has large batches written once, directly into their segments, and not into the Raft log first.
+ *
+ * <p>The leader says where they go, and so has to know at which offset their partition will end
+ * when it comes to them. It does as long as all that is under way to the partition are appends.
+ * Otherwise batches go through the Raft log, until nothing is under way. If one of them is refused
+ * after all, those under way behind it are, too, and their producers send them again. Small ones
+ * always go through the Raft log.
+ *
+ * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
+ * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
+ * not, batches are copied when they are applied.
+ *
+ * <p>Submits from one thread at a time.
+ */
+public final class DirectAppends implements Proposals {
+
+  /** The raft group. */
+  @FunctionalInterface
+  public interface RaftLog {
+    CompletableFuture<Submission> submit(ByteBuffer command, List<ByteBuffer> data);
+  }
+
+  private final Function<PartitionId, @Nullable Partition> partitions;
+  private final LongSupplier leaderTerm;
+  private final RaftLog log;
+  private final int bytesMin;
+
+  private final Map<PartitionId, End> ends = new HashMap<>();
+
+  /** The first segment that this leader has begun in a partition. */
+  private final Map<PartitionId, Long> firstBegun = new HashMap<>();
+
+  /** Partitions that do not end where they were expected to, for a batch was not appended. */
+  private final Queue<PartitionId> mispredicted = new ConcurrentLinkedQueue<>();
+
+  private long begunInTerm;
+  private long submitted; // entries so far
+  private final AtomicLong applied = new AtomicLong(); // the last known to be, and all before it
+
+  /**
+   * @param leaderTerm see {@link dev.funes.raft.node.RaftNode#leaderTerm}
+   * @param bytesMin see {@link dev.funes.replication.ReplicaLimits#directAppendBytes}
+   */
+  public DirectAppends(
+      Function<PartitionId, @Nullable Partition> partitions,
+      LongSupplier leaderTerm,
+      RaftLog log,
+      int bytesMin) {
+    this.partitions = partitions;
+    this.leaderTerm = leaderTerm;
+    this.log = log;
+    this.bytesMin = bytesMin;
+  }
+
+  /** Where a partition ends after all that is under way. */
+  private static final class End {
+    private @Nullable Partition partition; // null: that is not known
+    private @Nullable AppendPlace place; // null: it has no segment
+    private long offset;
+    private long term;
+    private long lastEntry;
+    private boolean direct; // the batches of the entry that is being made
+  }
+
+  /** What an entry has for one partition. */
+  private static final class Share {
+    private final List<RecordBatch> headers = new ArrayList<>();
+    private int bytes;
+    private boolean appendsOnly = true;
+
+    void add(ByteBuffer batch) {
+      try {
+        headers.add(RecordBatch.headerAt(batch, batch.position()));
+        bytes += batch.remaining();
+      } catch (InvalidBatchException e) {
+        appendsOnly = false; // It will be refused.
+      }
+    }
+
+    /** Whether it is whole batches, which nothing speaks against, and nothing else. */
+    boolean isWhole() {
+      return appendsOnly
+          && headers.stream().allMatch(header -> header.lastOffsetDelta() >= 0)
+          && headers.stream().mapToInt(RecordBatch::sizeBytes).sum() == bytes;
+    }
+
+    long records() {
+      return headers.stream().mapToLong(header -> 1 + header.lastOffsetDelta()).sum();
+    }
+  }
+
+  @Override
+  public CompletableFuture<Submission> submit(Entry entry) {
+    long number = ++submitted;
+    if (applied.get() == number - 1) {
+      ends.clear();
+    }
+    forgetMispredicted();
+    long term = leaderTerm.getAsLong();
+    if (term != begunInTerm) {
+      firstBegun.clear();
+      begunInTerm = term;
+    }
+    boolean anyDirect = false;
+    for (Map.Entry<PartitionId, Share> each : shares(entry).entrySet()) {
+      PartitionId id = each.getKey();
+      Share share = each.getValue();
+      End end = ends.computeIfAbsent(id, _ -> new End());
+      look(end, id, term);
+      boolean fits = fits(end, share, entry.timeMillis());
+      end.direct = end.partition != null && share.isWhole() && share.bytes >= bytesMin;
+      if (end.direct) {
+        long firstSegment = firstBegun.computeIfAbsent(id, _ -> end.offset);
+        if (!fits || end.place == null || end.place.segment() < firstSegment) {
+          end.place = new AppendPlace(end.offset, 0);
+        }
+        anyDirect = true;
+      } else if (fits) {
+        share.headers.forEach(header -> advance(end, header));
+      } else {
+        end.partition = null;
+      }
+      end.lastEntry = number;
+    }
+    CompletableFuture<Submission> submission =
+        anyDirect
+            ? submitDirect(entry, Math.toIntExact(term))
+            : log.submit(entry.encode(), List.of());
+    return submission.whenComplete(
+        (result, _) -> {
+          // Of one without an answer nobody knows what becomes of it, until a later one has its.
+          if (result instanceof Submission.Committed(ByteBuffer reply)) {
+            noteMispredicted(entry.commands(), Reply.decode(reply.duplicate()).outcomes());
+            applied.accumulateAndGet(number, Math::max);
+          }
+        });
+  }
+
+  private void noteMispredicted(List<Command> commands, List<Outcome.Applied> outcomes) {
+    for (int i = 0; i < outcomes.size(); i++) {
+      if (commands.get(i) instanceof Append append
+          && !(outcomes.get(i) instanceof Outcome.Appended appended && !appended.duplicate())) {
+        mispredicted.add(append.partition());
+      }
+    }
+  }
+
+  /** Else all would be refused for as long as producers keep something under way. */
+  private void forgetMispredicted() {
+    for (PartitionId id = mispredicted.poll(); id != null; id = mispredicted.poll()) {
+      End end = ends.get(id);
+      if (end != null) {
+        end.partition = null;
+      }
+    }
+  }
+
+  private Map<PartitionId, Share> shares(Entry entry) {
+    Map<PartitionId, Share> shares = new HashMap<>();
+    for (Command command : entry.commands()) {
+      if (command instanceof OfPartition ofPartition && !keepsLastSegment(ofPartition)) {
+        Share share = shares.computeIfAbsent(ofPartition.partition(), _ -> new Share());
+        if (command instanceof Append(_, ByteBuffer batch, long expected)
+            && expected == Append.ANY_OFFSET) {
+          share.add(batch);
+        } else {
+          share.appendsOnly = false;
+        }
+      }
+    }
+    return shares;
+  }
+
+  /** Whether this is a trim below the end, which does not change where the next batch goes. */
+  private boolean keepsLastSegment(OfPartition command) {
+    if (!(command instanceof TrimBefore(PartitionId id, long startOffset))) {
+      return false;
+    }
+    Partition partition = partitions.apply(id);
+    return partition != null && startOffset < partition.log().endOffset();
+  }
+
+  /** Where nothing is under way, the partition says itself where it ends. */
+  private void look(End end, PartitionId id, long term) {
+    if (term < 0) {
+      end.partition = null;
+    } else if (end.lastEntry <= applied.get()) {
+      Partition partition = partitions.apply(id);
+      end.partition = partition;
+      end.place = partition == null ? null : partition.log().endPlace();
+      end.offset = partition == null ? 0 : partition.log().endOffset();
+    } else if (end.term != term) {
+      end.partition = null;
+    }
+    end.term = term;
+  }
+
+  private static boolean fits(End end, Share share, long timeMillis) {
+    return end.partition != null
+        && end.place != null
+        && share.isWhole()
+        && end.partition
+            .log()
+            .fits(end.place, share.bytes, end.offset + share.records() - 1, timeMillis);
+  }
+
+  private static void advance(End end, RecordBatch header) {
+    if (end.place != null) {
+      end.place = end.place.plus(header.sizeBytes());
+      end.offset += 1 + header.lastOffsetDelta();
+    }
+  }
+
+  private CompletableFuture<Submission> submitDirect(Entry entry, int term) {
+    List<ByteBuffer> data = new ArrayList<>();
+    List<Command> commands = new ArrayList<>(entry.commands().size());
+    for (Command command : entry.commands()) {
+      commands.add(command instanceof Append append ? direct(append, term, data) : command);
+    }
+    return log.submit(new Entry(entry.timeMillis(), commands).encode(), data);
+  }
+
+  /** The command that appends the batch from its place, where it is to be written by the data. */
+  private Command direct(Append append, int term, List<ByteBuffer> data) {
+    End end = ends.get(append.partition());
+    if (end == null || !end.direct || end.partition == null || end.place == null) {
+      return append;
+    }
+    ByteBuffer batch = append.batch();
+    if (end.place.position() + batch.remaining() > end.partition.log().settings().segmentBytes()) {
+      end.place = new AppendPlace(end.offset, 0); // An entry may hold more than a segment does.
+    }
+    ByteBuffer header =
+        RecordBatch.headerAt(batch, batch.position()).stampedHeader(end.offset, term);
+    data.add(header);
+    data.add(batch.duplicate().position(batch.position() + RecordBatch.HEADER_BYTES));
+    Command direct =
+        new DirectAppend(append.partition(), end.partition.topicName(), end.place, header.slice());
+    advance(end, RecordBatch.headerAt(header, 0));
+    return direct;
+  }
+}

@@ -1,0 +1,123 @@
+package dev.funes.replication.stall;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.ReplicaProgress;
+import dev.funes.raft.node.RaftNode;
+import dev.funes.raft.node.ReplicaProbe;
+import dev.funes.replication.checkpoint.CopyProgress;
+import dev.funes.replication.data.Upkeep;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the stalled replicas of this node, and the stalled followers of the raft groups that it
+ * leads, and has {@link StallRecovery} act on them. Runs on a thread of its own, which waits for
+ * nothing that a stalled replica may hold.
+ */
+public final class StallWatch implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(StallWatch.class);
+
+  /** Long enough for the next node to notice that this one has exited. */
+  private static final long BETWEEN_NODES_MILLIS = 15_000;
+
+  private final NodeId self;
+  private final RaftNode raft;
+  private final Supplier<Placement> placements;
+  private final Function<RaftGroupId, @Nullable CopyProgress> copies;
+  private final StallRecovery recovery;
+  private final ScheduledExecutorService thread;
+  private final Map<RaftGroupId, Watched> watched = new HashMap<>(); // its own thread only
+  private final Map<RaftGroupId, Stalls> found = new ConcurrentHashMap<>();
+
+  private record Watched(ReplicaStall own, FollowerStalls followers) {}
+
+  public StallWatch(
+      NodeId self,
+      RaftNode raft,
+      Supplier<Placement> placements,
+      Function<RaftGroupId, @Nullable CopyProgress> copies,
+      StallRecovery recovery) {
+    this.self = self;
+    this.raft = raft;
+    this.placements = placements;
+    this.copies = copies;
+    this.recovery = recovery;
+    this.thread =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("funes-stalls-" + self).factory());
+  }
+
+  public void start() {
+    var _ = Upkeep.every(thread, StallTimer.CHECK_MILLIS, this::check);
+  }
+
+  /** As of the last check. Any thread. */
+  public Stalls stalls(RaftGroupId id) {
+    return found.getOrDefault(id, Stalls.NONE);
+  }
+
+  private void check() {
+    Placement placement = placements.get();
+    for (RaftGroupId id : placement.raftGroups()) {
+      ReplicaProbe probe = ReplicaProbe.of(raft, id);
+      if (probe != null) {
+        check(id, probe, placement);
+      } else if (!placement.replicas(id).contains(self)) {
+        watched.remove(id);
+        found.remove(id);
+      }
+    }
+  }
+
+  private void check(RaftGroupId id, ReplicaProbe probe, Placement placement) {
+    Watched group =
+        watched.computeIfAbsent(
+            id, _ -> new Watched(new ReplicaStall(!id.isMetadata()), new FollowerStalls()));
+    ReplicaProgress progress = probe.progress();
+    long earlierNodes =
+        placement.nodes().stream().filter(node -> node.id().compareTo(self) < 0).count();
+    ReplicaStall.Remedy remedy =
+        group.own.check(progress, copies.apply(id), earlierNodes * BETWEEN_NODES_MILLIS);
+    for (NodeId follower : group.followers.check(progress)) {
+      recovery.restartSending(id, probe, follower);
+    }
+    Stalls now = new Stalls(group.own.reason(), group.followers.reasons());
+    logChange(id, stalls(id), now);
+    found.put(id, now);
+    if (now.own() != null) {
+      recovery.attempt(remedy, id, probe, now.own());
+    }
+  }
+
+  private static void logChange(RaftGroupId id, Stalls before, Stalls now) {
+    if (before.own() == null && now.own() != null) {
+      LOG.warn("raft group {}: the replica on this node is stalled: {}", id, now.own());
+    } else if (before.own() != null && now.own() == null) {
+      LOG.info("raft group {}: the replica on this node is no longer stalled", id);
+    }
+    now.followers()
+        .forEach(
+            (node, reason) -> {
+              if (!before.followers().containsKey(node)) {
+                LOG.warn("raft group {}: node {} is stalled: {}", id, node, reason);
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    recovery.close();
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.funes.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+
+class ByteStringsTest {
+  private static final int HEADER_BYTES = 61;
+
+  @Test
+  void largePiecesStayWhereTheyLie() {
+    byte[] request = new byte[1000];
+    ByteBuffer records = ByteBuffer.wrap(request, 100, 800);
+
+    List<ByteBuffer> pieces =
+        ByteStrings.pieces(ByteStrings.join(List.of(ByteBuffer.allocate(HEADER_BYTES), records)));
+
+    assertThat(pieces).hasSize(2);
+    assertThat(pieces.getLast().array()).isSameAs(request);
+    assertThat(pieces.getLast().arrayOffset()).isEqualTo(100);
+    assertThat(pieces.getLast().remaining()).isEqualTo(800);
+  }
+
+  @Test
+  void noneIsDividedAndAllKeepTheirOrder() {
+    Random random = new Random(1);
+    List<ByteBuffer> given = new ArrayList<>();
+    List<Integer> ends = new ArrayList<>();
+    byte[] all = new byte[100_000];
+    random.nextBytes(all);
+    for (int end = 0; end < all.length; end += given.getLast().remaining()) {
+      int bytes = Math.min(all.length - end, random.nextInt(1, 200));
+      ByteBuffer piece = ByteBuffer.wrap(all, end, bytes);
+      given.add(random.nextBoolean() ? piece : piece.asReadOnlyBuffer());
+      ends.add(end + bytes);
+    }
+
+    ByteString joined = ByteStrings.join(given);
+
+    ByteBuffer found = ByteBuffer.allocate(all.length);
+    for (ByteBuffer piece : ByteStrings.pieces(joined)) {
+      assertThat(ends).contains(found.put(piece).position());
+    }
+    assertThat(found.array()).isEqualTo(all);
+    assertThat(joined.toByteArray()).isEqualTo(all);
+  }
+}

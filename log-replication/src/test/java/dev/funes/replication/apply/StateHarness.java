@@ -1,0 +1,144 @@
+package dev.funes.replication.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.PartitionLog.Fetch.Batches;
+import dev.funes.raft.TermIndexed;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.checkpoint.CatchUp;
+import dev.funes.replication.command.Entry;
+import dev.funes.replication.command.Reply;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.disk.Partitions;
+import dev.funes.replication.propose.SmallProducers;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One replica's state of a data raft group, with a clock and a checkpoint thread that do as they
+ * are told. The Raft log is the list of entries: index i holds entry i.
+ */
+public final class StateHarness {
+
+  private final Path directory;
+  private final long checkpointBytes;
+  public final Deque<Runnable> background = new ArrayDeque<>();
+  public final List<String> fatal = new ArrayList<>();
+  public final AtomicLong nowMillis = new AtomicLong(5_000_000);
+  public DataGroupState state;
+
+  public StateHarness(Path directory, long checkpointBytes) throws IOException {
+    this.directory = directory;
+    this.checkpointBytes = checkpointBytes;
+    this.state = open();
+  }
+
+  private DataGroupState open() throws IOException {
+    InstantSource clock = () -> java.time.Instant.ofEpochMilli(nowMillis.get());
+    return DataGroupState.restore(
+        new RaftGroupId(1),
+        directory,
+        new DataGroupState.Context(
+            ReplicaLimits.DEFAULTS.withCheckpoints(checkpointBytes, Long.MAX_VALUE / 2),
+            clock,
+            background::add,
+            (message, _) -> fatal.add(message),
+            2,
+            () -> false,
+            new CatchUp(
+                1L << 30,
+                (message, _) -> fatal.add(message),
+                () -> new DiskReserve.State(Long.MAX_VALUE, 0, false)),
+            new SmallProducers(System::nanoTime)),
+        _ -> {});
+  }
+
+  public Reply apply(int index, Entry entry) throws IOException {
+    ByteBuffer reply = state.apply(3, index, entry.encode().asReadOnlyBuffer());
+    return Reply.decode(reply);
+  }
+
+  /** Checkpoints that are on their way come to nothing, and what was not forced may be there. */
+  public void crash() throws IOException {
+    background.clear();
+    state.abandon();
+    state = open();
+  }
+
+  /** Closes the state without a checkpoint. */
+  public void abandon() {
+    state.abandon();
+  }
+
+  public void closeAndReopen() throws IOException {
+    state.close();
+    background.clear();
+    state = open();
+  }
+
+  public void finishCheckpoints() {
+    while (!background.isEmpty()) {
+      background.removeFirst().run();
+    }
+  }
+
+  /** Index of the first entry that Raft would apply after a restart. */
+  public int resumesAt() {
+    TermIndexed latest = state.latestCheckpoint();
+    return (int) latest.index() + 1;
+  }
+
+  /** Everything that has to be the same on every replica. */
+  public Map<String, String> fingerprint() {
+    Map<String, String> prints = new TreeMap<>();
+    Collection<Partitions.Partition> all = state.partitions().all();
+    for (Partitions.Partition each : all) {
+      PartitionLog log = each.log();
+      prints.put(
+          each.topicName() + " " + each.id(),
+          log.logStartOffset() + " to " + log.endOffset() + " " + log.digest());
+    }
+    prints.put("keyed", state.keyed().digest().hex());
+    return prints;
+  }
+
+  public PartitionLog log(PartitionId id) {
+    PartitionLog log = state.partitions().log(id);
+    if (log == null) {
+      throw new AssertionError("no partition " + id);
+    }
+    return log;
+  }
+
+  /** The values of all records that may be read. */
+  public static List<String> values(PartitionLog log) {
+    List<String> values = new ArrayList<>();
+    long offset = log.logStartOffset();
+    while (log.fetch(offset, 1 << 20) instanceof Batches found) {
+      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
+        for (var each : batch.records(1 << 20)) {
+          if (each.offset() >= offset) {
+            values.add(new String(Objects.requireNonNull(each.value()), UTF_8));
+          }
+        }
+      }
+      offset = found.nextOffset();
+    }
+    return values;
+  }
+}

@@ -1,0 +1,73 @@
+package dev.funes.replication.checkpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.TermIndexed;
+import dev.funes.replication.disk.DiskReserve;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** One copy after the other, and what ends one. */
+class CheckpointCopiesTest {
+
+  private static final NodeId LEADER = new NodeId(1);
+  private static final TermIndexed FIRST = new TermIndexed(1, 53);
+  private static final TermIndexed SECOND = new TermIndexed(1, 59);
+
+  private final CheckpointCopies copies = copies();
+
+  private static CheckpointCopies copies() {
+    DiskReserve.State roomy = new DiskReserve.State(Long.MAX_VALUE, 1_000, false);
+    CatchUp catchUp = new CatchUp(1 << 30, (_, _) -> {}, () -> roomy);
+    catchUp.readFrom(new LocalCheckpoints(_ -> null));
+    return new CheckpointCopies(new RaftGroupId(1), catchUp);
+  }
+
+  @AfterEach
+  void close() {
+    copies.close();
+  }
+
+  private @Nullable TermIndexed copy(TermIndexed made) throws Exception {
+    return copies.start(LEADER, (_, _) -> made).get(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void theNextOneWaitsUntilTheRaftGroupHasGoneOverToTheLast() throws Exception {
+    assertThat(copy(FIRST)).isEqualTo(FIRST);
+
+    CompletableFuture<@Nullable TermIndexed> second = copies.start(LEADER, (_, _) -> SECOND);
+    assertThatThrownBy(() -> second.get(300, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+    copies.goneOver();
+
+    assertThat(second.get(20, TimeUnit.SECONDS)).isEqualTo(SECOND);
+  }
+
+  @Test
+  void oneThatWaitsIsGivenUpWhenItsLeaderIsNoneAnyMore() throws Exception {
+    copy(FIRST);
+    CompletableFuture<@Nullable TermIndexed> second = copies.start(LEADER, (_, _) -> SECOND);
+
+    copies.leaderIs(new NodeId(2));
+
+    assertThatThrownBy(() -> second.get(20, TimeUnit.SECONDS))
+        .hasCauseInstanceOf(IOException.class)
+        .hasMessageContaining("does not lead any more");
+  }
+
+  @Test
+  void nothingIsWaitedForWhenTheLeaderHadNothingThatHelps() throws Exception {
+    assertThat(copies.start(LEADER, (_, _) -> null).get(20, TimeUnit.SECONDS)).isNull();
+
+    assertThat(copy(SECOND)).isEqualTo(SECOND);
+  }
+}

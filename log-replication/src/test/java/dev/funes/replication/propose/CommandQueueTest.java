@@ -1,0 +1,135 @@
+package dev.funes.replication.propose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.record.Compression;
+import dev.funes.record.RecordBatchBuilder;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.propose.CommandQueue.Pending;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class CommandQueueTest {
+
+  private static final PartitionId PARTITION = new PartitionId(1, 0);
+  private static final PartitionId OTHER = new PartitionId(1, 1);
+  private static final int LARGE = 60_000;
+  private static final int BULK = CommandQueue.BULK_BYTES_MIN;
+
+  private final CommandQueue queue = new CommandQueue();
+
+  @Test
+  void theAppendsOfOneProducerToOnePartitionKeepTheirOrder() {
+    List<Pending> sent = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      sent.add(add(PARTITION, 7, i % 3 == 0 ? LARGE : 100));
+    }
+
+    List<Pending> taken = new ArrayList<>();
+    while (!queue.isEmpty()) {
+      taken.addAll(queue.takeSmall(1_000));
+      taken.addAll(queue.take(LARGE + 1_000));
+    }
+
+    assertThat(taken).containsExactlyElementsOf(sent);
+    assertThat(queue.bytes()).isZero();
+  }
+
+  @Test
+  void producersAndPartitionsTakeTurns() {
+    Pending one = add(PARTITION, 1, LARGE);
+    Pending two = add(PARTITION, 1, LARGE);
+    Pending three = add(PARTITION, 1, LARGE);
+    Pending otherProducer = add(PARTITION, 2, LARGE);
+    Pending otherPartition = add(OTHER, 1, LARGE);
+
+    assertThat(queue.take(3 * LARGE)).containsExactly(one, otherProducer, otherPartition);
+    assertThat(queue.take(3 * LARGE)).containsExactly(two, three);
+  }
+
+  @Test
+  void amongThoseWhoSendInBulkATurnFillsAnEntry() {
+    Pending one = add(PARTITION, 1, BULK);
+    Pending other = add(OTHER, 1, BULK);
+    Pending two = add(PARTITION, 1, BULK);
+    Pending three = add(PARTITION, 1, BULK);
+
+    assertThat(queue.take(2 * BULK)).containsExactly(one, two);
+    assertThat(queue.take(2 * BULK)).containsExactly(other, three);
+    assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  void whoSendsLessDoesNotWaitForSuchATurn() {
+    Pending one = add(PARTITION, 1, BULK);
+    Pending two = add(PARTITION, 1, BULK);
+    add(PARTITION, 1, BULK);
+
+    Pending less = add(OTHER, 2, LARGE);
+    assertThat(queue.take(2 * BULK)).containsExactly(one, less);
+    Pending small = add(OTHER, 2, 100);
+    assertThat(queue.take(2 * BULK)).containsExactly(two, small);
+  }
+
+  @Test
+  void smallAppendsGoAheadOfAllLargeOnesButOne() {
+    Pending one = add(PARTITION, 1, LARGE);
+    Pending two = add(PARTITION, 2, LARGE);
+    Pending small = add(PARTITION, 3, 100);
+    Pending smallToo = add(PARTITION, 4, 100);
+
+    assertThat(queue.take(2 * LARGE)).containsExactly(one, small, smallToo);
+    assertThat(queue.take(2 * LARGE)).containsExactly(two);
+  }
+
+  @Test
+  void smallOnesCanBeTakenAlone() {
+    Pending large = add(PARTITION, 1, LARGE);
+    assertThat(queue.hasSmall()).isFalse();
+    assertThat(queue.takeSmall(LARGE)).isEmpty();
+    Pending small = add(PARTITION, 2, 100);
+
+    assertThat(queue.hasSmall()).isTrue();
+    assertThat(queue.takeSmall(LARGE)).containsExactly(small);
+    assertThat(queue.take(LARGE)).containsExactly(large);
+  }
+
+  @Test
+  void whatIsNoAppendGoesFirst() {
+    Pending append = add(PARTITION, 1, 100);
+    Pending trim = add(new TrimBefore(PARTITION, 3), 100);
+    Pending trimToo = add(new TrimBefore(OTHER, 3), 100);
+
+    assertThat(queue.take(150)).containsExactly(trim);
+    assertThat(queue.takeSmall(1_000)).containsExactly(trimToo, append);
+  }
+
+  @Test
+  void whatIsLargerThanTheRoomGoesAlone() {
+    Pending large = add(PARTITION, 1, LARGE);
+    Pending small = add(OTHER, 1, 100);
+
+    assertThat(queue.take(1_000)).containsExactly(large);
+    assertThat(queue.take(1_000)).containsExactly(small);
+    assertThat(queue.take(1_000)).isEmpty();
+  }
+
+  private Pending add(PartitionId partition, long producerId, int sizeBytes) {
+    RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1_000);
+    assertThat(builder.append(0, null, new byte[1], List.of())).isTrue();
+    builder.producer(producerId, (short) 0, 0);
+    return add(new Append(partition, builder.build()), sizeBytes);
+  }
+
+  /** The queue believes what it is told of the size. */
+  private Pending add(Command command, int sizeBytes) {
+    Pending pending = new Pending(command, sizeBytes, new CompletableFuture<>());
+    queue.add(pending);
+    return pending;
+  }
+}

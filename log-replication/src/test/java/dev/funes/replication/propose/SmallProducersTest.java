@@ -1,0 +1,113 @@
+package dev.funes.replication.propose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Entry;
+import dev.funes.replication.propose.Restraint.Others;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SmallProducersTest {
+
+  private static final RaftGroupId GROUP = new RaftGroupId(1);
+  private static final int LARGE = 64 << 10;
+
+  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may pass that
+  private final SmallProducers producers = new SmallProducers(() -> nanos);
+
+  private void append(long producerId, int bytes) {
+    ByteBuffer batch = ByteBuffer.allocate(bytes);
+    if (bytes >= RecordBatch.HEADER_BYTES) {
+      batch.putLong(43, producerId);
+    }
+    Command append = new Command.Append(new PartitionId(1, 0), batch, Command.Append.ANY_OFFSET);
+    producers.applied(GROUP, new Entry(0, List.of(append)));
+  }
+
+  private void appendMuch(long producerId) {
+    for (int batch = 0; batch < 32; batch++) {
+      append(producerId, LARGE);
+    }
+  }
+
+  private void pass(long millis) {
+    nanos += TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  @Test
+  void oneIsActiveForASecond() {
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+
+    append(7, 100);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    pass(900);
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+    pass(200);
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+  }
+
+  @Test
+  void whoAppendsThroughAnotherRaftGroupIsBeside() {
+    append(7, 100);
+
+    assertThat(producers.seenFrom(new RaftGroupId(2))).isEqualTo(Others.BESIDE);
+    pass(1_100);
+    assertThat(producers.seenFrom(new RaftGroupId(2))).isEqualTo(Others.NOWHERE);
+  }
+
+  @Test
+  void whoAppendsMuchIsNoneWhenOneBatchIsSmall() {
+    appendMuch(7);
+
+    append(7, 100);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+    append(8, 100);
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+  }
+
+  @Test
+  void whoAppendedMuchASecondAgoMayBeOne() {
+    appendMuch(7);
+    pass(1_000);
+
+    append(7, 100);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+  }
+
+  /** Its records gathered meanwhile. */
+  @Test
+  void whoWasMadeToWaitAppendsALargeBatchAndIsStillOne() {
+    append(7, LARGE);
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+
+    append(7, 100);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+  }
+
+  @Test
+  void largeBatchesWithoutAProducerIdDoNotHideTheFirstProducers() {
+    appendMuch(-1);
+
+    append(0, 100);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.HERE);
+  }
+
+  /** The applier refuses it; nothing else may happen to the node. */
+  @Test
+  void whatIsNoBatchIsPassedOver() {
+    append(7, 10);
+
+    assertThat(producers.seenFrom(GROUP)).isEqualTo(Others.NOWHERE);
+  }
+}
