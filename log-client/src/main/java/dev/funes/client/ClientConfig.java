@@ -16,8 +16,7 @@ import java.util.List;
  * @param linger how long a batch waits for more records at most; 5 ms, and 0 sends at once
  * @param lingerAdapts whether a batch waits only while others of the producer are under way, so
  *     that a lone record is sent at once; and for 20 ms at most while another one of its partition
- *     is. After several records it waits until a millisecond has passed since they left. True,
- *     unless a linger was given
+ *     is. True, unless a linger was given
  * @param batchBytes when a batch is full, 1 KiB to 4 MiB; 64 KiB. One that has to wait for others
  *     of its partition, or while half of the buffer is under way, grows on, to 16 times as much but
  *     not above 1 MiB; the latter only with a linger of up to 20 ms

@@ -55,7 +55,7 @@ final class ProduceStream {
   private long inFlightBytes;
   private long lastCorrelationId;
   private ProduceRequest.@Nullable Builder last; // not handed to the network yet
-  private final Departures departures = new Departures();
+  private boolean departing;
 
   private ProduceStream(ServerAddress address, Channel channel, Events events) {
     this.address = address;
@@ -106,17 +106,12 @@ final class ProduceStream {
    * that gather for this node go with it, and are replicated together.
    */
   boolean isDeparting() {
-    return departures.isOpen();
-  }
-
-  /** How long small batches wait although all is answered: see {@link Departures}. */
-  long pauseNanos(long nowNanos) {
-    return isWaiting() ? 0 : departures.pauseNanos(nowNanos);
+    return departing;
   }
 
   /** Takes a batch; it goes with the next one, or with {@link #flush}. */
   void send(PartitionSender partition, ProducerBatch batch, long nowNanos) {
-    departures.add(batch.recordCount(), requests.isEmpty(), nowNanos);
+    departing |= requests.isEmpty();
     long correlationId = ++lastCorrelationId;
     int sizeBytes = batch.sizeBytes();
     requests.put(correlationId, new Request(partition, batch, sizeBytes, nowNanos));
@@ -134,7 +129,7 @@ final class ProduceStream {
 
   /** Nothing more follows for the moment. */
   void flush() {
-    departures.close();
+    departing = false;
     if (last != null) {
       call.onNext(last.build());
       last = null;

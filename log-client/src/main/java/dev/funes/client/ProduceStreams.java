@@ -61,20 +61,10 @@ final class ProduceStreams {
         wanted, address -> ProduceStream.open(address, channels.apply(address), events));
   }
 
-  private @Nullable ProduceStream toLeader(PartitionSender partition) {
-    ServerAddress leader = routes.leader(partition.partition());
-    return leader == null ? null : streams.get(leader);
-  }
-
-  /** See {@link ProduceStream#pauseNanos}. */
-  long pauseNanos(PartitionSender partition, long nowNanos) {
-    ProduceStream stream = toLeader(partition);
-    return stream == null ? 0 : stream.pauseNanos(nowNanos);
-  }
-
   /** What the next batch of a partition waits for. */
   UnderWay underWay(PartitionSender partition) {
-    ProduceStream stream = toLeader(partition);
+    ServerAddress leader = routes.leader(partition.partition());
+    ProduceStream stream = leader == null ? null : streams.get(leader);
     if (!partition.isEmpty()) {
       return UnderWay.SAME_NODE;
     }

@@ -261,10 +261,7 @@ final class Sender implements ProduceStream.Events {
   }
 
   private long readyInNanos(PartitionSender partition, long now) {
-    long pause = streams.pauseNanos(partition, now);
-    return pause > 0
-        ? Math.min(pause, buffer.readyInNanos(partition.lane, UnderWay.SAME_NODE, now))
-        : buffer.readyInNanos(partition.lane, streams.underWay(partition), now);
+    return buffer.readyInNanos(partition.lane, streams.underWay(partition), now);
   }
 
   private @Nullable ProducerBatch take(PartitionSender partition, long now) {
