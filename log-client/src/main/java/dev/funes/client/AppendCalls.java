@@ -148,7 +148,7 @@ final class AppendCalls {
           routes.learn(partition, null);
           connections.passOver(asked); // It may be cut off from the node that leads.
         }
-        case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.forget(partition.topic());
+        case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.topic());
         default -> {}
       }
     }

@@ -25,8 +25,8 @@ final class AtomicAppends {
 
   private final ClientConfig config;
   private final AppendCalls calls;
-  private final Semaphore room; // in units of PERMIT_BYTES
-  private final int roomPermits;
+  private final Semaphore capacity; // in units of PERMIT_BYTES
+  private final int capacityPermits;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("funes-append-", 0).factory());
   private final Set<AtomicAppend> open = ConcurrentHashMap.newKeySet();
@@ -43,17 +43,17 @@ final class AtomicAppends {
   AtomicAppends(ClientConfig config, AppendCalls calls) {
     this.config = config;
     this.calls = calls;
-    this.roomPermits =
+    this.capacityPermits =
         (int)
             Math.min(
                 Integer.MAX_VALUE,
                 Math.max(config.bufferBytes(), AtomicAppend.BATCH_BYTES_MAX) / PERMIT_BYTES);
-    this.room = new Semaphore(roomPermits, true);
+    this.capacity = new Semaphore(capacityPermits, true);
   }
 
   /** Blocks while there is no room for more; throws FunesException when that takes too long. */
   CompletableFuture<RecordPosition> add(AtomicAppend append) {
-    takeRoom(permits(append));
+    acquireCapacity(permits(append));
     CompletableFuture<RecordPosition> future = append.future();
     open.add(append);
     synchronized (lanes) {
@@ -72,18 +72,18 @@ final class AtomicAppends {
   }
 
   private int permits(AtomicAppend append) {
-    return Math.min(roomPermits, append.sizeBytes() / PERMIT_BYTES + 1);
+    return Math.min(capacityPermits, append.sizeBytes() / PERMIT_BYTES + 1);
   }
 
   private void settle(AtomicAppend append, Runnable outcome) {
-    room.release(permits(append)); // First: what depends on the outcome may want to append.
+    capacity.release(permits(append)); // First: what depends on the outcome may want to append.
     outcome.run();
     open.remove(append);
   }
 
-  private void takeRoom(int permits) {
+  private void acquireCapacity(int permits) {
     try {
-      if (room.tryAcquire(permits, config.maxBlock().toMillis(), TimeUnit.MILLISECONDS)) {
+      if (capacity.tryAcquire(permits, config.maxBlock().toMillis(), TimeUnit.MILLISECONDS)) {
         return;
       }
     } catch (InterruptedException e) {
@@ -130,7 +130,7 @@ final class AtomicAppends {
   }
 
   /** What some append that has to be sent again has met; null when there is none. */
-  @Nullable Failure trouble() {
+  @Nullable Failure lastFailure() {
     for (AtomicAppend append : open) {
       Failure failure = append.lastFailure;
       if (failure != null) {

@@ -32,7 +32,7 @@ final class Connections implements AutoCloseable {
   private static final int FLOW_CONTROL_BYTES = 4 << 20;
   // Finds a node that has vanished without a word although nothing is being sent.
   private static final int KEEP_ALIVE_SECONDS = 20;
-  private static final int KEEP_ALIVE_ANSWER_SECONDS = 10;
+  private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 10;
   private static final long PAUSE_MILLIS_MIN = 100;
   // A try costs little, and a node that is back should be found at once.
   private static final long PAUSE_MILLIS_MAX = 500;
@@ -42,7 +42,7 @@ final class Connections implements AutoCloseable {
 
   private static final class Node {
     int failures;
-    boolean refuses;
+    boolean connectionRefused;
     // Read against the clock only while failures > 0.
     long pausedUntilNanos;
   }
@@ -145,7 +145,7 @@ final class Connections implements AutoCloseable {
     Node node = nodes.get(address);
     if (node != null) {
       node.failures = 0;
-      node.refuses = false;
+      node.connectionRefused = false;
     }
   }
 
@@ -165,11 +165,11 @@ final class Connections implements AutoCloseable {
   }
 
   /**
-   * @param refuses nobody listens there
+   * @param connectionRefused true if nothing listens at the address
    */
-  synchronized void failed(ServerAddress address, boolean refuses) {
+  synchronized void failed(ServerAddress address, boolean connectionRefused) {
     Node node = nodes.computeIfAbsent(address, added -> new Node());
-    node.refuses = refuses;
+    node.connectionRefused = connectionRefused;
     node.failures++;
     node.pausedUntilNanos =
         nanoClock.getAsLong()
@@ -189,8 +189,8 @@ final class Connections implements AutoCloseable {
   }
 
   /** True when nobody listens at any address. One that does not answer in time may be busy. */
-  synchronized boolean isRefusedEverywhere() {
-    return nodes.values().stream().allMatch(node -> node.refuses);
+  synchronized boolean isConnectionRefusedEverywhere() {
+    return nodes.values().stream().allMatch(node -> node.connectionRefused);
   }
 
   synchronized int nodeCount() {
@@ -212,7 +212,7 @@ final class Connections implements AutoCloseable {
         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .flowControlWindow(FLOW_CONTROL_BYTES)
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-        .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
+        .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
         .build();
   }

@@ -18,10 +18,10 @@ final class CoordinatorRoute {
   private @Nullable ServerAddress coordinator;
   private @Nullable NodeAddress named; // the coordinator according to the last redirect
   private @Nullable NodeAddress unreachable;
-  private @Nullable Failure lastTrouble;
-  private int troubles; // in a row
+  private @Nullable Failure lastFailure;
+  private int failures; // in a row
   private int redirects;
-  private long troubledSinceNanos;
+  private long failingSinceNanos;
 
   CoordinatorRoute(Connections connections, Duration giveUp) {
     this.connections = connections;
@@ -47,22 +47,22 @@ final class CoordinatorRoute {
     connections.succeeded(address);
     coordinator = address;
     named = null;
-    troubles = 0;
+    failures = 0;
     redirects = 0;
-    lastTrouble = null;
+    lastFailure = null;
   }
 
   /** Nobody has looked for it for a while: the time that it was not found begins anew. */
-  void lookAgain() {
-    lastTrouble = null;
+  void restartTimeout() {
+    lastFailure = null;
   }
 
   /** Returns how long to wait before the next node is asked, in milliseconds. */
   long failed(ServerAddress address, Failure failure) {
-    if (lastTrouble == null) {
-      troubledSinceNanos = System.nanoTime();
+    if (lastFailure == null) {
+      failingSinceNanos = System.nanoTime();
     }
-    lastTrouble = failure;
+    lastFailure = failure;
     if (!failure.fromNode()) {
       coordinator = null;
       connections.failed(address);
@@ -80,24 +80,24 @@ final class CoordinatorRoute {
         return 0;
       }
     }
-    troubles++;
+    failures++;
     return Math.max(
-        failure.retryAfterMillis(), Backoff.millis(troubles, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
+        failure.retryAfterMillis(), Backoff.millis(failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
   }
 
   /**
    * @throws FunesException when it has not been found for too long
    */
   void check(String group) {
-    if (lastTrouble != null && System.nanoTime() - troubledSinceNanos > giveUp.toNanos()) {
-      troubledSinceNanos = System.nanoTime(); // Who asks again waits again.
+    if (lastFailure != null && System.nanoTime() - failingSinceNanos > giveUp.toNanos()) {
+      failingSinceNanos = System.nanoTime(); // Who asks again waits again.
       throw notFound(group, giveUp);
     }
   }
 
   /** The error for a coordinator that was not found within this time, with the last cause. */
   FunesException notFound(String group, Duration waited) {
-    Failure cause = lastTrouble == null ? Failure.lost("no response") : lastTrouble;
+    Failure cause = lastFailure == null ? Failure.lost("no response") : lastFailure;
     return new FunesException(
         cause.code(),
         "no coordinator of consumer group %s could be reached within %d ms: %s"

@@ -29,11 +29,11 @@ final class CopyLane {
   private final CopyTopics topics;
   // What of each partition of the source is in the target, or not for this partition of it.
   private final SortedMap<TopicPartition, Long> done = new TreeMap<>();
-  private List<ConsumedRecord> gathered = new ArrayList<>();
-  private long gatheredBytes;
+  private List<ConsumedRecord> buffered = new ArrayList<>();
+  private long bufferedBytes;
   private List<ConsumedRecord> sent = List.of();
   private SortedMap<TopicPartition, Long> sentPosition = new TreeMap<>();
-  private @Nullable CompletableFuture<RecordPosition> underWay;
+  private @Nullable CompletableFuture<RecordPosition> inFlight;
   private @Nullable RuntimeException broken;
   private long end;
   private long copied;
@@ -47,7 +47,7 @@ final class CopyLane {
     this.tail = tail;
     this.topics = topics;
     this.end = tail.offset(target, new LogPosition.Start());
-    lookFor();
+    readProgress();
   }
 
   /** Where the copy has to begin in a partition of the source; null: it left nothing here. */
@@ -68,10 +68,10 @@ final class CopyLane {
       skipped++;
       return;
     }
-    gathered.add(record);
-    gatheredBytes +=
+    buffered.add(record);
+    bufferedBytes +=
         RecordSize.bytes(record.record().key(), record.record().value(), record.record().headers());
-    if (gathered.size() >= BATCH_RECORDS_MAX || gatheredBytes >= BATCH_BYTES_MAX) {
+    if (buffered.size() >= BATCH_RECORDS_MAX || bufferedBytes >= BATCH_BYTES_MAX) {
       send(position);
     }
   }
@@ -79,12 +79,12 @@ final class CopyLane {
   /** Sends what was gathered; does not wait for it. */
   void send(SortedMap<TopicPartition, Long> position) {
     settle();
-    if (!gathered.isEmpty()) {
-      sent = gathered;
+    if (!buffered.isEmpty()) {
+      sent = buffered;
       sentPosition = new TreeMap<>(done);
       position.forEach((source, offset) -> sentPosition.merge(source, offset, Math::max));
-      gathered = new ArrayList<>();
-      gatheredBytes = 0;
+      buffered = new ArrayList<>();
+      bufferedBytes = 0;
       append();
     }
   }
@@ -95,31 +95,31 @@ final class CopyLane {
       throw broken; // What failed is not there, and what came after it would hide the gap.
     }
     try {
-      awaitUnderWay();
+      awaitInFlight();
     } catch (RuntimeException e) {
       broken = e;
       throw e;
     }
   }
 
-  private void awaitUnderWay() {
+  private void awaitInFlight() {
     int tries = 0;
-    while (underWay != null) {
+    while (inFlight != null) {
       try {
-        RecordPosition written = underWay.join();
+        RecordPosition written = inFlight.join();
         end = written.offset() + sent.size();
         copied += sent.size();
         sentPosition.forEach((source, offset) -> done.merge(source, offset, Math::max));
-        underWay = null;
+        inFlight = null;
       } catch (CompletionException e) {
-        underWay = null;
+        inFlight = null;
         if (!(e.getCause() instanceof FunesException failure) || !mayBeThere(failure.code())) {
           throw e.getCause() instanceof FunesException failure ? failure : e;
         }
         if (++tries > 1) {
           LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS_MAX));
         }
-        lookFor();
+        readProgress();
         topics.checkTarget();
         appendRest();
       }
@@ -149,10 +149,10 @@ final class CopyLane {
       records.add(
           CopyMark.copy(sent.get(i), target, id, isLast ? sentPosition : null, topics.sourceIds()));
     }
-    underWay = producer.appendAt(target, end, records);
+    inFlight = producer.appendAt(target, end, records);
   }
 
-  private void lookFor() {
+  private void readProgress() {
     long newEnd = tail.offset(target, new LogPosition.End());
     SortedMap<TopicPartition, Long> mark = tail.last(target, end, newEnd);
     if (mark != null) {

@@ -25,12 +25,12 @@ final class FetchDecoder {
    * Records, and why there are not more of them.
    *
    * @param rest what was not decoded yet, because a few bytes can be as many megabytes
-   * @param damage what is wrong with the batch at the position, which may be asked for again
+   * @param corruption what is wrong with the batch at the position, which may be fetched again
    */
   record Decoded(
       List<ConsumedRecord> records,
       @Nullable FetchResponse rest,
-      @Nullable InvalidBatchException damage) {}
+      @Nullable InvalidBatchException corruption) {}
 
   static Decoded batches(ReadPosition position, FetchResponse response) {
     List<ConsumedRecord> records = new ArrayList<>();

@@ -22,7 +22,7 @@ final class Fetcher implements FetchStream.Events {
   private static final long STEADY_NANOS = TimeUnit.SECONDS.toNanos(1);
   // A node may hear of a new topic a moment after its creation was acknowledged.
   private static final long UNKNOWN_TOPIC_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
-  private static final long RESOLVE_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long RESOLVE_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   // Each time partitions come there is one more for each node, until somebody tidies up.
   private static final int STREAMS_MAX = 16;
 
@@ -45,7 +45,7 @@ final class Fetcher implements FetchStream.Events {
   private final Admin admin;
   private final LinkedBlockingDeque<Event> events = new LinkedBlockingDeque<>();
   private final FetchStreams streams = new FetchStreams();
-  private final ReadTroubles troubles;
+  private final FetchBackoff backoff;
   private final ReadRoutes routes;
   // Some partition may have no stream; to look costs time for each one.
   private boolean mayMissStreams = true;
@@ -56,7 +56,7 @@ final class Fetcher implements FetchStream.Events {
     this.connections = connections;
     this.positions = positions;
     this.admin = admin;
-    this.troubles = new ReadTroubles(config);
+    this.backoff = new FetchBackoff(config);
     TopicLookup lookup = TopicLookup.over(connections, config);
     this.routes = new ReadRoutes(new TopicRoutes(lookup, config.requestTimeout()), connections);
   }
@@ -86,8 +86,8 @@ final class Fetcher implements FetchStream.Events {
   }
 
   /** A topic that is not there is no failure: somebody else will take its partitions away. */
-  void waitForTopics(boolean patiently) {
-    waitsForTopics = patiently;
+  void waitForTopics(boolean enabled) {
+    waitsForTopics = enabled;
   }
 
   /** Ends the wait of the consumer's thread. From any thread. */
@@ -98,18 +98,18 @@ final class Fetcher implements FetchStream.Events {
   /** The next records; none when something else than records has come, or nothing in time. */
   List<ConsumedRecord> next(long waitNanosMax) {
     long now = System.nanoTime();
-    if (streams.count() > 0 && !positions.isBounded() && routes.isLookDue(now)) {
+    if (streams.count() > 0 && !positions.isBounded() && routes.isRefreshDue(now)) {
       List<TopicPartition> read = positions.unread();
       read = read.stream().filter(streams::hasReader).toList();
       // An idle stream delivers nothing that would end an earlier failure of its partitions.
-      troubles.over(streams.readSince(now - STEADY_NANOS));
-      streams.cancelUnlike(routes.lookAgain(read, now));
+      backoff.reset(streams.readSince(now - STEADY_NANOS));
+      streams.cancelUnlike(routes.refresh(read, now));
       mayMissStreams = true;
     }
     long wait = waitNanosMax;
     if (mayMissStreams) {
       if (!resolve()) {
-        wait = Math.min(wait, RESOLVE_AGAIN_NANOS);
+        wait = Math.min(wait, RESOLVE_RETRY_NANOS);
       } else if (positions.isAtEnd()) {
         return List.of();
       } else {
@@ -155,7 +155,7 @@ final class Fetcher implements FetchStream.Events {
     long wait = Long.MAX_VALUE;
     for (TopicPartition partition : positions.unread()) {
       if (!streams.hasReader(partition)) {
-        long pause = troubles.pauseNanos(partition, now);
+        long pause = backoff.pauseNanos(partition, now);
         if (pause <= 0) {
           ready.add(partition);
         } else {
@@ -178,7 +178,7 @@ final class Fetcher implements FetchStream.Events {
     }
     List<TopicPartition> unidentified =
         all.stream().filter(each -> positions.of(each).topicId() == 0).toList();
-    routes.forget(unidentified); // A cached id may be that of a deleted topic.
+    routes.invalidate(unidentified); // A cached id may be that of a deleted topic.
     Map<ServerAddress, List<TopicPartition>> nodes = routes.of(all, now);
     unidentified.forEach(each -> positions.of(each).identify(routes.topicId(each)));
     long ahead =
@@ -211,7 +211,7 @@ final class Fetcher implements FetchStream.Events {
         mayMissStreams = true;
         if (!unread.isEmpty()) {
           Failure failure = Failure.lost(from.address + " has ended the stream");
-          troubles.failed(unread, from.address, failure, System.nanoTime());
+          backoff.failed(unread, from.address, failure, System.nanoTime());
         }
         yield List.of();
       }
@@ -254,18 +254,18 @@ final class Fetcher implements FetchStream.Events {
         return decode(from, position, response);
       }
       case RECORDS -> {
-        troubles.over(partition);
+        backoff.reset(partition);
         return FetchDecoder.filtered(position, response);
       }
       case PROGRESS -> {
-        troubles.over(partition);
+        backoff.reset(partition);
         position.readUpTo(response.getNextOffset(), -1);
       }
       case OUT_OF_RANGE -> outOfRange(from, position, response);
       case TOPIC_RECREATED -> topicRecreated(from, position);
       case ERROR -> partitionFailed(from, partition, Failure.of(response.getError()));
       // Bounded reading only; whether it is the end that we want shows when the stream completes.
-      case END_REACHED -> troubles.over(partition);
+      case END_REACHED -> backoff.reset(partition);
       // A newer node's outcome is not understood.
       case OUTCOME_NOT_SET -> throw unexpected(partition);
     }
@@ -282,13 +282,13 @@ final class Fetcher implements FetchStream.Events {
     long before = position.offset();
     FetchDecoder.Decoded decoded = FetchDecoder.batches(position, response);
     if (position.offset() > before) {
-      troubles.over(position.partition);
+      backoff.reset(position.partition);
     }
     if (decoded.rest() != null) {
       events.addFirst(new Event.Rest(from, decoded.rest()));
     }
-    if (decoded.damage() != null) {
-      damaged(from, position, decoded.damage());
+    if (decoded.corruption() != null) {
+      corruptBatch(from, position, decoded.corruption());
     }
     return decoded.records();
   }
@@ -299,14 +299,14 @@ final class Fetcher implements FetchStream.Events {
    *
    * @throws FunesException with CORRUPT_BATCH when that did not help for the delivery timeout
    */
-  private void damaged(FetchStream from, ReadPosition position, InvalidBatchException e) {
+  private void corruptBatch(FetchStream from, ReadPosition position, InvalidBatchException e) {
     TopicPartition partition = position.partition;
     String message =
         "a batch of %s at offset %d or after is damaged: %s"
             .formatted(partition, position.offset(), e.getMessage());
     restart();
-    routes.forget(List.of(partition));
-    troubles.failed(
+    routes.invalidate(List.of(partition));
+    backoff.failed(
         List.of(partition),
         from.address,
         new Failure(ErrorCode.CORRUPT_BATCH, message, e.field(), 0, true, false, 0, null, e),
@@ -325,7 +325,7 @@ final class Fetcher implements FetchStream.Events {
           admin.listOffsets(Map.of(partition, new LogPosition.End())).get(partition);
       if (listed != null && requested <= listed.offset()) {
         Failure failure = Failure.lost("a replica of " + partition + " is behind");
-        troubles.failed(List.of(partition), from.address, failure, System.nanoTime());
+        backoff.failed(List.of(partition), from.address, failure, System.nanoTime());
         return;
       }
     }
@@ -339,14 +339,14 @@ final class Fetcher implements FetchStream.Events {
   private void topicRecreated(FetchStream from, ReadPosition position) {
     TopicPartition partition = position.partition;
     leave(partition);
-    routes.forget(List.of(partition));
+    routes.invalidate(List.of(partition));
     if (waitsForTopics) {
       // The coordinator takes the partition away and assigns those of the new topic.
       Failure failure = Failure.lost("topic " + partition.topic() + " was deleted and re-created");
-      troubles.failed(List.of(partition), from.address, failure, System.nanoTime());
+      backoff.failed(List.of(partition), from.address, failure, System.nanoTime());
       return;
     }
-    troubles.over(partition);
+    backoff.reset(partition);
     // The stop offsets of a bounded read belong to the deleted topic, so it cannot continue.
     positions.topicRecreated(
         position, positions.isBounded() ? OffsetReset.ERROR : config.offsetReset());
@@ -360,26 +360,26 @@ final class Fetcher implements FetchStream.Events {
 
   private void partitionFailed(FetchStream from, TopicPartition partition, Failure failure) {
     long now = System.nanoTime();
-    routes.forget(List.of(partition));
+    routes.invalidate(List.of(partition));
     leave(partition);
     boolean mayPass =
         switch (failure.code()) {
           case UNKNOWN_TOPIC, UNKNOWN_PARTITION ->
-              waitsForTopics || troubles.failingNanos(partition, now) < UNKNOWN_TOPIC_GRACE_NANOS;
+              waitsForTopics || backoff.failingNanos(partition, now) < UNKNOWN_TOPIC_GRACE_NANOS;
           default -> failure.isTransient();
         };
     if (!mayPass) {
       throw failure.exception();
     }
     connections.failed(from.address); // Another node may do better.
-    troubles.failed(List.of(partition), from.address, failure, now);
+    backoff.failed(List.of(partition), from.address, failure, now);
   }
 
   private void lost(FetchStream from, Failure failure) {
     long now = System.nanoTime();
     List<TopicPartition> unread =
         streams.remove(from).stream().filter(positions::isUnread).toList();
-    routes.forget(unread);
+    routes.invalidate(unread);
     mayMissStreams = true;
     if (failure.fromNode() && !failure.isTransient()) {
       throw failure.exception();
@@ -389,10 +389,10 @@ final class Fetcher implements FetchStream.Events {
       routes.unreachable(from.address);
     }
     if (now - from.openedNanos > STEADY_NANOS) {
-      troubles.over(unread);
+      backoff.reset(unread);
     }
     if (!unread.isEmpty()) {
-      troubles.failed(unread, from.address, failure, now);
+      backoff.failed(unread, from.address, failure, now);
     }
   }
 

@@ -29,15 +29,15 @@ record GroupCalls(UnaryCalls calls) {
   }
 
   void delete(String group) {
-    UnaryCalls.Answer<DeleteGroupResponse> answer =
+    UnaryCalls.Result<DeleteGroupResponse> result =
         calls.ask(
             GroupServiceGrpc.getDeleteGroupMethod(),
             DeleteGroupRequest.newBuilder().setGroup(group).build(),
             true);
     boolean deletedBefore =
-        answer.failedWith(ErrorCode.UNKNOWN_GROUP) && answer.maybeRepeated(); // by our lost try
-    if (answer.value() == null && !deletedBefore) {
-      throw answer.exception();
+        result.failedWith(ErrorCode.UNKNOWN_GROUP) && result.maybeRepeated(); // by our lost try
+    if (result.value() == null && !deletedBefore) {
+      throw result.exception();
     }
   }
 
@@ -49,15 +49,15 @@ record GroupCalls(UnaryCalls calls) {
   }
 
   void kick(String group, String member) {
-    UnaryCalls.Answer<KickMemberResponse> answer =
+    UnaryCalls.Result<KickMemberResponse> result =
         calls.ask(
             GroupServiceGrpc.getKickMemberMethod(),
             KickMemberRequest.newBuilder().setGroup(group).setMemberId(member).build(),
             true);
     boolean kickedBefore =
-        answer.failedWith(ErrorCode.UNKNOWN_MEMBER) && answer.maybeRepeated(); // by our lost try
-    if (answer.value() == null && !kickedBefore) {
-      throw answer.exception();
+        result.failedWith(ErrorCode.UNKNOWN_MEMBER) && result.maybeRepeated(); // by our lost try
+    if (result.value() == null && !kickedBefore) {
+      throw result.exception();
     }
   }
 }

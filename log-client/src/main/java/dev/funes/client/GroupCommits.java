@@ -22,14 +22,14 @@ final class GroupCommits {
   private static final Logger LOG = LoggerFactory.getLogger(GroupCommits.class);
 
   /** With the positions as they were: a partition that was given anew has another. */
-  private record UnderWay(CompletableFuture<Void> done, Map<ReadPosition, Long> offsets) {}
+  private record InFlightCommit(CompletableFuture<Void> done, Map<ReadPosition, Long> offsets) {}
 
   private final MemberSession session;
   private final ReadPositions positions;
   private final Delivery delivery;
   private final long intervalNanos;
-  private final Runnable onAnswer;
-  private @Nullable UnderWay underWay;
+  private final Runnable onResponse;
+  private @Nullable InFlightCommit inFlight;
   private @Nullable ReadPosition lastReturned;
   private List<CommittedOffset> lastBeforeRelease = List.of();
   // Something may be uncommitted; to look costs time for each partition.
@@ -38,15 +38,15 @@ final class GroupCommits {
   private long generation;
 
   /**
-   * @param onAnswer is called, on any thread, when a commit was answered
+   * @param onResponse called on any thread when a commit completes
    */
   GroupCommits(
-      MemberSession session, ReadPositions positions, GroupOptions options, Runnable onAnswer) {
+      MemberSession session, ReadPositions positions, GroupOptions options, Runnable onResponse) {
     this.session = session;
     this.positions = positions;
     this.delivery = options.delivery();
     this.intervalNanos = options.commitInterval().toNanos();
-    this.onAnswer = onAnswer;
+    this.onResponse = onResponse;
   }
 
   /** Of the newest assignment that has been carried out; commits are made in it. */
@@ -100,7 +100,7 @@ final class GroupCommits {
 
   /** Within a poll, before it returns anything: everything that was returned is done. */
   void commitWhenDue() {
-    takeAnswer();
+    takeResponse();
     if (nanosUntilDue() > 0) {
       return;
     }
@@ -114,7 +114,7 @@ final class GroupCommits {
 
   /** How long until {@link #commitWhenDue()} has something to do. */
   long nanosUntilDue() {
-    if (delivery != Delivery.AT_LEAST_ONCE || !mayHaveWork || underWay != null) {
+    if (delivery != Delivery.AT_LEAST_ONCE || !mayHaveWork || inFlight != null) {
       return Long.MAX_VALUE;
     }
     return Math.max(0, lastCommitNanos + intervalNanos - System.nanoTime());
@@ -132,28 +132,28 @@ final class GroupCommits {
 
   private void begin(Collection<CommittedOffset> offsets) {
     lastCommitNanos = System.nanoTime();
-    Map<ReadPosition, Long> stored = new HashMap<>();
+    Map<ReadPosition, Long> byPosition = new HashMap<>();
     for (CommittedOffset offset : offsets) {
       ReadPosition position = positions.find(offset.partition());
       if (position != null) {
-        stored.put(position, offset.offset());
+        byPosition.put(position, offset.offset());
       }
     }
     CompletableFuture<Void> done = session.commit(generation, positions.withTopicIds(offsets));
-    underWay = new UnderWay(done, stored);
-    var unused = done.whenComplete((response, thrown) -> onAnswer.run());
+    inFlight = new InFlightCommit(done, byPosition);
+    var unused = done.whenComplete((response, thrown) -> onResponse.run());
   }
 
   /** Takes note of a commit that has been answered; a failure is left to the next one. */
-  private void takeAnswer() {
-    UnderWay answered = underWay;
-    if (answered == null || !answered.done.isDone()) {
+  private void takeResponse() {
+    InFlightCommit completed = inFlight;
+    if (completed == null || !completed.done.isDone()) {
       return;
     }
-    underWay = null;
+    inFlight = null;
     try {
-      answered.done.join();
-      answered.offsets.forEach(ReadPosition::committed);
+      completed.done.join();
+      completed.offsets.forEach(ReadPosition::committed);
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException failure && isForGood(failure)) {
         throw failure.rethrowable();
@@ -184,11 +184,11 @@ final class GroupCommits {
       return true;
     }
     try {
-      takeAnswer();
+      takeResponse();
     } catch (FunesException e) {
       LOG.warn("offsets could not be stored: {}", e.getMessage());
     }
-    if (underWay != null) {
+    if (inFlight != null) {
       return false;
     }
     List<CommittedOffset> offsets = uncommitted(partitions.stream().map(positions::of).toList());
@@ -207,7 +207,7 @@ final class GroupCommits {
       return;
     }
     try {
-      awaitUnderWay();
+      awaitInFlight();
       List<CommittedOffset> offsets = uncommitted(positions.all());
       if (!offsets.isEmpty()) {
         commitAndWait(offsets);
@@ -219,9 +219,9 @@ final class GroupCommits {
 
   /** Stores these, made in the generation of now. Durable when it returns. */
   void commitAndWait(Collection<CommittedOffset> offsets) {
-    awaitUnderWay();
+    awaitInFlight();
     begin(offsets);
-    UnderWay mine = underWay;
+    InFlightCommit mine = inFlight;
     if (mine != null) {
       try {
         mine.done.get();
@@ -234,19 +234,19 @@ final class GroupCommits {
             ? failure.rethrowable()
             : new FunesException(ErrorCode.INTERNAL, "a commit has failed", e.getCause());
       } finally {
-        underWay = null;
+        inFlight = null;
       }
     }
   }
 
-  private void awaitUnderWay() {
-    if (underWay != null) {
+  private void awaitInFlight() {
+    if (inFlight != null) {
       var unused =
-          underWay
+          inFlight
               .done
               .handle((response, thrown) -> true)
               .join(); // Bounded by the request timeout.
-      takeAnswer();
+      takeResponse();
     }
   }
 

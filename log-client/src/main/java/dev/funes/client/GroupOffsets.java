@@ -39,8 +39,8 @@ record GroupOffsets(Admin admin, ReadPositions positions, @Nullable String group
 
   Map<TopicPartition, Long> committed() {
     Map<TopicPartition, Long> offsets = new TreeMap<>();
-    for (CommittedOffset stored : admin.committedOffsets(groupName())) {
-      offsets.put(stored.partition(), stored.offset());
+    for (CommittedOffset committed : admin.committedOffsets(groupName())) {
+      offsets.put(committed.partition(), committed.offset());
     }
     return offsets;
   }

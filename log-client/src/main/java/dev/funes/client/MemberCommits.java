@@ -33,7 +33,7 @@ final class MemberCommits {
   private long lastCorrelationId;
 
   /**
-   * @param sender sends when there is a stream to send on; otherwise {@link #sendAgain()} will
+   * @param sender sends when there is a stream to send on; otherwise {@link #resend()} will
    */
   MemberCommits(ScheduledExecutorService timer, long timeoutMillis, Consumer<MemberCommit> sender) {
     this.timer = timer;
@@ -62,7 +62,7 @@ final class MemberCommits {
   }
 
   /** There is a new stream. */
-  void sendAgain() {
+  void resend() {
     List<Pending> all;
     synchronized (this) {
       all = List.copyOf(pending.values());
@@ -70,23 +70,23 @@ final class MemberCommits {
     all.forEach(each -> sender.accept(each.commit));
   }
 
-  void answered(MemberCommitted answer) {
-    if (!answer.hasError()) {
-      Pending stored = remove(answer.getCorrelationId());
-      if (stored != null) {
-        stored.done.complete(null);
+  void responded(MemberCommitted response) {
+    if (!response.hasError()) {
+      Pending succeeded = remove(response.getCorrelationId());
+      if (succeeded != null) {
+        succeeded.done.complete(null);
       }
       return;
     }
-    Failure failure = Failure.of(answer.getError());
+    Failure failure = Failure.of(response.getError());
     if (failure.isTransient()) {
       long pauseMillis = Math.max(PAUSE_MILLIS_MIN, failure.retryAfterMillis());
       var unused =
           timer.schedule(
-              () -> sendAgain(answer.getCorrelationId()), pauseMillis, TimeUnit.MILLISECONDS);
+              () -> resend(response.getCorrelationId()), pauseMillis, TimeUnit.MILLISECONDS);
       return;
     }
-    fail(answer.getCorrelationId(), exception(failure));
+    fail(response.getCorrelationId(), exception(failure));
   }
 
   private static FunesException exception(Failure failure) {
@@ -97,13 +97,13 @@ final class MemberCommits {
     };
   }
 
-  private void sendAgain(long id) {
-    Pending again;
+  private void resend(long id) {
+    Pending retry;
     synchronized (this) {
-      again = pending.get(id);
+      retry = pending.get(id);
     }
-    if (again != null) {
-      sender.accept(again.commit);
+    if (retry != null) {
+      sender.accept(retry.commit);
     }
   }
 

@@ -42,7 +42,7 @@ final class MemberSession implements MemberStream.Events {
 
   // All below: guarded by this.
   private final CoordinatorRoute route;
-  private final MemberPulse pulse;
+  private final HeartbeatState heartbeats;
   private final WaitReporter waits;
   private JoinGroup join;
   private String memberId = "";
@@ -76,7 +76,7 @@ final class MemberSession implements MemberStream.Events {
     this.timer = connections.timer();
     this.route = new CoordinatorRoute(connections, config.deliveryTimeout());
     this.waits = new WaitReporter(config.waitListener());
-    this.pulse = new MemberPulse(options, config.requestTimeout().toMillis());
+    this.heartbeats = new HeartbeatState(options, config.requestTimeout().toMillis());
     this.commits = new MemberCommits(timer, config.requestTimeout().toMillis(), this::sendCommit);
   }
 
@@ -115,11 +115,11 @@ final class MemberSession implements MemberStream.Events {
     if (closed || failed != null || removed != null || stream != null) {
       return;
     }
-    if (pulse.isStuck()) {
+    if (heartbeats.isStuck()) {
       return; // Nobody would read; the next poll opens it.
     }
     ServerAddress address = route.next();
-    pulse.opened();
+    heartbeats.opened();
     joined = false;
     MemberStream opened;
     try {
@@ -142,7 +142,7 @@ final class MemberSession implements MemberStream.Events {
 
   /** False when others may have what this member holds, as far as it knows. */
   synchronized boolean isCertain() {
-    return stream != null && joined && gone == null && removed == null && !pulse.isUnsure();
+    return stream != null && joined && gone == null && removed == null && !heartbeats.isUnsure();
   }
 
   /** Why it is no member any more; then {@link #start()} joins again. */
@@ -182,15 +182,15 @@ final class MemberSession implements MemberStream.Events {
 
   /** The consumer's thread is in a poll: it is alive. */
   synchronized void pollStarts() {
-    if (pulse.pollStarts(joined)) {
-      route.lookAgain();
+    if (heartbeats.pollStarts(joined)) {
+      route.restartTimeout();
       open();
       heartbeat();
     }
   }
 
   synchronized void pollEnds() {
-    pulse.pollEnds();
+    heartbeats.pollEnds();
   }
 
   /**
@@ -198,11 +198,11 @@ final class MemberSession implements MemberStream.Events {
    * little for the coordinator to say whether they do.
    */
   synchronized boolean isUnsure(long waitMillisMax) throws InterruptedException {
-    if (pulse.doubt(joined)) {
+    if (heartbeats.doubt(joined)) {
       heartbeat();
     }
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillisMax);
-    while (pulse.isUnsure() && removed == null && failed == null) {
+    while (heartbeats.isUnsure() && removed == null && failed == null) {
       long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
       if (left <= 0) {
         return true;
@@ -301,14 +301,14 @@ final class MemberSession implements MemberStream.Events {
     if (closed || leaving) {
       return;
     }
-    boolean isJoining = !joined && failed == null && removed == null && !pulse.isStuck();
+    boolean isJoining = !joined && failed == null && removed == null && !heartbeats.isStuck();
     waits.update(isJoining ? "the coordinator of group " + join.getGroup() : null);
     MemberStream current = stream;
-    if (current != null && !pulse.isStuck()) {
-      var unused = pulse.doubt(joined);
-      if (pulse.isSilent(joined, heartbeatMillis)) {
+    if (current != null && !heartbeats.isStuck()) {
+      var unused = heartbeats.doubt(joined);
+      if (heartbeats.isSilent(joined, heartbeatMillis)) {
         current.cancel();
-        trouble(current, Failure.lost(current.address + " is silent"));
+        streamFailed(current, Failure.lost(current.address + " is silent"));
       } else {
         heartbeat();
       }
@@ -318,7 +318,7 @@ final class MemberSession implements MemberStream.Events {
 
   private void heartbeat() {
     if (stream != null && joined) {
-      pulse.sent();
+      heartbeats.sent();
       stream.send(MemberRequest.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build());
     }
   }
@@ -329,12 +329,12 @@ final class MemberSession implements MemberStream.Events {
       if (from != stream) {
         return;
       }
-      pulse.heard();
+      heartbeats.heard();
       switch (response.getResponseCase()) {
         case JOINED -> joined(from, response.getJoined());
         case ASSIGNMENT -> assigned(response.getAssignment());
         case REMOVED -> removed(Failure.of(response.getRemoved().getError()));
-        case HEARTBEAT -> pulse.answered();
+        case HEARTBEAT -> heartbeats.acknowledged();
         // Commits are looked at without the lock; a newer node's words are not understood.
         case COMMITTED, RESPONSE_NOT_SET -> {}
       }
@@ -342,21 +342,21 @@ final class MemberSession implements MemberStream.Events {
     }
     switch (response.getResponseCase()) {
       case ASSIGNMENT, REMOVED -> changed.run();
-      case COMMITTED -> commits.answered(response.getCommitted());
+      case COMMITTED -> commits.responded(response.getCommitted());
       case JOINED, HEARTBEAT, RESPONSE_NOT_SET -> {}
     }
   }
 
-  private void joined(MemberStream from, Joined answer) {
+  private void joined(MemberStream from, Joined response) {
     route.found(from.address);
-    memberId = answer.getMemberId();
-    heartbeatMillis = Math.max(1, answer.getHeartbeatMillis());
+    memberId = response.getMemberId();
+    heartbeatMillis = Math.max(1, response.getHeartbeatMillis());
     joined = true;
-    pulse.joined();
+    heartbeats.joined();
     gone = null;
     released.clear();
     // With the lock: a newer commit must not overtake the ones before it.
-    commits.sendAgain();
+    commits.resend();
     if (leaving) {
       sayLeave(from);
     }
@@ -403,7 +403,7 @@ final class MemberSession implements MemberStream.Events {
         left.countDown();
         return;
       }
-      trouble(
+      streamFailed(
           from, failure != null ? failure : Failure.lost(from.address + " has ended the stream"));
       if (leaving && failed != null) {
         left.countDown();
@@ -413,7 +413,7 @@ final class MemberSession implements MemberStream.Events {
     changed.run();
   }
 
-  private void trouble(MemberStream from, Failure failure) {
+  private void streamFailed(MemberStream from, Failure failure) {
     stream = null;
     joined = false;
     untaken = null; // The next stream brings a newer one.

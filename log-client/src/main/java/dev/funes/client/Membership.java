@@ -90,7 +90,7 @@ final class Membership {
       session.check();
       return List.of(); // Others may have what this member holds: nothing of it is returned.
     }
-    takeNews();
+    applyCoordinatorUpdates();
     commits.commitWhenDue();
     long wait = Math.min(waitNanosMax, commits.nanosUntilDue());
     if (paused) {
@@ -120,7 +120,7 @@ final class Membership {
     }
   }
 
-  private void takeNews() {
+  private void applyCoordinatorUpdates() {
     if (session.takeRemoved() != null) {
       unapplied = null;
       try {
@@ -158,11 +158,11 @@ final class Membership {
     Set<TopicPartition> toRelease = toRelease(next);
     Set<TopicPartition> lost = new TreeSet<>();
     for (ReadPosition position : positions.all()) {
-      AssignedPartition still = assigned.get(position.partition);
+      AssignedPartition current = assigned.get(position.partition);
       boolean isLost =
-          still == null
+          current == null
               ? !toRelease.contains(position.partition)
-              : still.getGrantedGeneration() > position.grantedGeneration();
+              : current.getGrantedGeneration() > position.grantedGeneration();
       if (isLost) {
         lost.add(position.partition);
       }

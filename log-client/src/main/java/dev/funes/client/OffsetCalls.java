@@ -65,7 +65,7 @@ final class OffsetCalls {
   }
 
   OffsetBookmark putBookmark(String group, String name, boolean replace) {
-    UnaryCalls.Answer<PutBookmarkResponse> answer =
+    UnaryCalls.Result<PutBookmarkResponse> result =
         calls.ask(
             OffsetServiceGrpc.getPutBookmarkMethod(),
             PutBookmarkRequest.newBuilder()
@@ -74,10 +74,10 @@ final class OffsetCalls {
                 .setReplace(replace)
                 .build(),
             true);
-    if (answer.value() != null) {
-      return OffsetMessages.bookmark(answer.value().getBookmark());
+    if (result.value() != null) {
+      return OffsetMessages.bookmark(result.value().getBookmark());
     }
-    if (answer.failedWith(ErrorCode.BOOKMARK_EXISTS) && answer.maybeRepeated()) {
+    if (result.failedWith(ErrorCode.BOOKMARK_EXISTS) && result.maybeRepeated()) {
       // Most likely put by an earlier try of ours, whose answer was lost.
       for (OffsetBookmark bookmark : bookmarks(group)) {
         if (bookmark.name().equals(name)) {
@@ -85,7 +85,7 @@ final class OffsetCalls {
         }
       }
     }
-    throw answer.exception();
+    throw result.exception();
   }
 
   List<OffsetBookmark> bookmarks(String group) {
@@ -100,27 +100,27 @@ final class OffsetCalls {
   }
 
   void deleteBookmark(String group, String name) {
-    UnaryCalls.Answer<DeleteBookmarkResponse> answer =
+    UnaryCalls.Result<DeleteBookmarkResponse> result =
         calls.ask(
             OffsetServiceGrpc.getDeleteBookmarkMethod(),
             DeleteBookmarkRequest.newBuilder().setGroup(group).setName(name).build(),
             true);
     boolean deletedBefore =
-        answer.failedWith(ErrorCode.UNKNOWN_BOOKMARK) && answer.maybeRepeated(); // by our lost try
-    if (answer.value() == null && !deletedBefore) {
-      throw answer.exception();
+        result.failedWith(ErrorCode.UNKNOWN_BOOKMARK) && result.maybeRepeated(); // by our lost try
+    if (result.value() == null && !deletedBefore) {
+      throw result.exception();
     }
   }
 
   /** A reset is an entry in the history, so it must not be made twice. */
   ResetResult reset(ResetOffsetsRequest request) {
-    UnaryCalls.Answer<ResetOffsetsResponse> answer =
+    UnaryCalls.Result<ResetOffsetsResponse> result =
         request.getDryRun()
             ? calls.ask(OffsetServiceGrpc.getResetOffsetsMethod(), request, true)
             : calls.askOnce(OffsetServiceGrpc.getResetOffsetsMethod(), request);
-    if (answer.value() == null) {
-      throw answer.exception();
+    if (result.value() == null) {
+      throw result.exception();
     }
-    return OffsetMessages.reset(answer.value());
+    return OffsetMessages.reset(result.value());
   }
 }

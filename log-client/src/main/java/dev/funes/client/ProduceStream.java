@@ -55,7 +55,7 @@ final class ProduceStream {
   private long inFlightBytes;
   private long lastCorrelationId;
   private ProduceRequest.@Nullable Builder last; // not handed to the network yet
-  private boolean departing;
+  private boolean sendingTogether;
 
   private ProduceStream(ServerAddress address, Channel channel, Events events) {
     this.address = address;
@@ -105,13 +105,13 @@ final class ProduceStream {
    * True from the first batch that is sent while none is under way until {@link #flush}: the others
    * that gather for this node go with it, and are replicated together.
    */
-  boolean isDeparting() {
-    return departing;
+  boolean isSendingTogether() {
+    return sendingTogether;
   }
 
   /** Takes a batch; it goes with the next one, or with {@link #flush}. */
   void send(PartitionSender partition, ProducerBatch batch, long nowNanos) {
-    departing |= requests.isEmpty();
+    sendingTogether |= requests.isEmpty();
     long correlationId = ++lastCorrelationId;
     int sizeBytes = batch.sizeBytes();
     requests.put(correlationId, new Request(partition, batch, sizeBytes, nowNanos));
@@ -129,7 +129,7 @@ final class ProduceStream {
 
   /** Nothing more follows for the moment. */
   void flush() {
-    departing = false;
+    sendingTogether = false;
     if (last != null) {
       call.onNext(last.build());
       last = null;
@@ -147,8 +147,8 @@ final class ProduceStream {
 
   /** The requests that were not answered, in the order of their sending. */
   List<Request> takeAll() {
-    Collection<Request> unanswered = requests.values();
-    List<Request> taken = List.copyOf(unanswered);
+    Collection<Request> pending = requests.values();
+    List<Request> taken = List.copyOf(pending);
     requests.clear();
     inFlightBytes = 0;
     return taken;

@@ -62,23 +62,23 @@ final class ProduceStreams {
   }
 
   /** What the next batch of a partition waits for. */
-  UnderWay underWay(PartitionSender partition) {
+  InFlightState inFlightState(PartitionSender partition) {
     ServerAddress leader = routes.leader(partition.partition());
     ProduceStream stream = leader == null ? null : streams.get(leader);
     if (!partition.isEmpty()) {
-      return UnderWay.SAME_NODE;
+      return InFlightState.SAME_NODE;
     }
-    if (stream != null && stream.isDeparting()) {
-      return UnderWay.NONE;
+    if (stream != null && stream.isSendingTogether()) {
+      return InFlightState.NONE;
     }
     if (stream != null && stream.isWaiting()) {
-      return UnderWay.SAME_NODE;
+      return InFlightState.SAME_NODE;
     }
-    return isUnderWay() ? UnderWay.OTHER_NODE : UnderWay.NONE;
+    return hasBatchesInFlight() ? InFlightState.OTHER_NODE : InFlightState.NONE;
   }
 
   /** True while the answer to some batch is awaited. */
-  private boolean isUnderWay() {
+  private boolean hasBatchesInFlight() {
     for (ProduceStream stream : streams.values()) {
       if (stream.isWaiting()) {
         return true;
@@ -87,7 +87,7 @@ final class ProduceStreams {
     return false;
   }
 
-  void answered(ProduceStream stream) {
+  void responded(ProduceStream stream) {
     connections.succeeded(stream.address);
   }
 
@@ -101,7 +101,7 @@ final class ProduceStreams {
   }
 
   /** A batch was refused: maybe it should go elsewhere. */
-  void refused(
+  void rejected(
       PartitionSender partition, ProduceStream stream, ProduceResponse response, Failure failure) {
     NodeAddress leader =
         response.hasLeader() ? FromProto.nodeAddress(response.getLeader()) : failure.leader();
@@ -112,7 +112,7 @@ final class ProduceStreams {
           connections.passOver(stream.address);
         }
       }
-      case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.forget(partition.partition().topic());
+      case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> routes.invalidate(partition.partition().topic());
       default -> {}
     }
   }

@@ -248,7 +248,7 @@ public final class Producer implements AutoCloseable {
   public Optional<FunesException> trouble() {
     FunesException trouble = sender.trouble();
     return trouble == null
-        ? Optional.ofNullable(appends.trouble()).map(Failure::exception)
+        ? Optional.ofNullable(appends.lastFailure()).map(Failure::exception)
         : Optional.of(trouble);
   }
 

@@ -128,19 +128,19 @@ final class ProducerBatch {
       RecordPosition position =
           new RecordPosition(
               partition.topic(), partition.partition(), baseOffset + i, timestampsMillis[i]);
-      tell(callbacks.get(i), position, null);
+      invoke(callbacks.get(i), position, null);
     }
     settled.complete(null);
   }
 
   void fail(FunesException failure) {
     for (SendCallback callback : callbacks) {
-      tell(callback, null, failure);
+      invoke(callback, null, failure);
     }
     settled.complete(null);
   }
 
-  private void tell(
+  private void invoke(
       SendCallback callback, @Nullable RecordPosition position, @Nullable FunesException failure) {
     try {
       callback.done(position, failure);

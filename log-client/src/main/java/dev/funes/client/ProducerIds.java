@@ -16,27 +16,27 @@ final class ProducerIds {
   private final Supplier<ProducerIdentity> allocate; // blocks
   private final Executor sender;
   private final Runnable onGiven;
-  private final Consumer<FunesException> onRefused;
+  private final Consumer<FunesException> onRejected;
   private @Nullable ProducerIdentity newest;
   private boolean asking;
-  private boolean refused;
+  private boolean rejected;
   private long askedNanos;
 
   /**
    * @param allocate blocks until the cluster has given one
    * @param sender runs what it is given on the sender's thread
    * @param onGiven there is a new one now
-   * @param onRefused why there is none yet; whoever goes on to need one asks again
+   * @param onRejected receives the reason why allocation failed; the next caller retries
    */
   ProducerIds(
       Supplier<ProducerIdentity> allocate,
       Executor sender,
       Runnable onGiven,
-      Consumer<FunesException> onRefused) {
+      Consumer<FunesException> onRejected) {
     this.allocate = allocate;
     this.sender = sender;
     this.onGiven = onGiven;
-    this.onRefused = onRefused;
+    this.onRejected = onRejected;
   }
 
   /** One that was not abandoned; null while the cluster is asked for it. */
@@ -44,7 +44,7 @@ final class ProducerIds {
     if (newest != null && !newest.equals(abandoned)) {
       return newest;
     }
-    if (!asking && (!refused || now - askedNanos >= RETRY_NANOS)) {
+    if (!asking && (!rejected || now - askedNanos >= RETRY_NANOS)) {
       asking = true;
       askedNanos = now;
       Thread thread = new Thread(this::ask, "funes-producer-id");
@@ -66,15 +66,15 @@ final class ProducerIds {
           () -> {
             newest = given;
             asking = false;
-            refused = false;
+            rejected = false;
             onGiven.run();
           });
     } catch (FunesException e) {
       sender.execute(
           () -> {
             asking = false;
-            refused = true;
-            onRefused.accept(e);
+            rejected = true;
+            onRejected.accept(e);
           });
     }
   }

@@ -7,7 +7,7 @@ final class ReadPosition {
   /** Where a partition stands that has no offset yet. */
   sealed interface Unresolved {
     /** At the stored offset of the consumer group, or else at the start. */
-    record Stored() implements Unresolved {}
+    record Committed() implements Unresolved {}
 
     record At(LogPosition place) implements Unresolved {}
   }
@@ -65,7 +65,7 @@ final class ReadPosition {
   /** Moves at the application's request. Offset 0 is valid in any topic of this name. */
   void seek(long newOffset) {
     if (recreationReported || (newOffset == 0 && !isTiedToTopic())) {
-      forgetTopic();
+      clearTopicId();
     }
     moveTo(newOffset);
   }
@@ -73,7 +73,7 @@ final class ReadPosition {
   /** Moves to a place in the topic that has the name now. */
   void seek(LogPosition place) {
     if (recreationReported || !isTiedToTopic()) {
-      forgetTopic();
+      clearTopicId();
     }
     moveTo(new Unresolved.At(place));
   }
@@ -83,7 +83,7 @@ final class ReadPosition {
     return grantedGeneration > 0 || stopAt != Long.MAX_VALUE;
   }
 
-  private void forgetTopic() {
+  private void clearTopicId() {
     topicId = 0;
     recreationReported = false;
   }
@@ -144,9 +144,9 @@ final class ReadPosition {
   }
 
   /** A consumer group has given this partition, and this offset was stored; -1: none. */
-  void granted(long generation, long storedOffset) {
+  void granted(long generation, long committedOffset) {
     grantedGeneration = generation;
-    committed = storedOffset;
+    committed = committedOffset;
   }
 
   /** The records from this offset on were returned, and may not be done. */
@@ -171,8 +171,8 @@ final class ReadPosition {
     return handedOut >= 0 ? handedOut : offset();
   }
 
-  void committed(long storedOffset) {
-    committed = storedOffset;
+  void committed(long committedOffset) {
+    committed = committedOffset;
   }
 
   /** True when there is something to commit. */

@@ -42,7 +42,7 @@ final class ReadPositions {
                   partition,
                   group == null
                       ? new ReadPosition.Unresolved.At(new LogPosition.Start())
-                      : new ReadPosition.Unresolved.Stored());
+                      : new ReadPosition.Unresolved.Committed());
       position.liftStop();
       assigned.put(partition, position);
     }
@@ -97,7 +97,7 @@ final class ReadPositions {
         all().stream().filter(each -> !each.isResolved() && each.topicId() == 0).toList();
     Map<String, Long> ids = topicIds(unidentified);
     unidentified.forEach(each -> each.identify(ids.getOrDefault(each.partition.topic(), 0L)));
-    resolveStored();
+    resolveCommitted();
     Map<TopicPartition, LogPosition> places = new LinkedHashMap<>();
     for (ReadPosition position : positions.values()) {
       if (position.unresolved() instanceof ReadPosition.Unresolved.At(LogPosition place)) {
@@ -145,10 +145,10 @@ final class ReadPositions {
     return listed == null ? 0 : listed.offset();
   }
 
-  private void resolveStored() {
+  private void resolveCommitted() {
     Set<String> topics = new TreeSet<>();
     for (ReadPosition position : positions.values()) {
-      if (position.unresolved() instanceof ReadPosition.Unresolved.Stored) {
+      if (position.unresolved() instanceof ReadPosition.Unresolved.Committed) {
         topics.add(position.partition.topic());
       }
     }
@@ -157,12 +157,12 @@ final class ReadPositions {
     }
     for (CommittedOffset stored : admin.committedOffsets(group, topics)) {
       ReadPosition position = find(stored.partition());
-      if (position != null && position.unresolved() instanceof ReadPosition.Unresolved.Stored) {
+      if (position != null && position.unresolved() instanceof ReadPosition.Unresolved.Committed) {
         position.moveTo(stored.offset());
       }
     }
     for (ReadPosition position : positions.values()) {
-      if (position.unresolved() instanceof ReadPosition.Unresolved.Stored) {
+      if (position.unresolved() instanceof ReadPosition.Unresolved.Committed) {
         position.moveTo(new ReadPosition.Unresolved.At(new LogPosition.Start()));
       }
     }

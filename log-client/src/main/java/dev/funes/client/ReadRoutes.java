@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the consumer's thread uses it.
  */
 final class ReadRoutes {
-  private static final long LOOK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
   // An election takes a few seconds.
-  private static final long LOOK_AGAIN_SOON_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long REFRESH_SOON_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final TopicRoutes routes;
   private final Connections connections;
   // Avoided until the next look, however long the consumer takes to open its next stream.
   private final Set<ServerAddress> unreachable = new HashSet<>();
-  private long lookedAtNanos = System.nanoTime();
-  private long lookAgainAtNanos = lookedAtNanos + LOOK_AGAIN_NANOS;
-  private @Nullable ServerAddress standIn; // Where what has no known leader is read.
+  private long refreshedAtNanos = System.nanoTime();
+  private long refreshAtNanos = refreshedAtNanos + REFRESH_NANOS;
+  private @Nullable ServerAddress fallbackNode; // Where what has no known leader is read.
 
   ReadRoutes(TopicRoutes routes, Connections connections) {
     this.routes = routes;
@@ -49,9 +49,9 @@ final class ReadRoutes {
       }
       byNode.computeIfAbsent(node, absent -> new ArrayList<>()).add(partition);
     }
-    standIn = anyNode;
+    fallbackNode = anyNode;
     if (anyNode != null) {
-      lookAgainBy(now + LOOK_AGAIN_SOON_NANOS);
+      refreshBy(now + REFRESH_SOON_NANOS);
     }
     return byNode;
   }
@@ -68,36 +68,37 @@ final class ReadRoutes {
 
   /** What was read came from a node that does not lead, or not any more. */
   void readFromFollower() {
-    lookAgainBy(lookedAtNanos + LOOK_AGAIN_SOON_NANOS);
+    refreshBy(refreshedAtNanos + REFRESH_SOON_NANOS);
   }
 
-  private void lookAgainBy(long atNanos) {
-    if (lookAgainAtNanos - atNanos > 0) {
-      lookAgainAtNanos = atNanos;
+  private void refreshBy(long atNanos) {
+    if (refreshAtNanos - atNanos > 0) {
+      refreshAtNanos = atNanos;
     }
   }
 
   /** True now and then: other nodes may lead meanwhile. */
-  boolean isLookDue(long now) {
-    return now - lookAgainAtNanos >= 0;
+  boolean isRefreshDue(long now) {
+    return now - refreshAtNanos >= 0;
   }
 
   /** As {@link #of}, with nothing taken for known. */
-  Map<ServerAddress, List<TopicPartition>> lookAgain(
+  Map<ServerAddress, List<TopicPartition>> refresh(
       Collection<TopicPartition> partitions, long now) {
-    lookedAtNanos = now;
-    lookAgainAtNanos = now + LOOK_AGAIN_NANOS;
-    if (standIn != null) {
-      connections.passOver(standIn); // It may be cut off, and know of no leader for that reason.
+    refreshedAtNanos = now;
+    refreshAtNanos = now + REFRESH_NANOS;
+    if (fallbackNode != null) {
+      connections.passOver(
+          fallbackNode); // It may be cut off, and know of no leader for that reason.
     }
     unreachable.clear();
-    forget(partitions);
+    invalidate(partitions);
     return of(partitions, now);
   }
 
   /** What is known of these may be wrong. */
-  void forget(Collection<TopicPartition> partitions) {
-    topics(partitions).forEach(routes::forget);
+  void invalidate(Collection<TopicPartition> partitions) {
+    topics(partitions).forEach(routes::invalidate);
   }
 
   private @Nullable ServerAddress usableLeader(TopicPartition partition) {

@@ -50,7 +50,7 @@ final class RecordBuffer {
   private final LongSupplier nanoClock;
   private final Runnable wakeSender;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition room = lock.newCondition();
+  private final Condition capacityAvailable = lock.newCondition();
   private final Map<TopicPartition, Lane> lanes = new HashMap<>();
   private final ArrayDeque<RecordBatchBuilder> spareBuilders = new ArrayDeque<>();
   private final Set<ProducerBatch> unsettled = new LinkedHashSet<>();
@@ -187,7 +187,7 @@ final class RecordBuffer {
               config.bufferBytes(),
               null);
         }
-        left = room.awaitNanos(left);
+        left = capacityAvailable.awaitNanos(left);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new FunesException(ErrorCode.TIMEOUT, "interrupted while waiting for room", e);
@@ -238,12 +238,12 @@ final class RecordBuffer {
   }
 
   /** The next batch of a lane that is full, hurried, or has lingered; null when there is none. */
-  @Nullable ProducerBatch takeReady(Lane lane, UnderWay underWay, long nowNanos) {
+  @Nullable ProducerBatch takeReady(Lane lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
       if (lane.sealed.isEmpty()
           && lane.open != null
-          && lingerLeft(lane.open, underWay, nowNanos) <= 0) {
+          && lingerLeft(lane.open, inFlight, nowNanos) <= 0) {
         lane.seal();
       }
       return lane.sealed.poll();
@@ -253,7 +253,7 @@ final class RecordBuffer {
   }
 
   /** Nanoseconds until a batch is ready; 0 when one is, {@code Long.MAX_VALUE} when none will. */
-  long readyInNanos(Lane lane, UnderWay underWay, long nowNanos) {
+  long readyInNanos(Lane lane, InFlightState inFlight, long nowNanos) {
     lock.lock();
     try {
       if (!lane.sealed.isEmpty()) {
@@ -261,20 +261,20 @@ final class RecordBuffer {
       }
       return lane.open == null
           ? Long.MAX_VALUE
-          : Math.max(0, lingerLeft(lane.open, underWay, nowNanos));
+          : Math.max(0, lingerLeft(lane.open, inFlight, nowNanos));
     } finally {
       lock.unlock();
     }
   }
 
-  private long lingerLeft(ProducerBatch batch, UnderWay underWay, long nowNanos) {
+  private long lingerLeft(ProducerBatch batch, InFlightState inFlight, long nowNanos) {
     if (batch.hurried || batch.isFull(fullBytes())) {
       return 0;
     }
     long linger = config.linger().toNanos();
     if (config.lingerAdapts()) {
       linger =
-          switch (underWay) {
+          switch (inFlight) {
             case NONE -> 0;
             case OTHER_NODE -> linger;
             case SAME_NODE -> SAME_NODE_LINGER_NANOS;
@@ -321,7 +321,7 @@ final class RecordBuffer {
   }
 
   /** What the oldest batch that has to be sent again has met; null when there is none. */
-  @Nullable Failure trouble() {
+  @Nullable Failure lastFailure() {
     lock.lock();
     try {
       for (ProducerBatch batch : unsettled) {
@@ -351,14 +351,14 @@ final class RecordBuffer {
     lock.lock();
     try {
       freeBytes += batch.reservedBytes;
-      room.signalAll();
+      capacityAvailable.signalAll();
     } finally {
       lock.unlock();
     }
   }
 
   /** Everybody knows what has become of a batch: nobody has to wait for it any more. */
-  void forget(ProducerBatch batch) {
+  void remove(ProducerBatch batch) {
     lock.lock();
     try {
       unsettled.remove(batch);
@@ -392,7 +392,7 @@ final class RecordBuffer {
     lock.lock();
     try {
       closed = true;
-      room.signalAll();
+      capacityAvailable.signalAll();
       return List.copyOf(unsettled);
     } finally {
       lock.unlock();

@@ -105,7 +105,7 @@ public final class ReplayCopy implements AutoCloseable {
    */
   public void add(ConsumedRecord record) {
     topics.checkSource(record.topic());
-    requireRoom(record);
+    checkSize(record);
     position.put(record.topicPartition(), record.offset() + 1);
     byte[] key = record.record().key();
     int lane =
@@ -113,7 +113,7 @@ public final class ReplayCopy implements AutoCloseable {
     lanes.get(lane).add(record, position);
   }
 
-  private void requireRoom(ConsumedRecord record) {
+  private void checkSize(ConsumedRecord record) {
     LogRecord source = record.record();
     int slack = SLACK_BYTES * (2 + position.size());
     if (RecordSize.bytes(source.key(), source.value(), source.headers()) + slack < recordBytesMax) {

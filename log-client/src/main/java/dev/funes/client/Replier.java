@@ -124,12 +124,12 @@ public final class Replier implements AutoCloseable {
         });
     long count = 0;
     while (count < countMax && !stopped) {
-      count += answerSome(consumer.poll(POLL), countMax - count);
+      count += handleRequests(consumer.poll(POLL), countMax - count);
     }
     return count;
   }
 
-  private long answerSome(List<ConsumedRecord> polled, long countMax) {
+  private long handleRequests(List<ConsumedRecord> polled, long countMax) {
     long started = System.nanoTime();
     Map<TopicPartition, Long> done = new TreeMap<>();
     long count = 0;
@@ -140,7 +140,7 @@ public final class Replier implements AutoCloseable {
         && System.nanoTime() - started < ROUND_NANOS_MAX) {
       ConsumedRecord consumed = polled.get(next);
       try {
-        count += answer(consumed) ? 1 : 0;
+        count += handle(consumed) ? 1 : 0;
       } catch (InterruptedException e) {
         stopped = true; // It is answered by whoever runs next.
         commit(done);
@@ -156,9 +156,9 @@ public final class Replier implements AutoCloseable {
   }
 
   /** What was not begun is read again, by this replier or by whoever has the partition then. */
-  private void goBack(List<ConsumedRecord> unanswered) {
+  private void goBack(List<ConsumedRecord> pending) {
     Set<TopicPartition> seen = new HashSet<>();
-    for (ConsumedRecord consumed : unanswered) {
+    for (ConsumedRecord consumed : pending) {
       if (seen.add(consumed.topicPartition())) {
         consumer.seek(consumed.topicPartition(), consumed.offset());
       }
@@ -166,7 +166,7 @@ public final class Replier implements AutoCloseable {
   }
 
   /** False when it was no request, or one whose reply can go nowhere. */
-  private boolean answer(ConsumedRecord consumed) throws InterruptedException {
+  private boolean handle(ConsumedRecord consumed) throws InterruptedException {
     Request request = Request.of(consumed);
     if (request == null) {
       listener.skipped(consumed, "no header " + RequestHeaders.CORRELATION_ID);

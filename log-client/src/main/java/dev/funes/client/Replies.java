@@ -15,7 +15,7 @@ final class Replies {
   private final Producer producer;
   private final ReplyTopics topics;
   private final Set<String> known = new HashSet<>();
-  private final List<Sent> underWay = new ArrayList<>();
+  private final List<Sent> inFlight = new ArrayList<>();
 
   private record Sent(
       Request request, ProducerRecord record, CompletableFuture<RecordPosition> future) {}
@@ -33,7 +33,7 @@ final class Replies {
   void send(Request request, String status, byte @Nullable [] value) {
     ensureTopic(request);
     ProducerRecord record = record(request, status, value);
-    underWay.add(new Sent(request, record, producer.send(record)));
+    inFlight.add(new Sent(request, record, producer.send(record)));
   }
 
   private void ensureTopic(Request request) {
@@ -62,8 +62,8 @@ final class Replies {
    * @throws FunesException when one cannot be: its request has to be answered again
    */
   void flush() {
-    List<Sent> waited = List.copyOf(underWay);
-    underWay.clear();
+    List<Sent> waited = List.copyOf(inFlight);
+    inFlight.clear();
     for (Sent sent : waited) {
       FunesException failure = failure(sent.future());
       if (failure != null) {
@@ -79,10 +79,12 @@ final class Replies {
           case RECORD_TOO_LARGE, BATCH_TOO_LARGE -> {
             String message = "the reply is too large: " + failure.getMessage();
             byte[] value = message.getBytes(StandardCharsets.UTF_8);
-            FunesException again =
+            FunesException errorReplyFailure =
                 failure(producer.send(record(sent.request(), RequestHeaders.ERROR, value)));
             // With a correlation id that fills a record nobody can be answered.
-            yield again != null && again.code() == failure.code() ? null : again;
+            yield errorReplyFailure != null && errorReplyFailure.code() == failure.code()
+                ? null
+                : errorReplyFailure;
           }
           case UNKNOWN_TOPIC -> { // It was there, so somebody has deleted it.
             known.remove(sent.request().replyTopic());

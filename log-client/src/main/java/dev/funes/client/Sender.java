@@ -36,7 +36,7 @@ final class Sender implements ProduceStream.Events {
   private final ConcurrentLinkedQueue<Runnable> events = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean stopped;
-  private final SendingTroubles troubles = new SendingTroubles();
+  private final SendFailures failures = new SendFailures();
 
   // The sender's own.
   private final Map<TopicPartition, PartitionSender> partitions = new HashMap<>();
@@ -58,7 +58,7 @@ final class Sender implements ProduceStream.Events {
     this.nanoClock = nanoClock;
     this.buffer = new RecordBuffer(config, nanoClock, this::wake);
     this.streams = new ProduceStreams(connections, routes, channels, this);
-    this.ids = new ProducerIds(allocateIdentity, this::post, this::identified, troubles::meet);
+    this.ids = new ProducerIds(allocateIdentity, this::post, this::identified, failures::add);
     thread.setDaemon(true);
   }
 
@@ -73,11 +73,11 @@ final class Sender implements ProduceStream.Events {
 
   /** Why records wait, as far as is known; null when none has met an obstacle. Any thread. */
   @Nullable FunesException trouble() {
-    Failure failure = buffer.trouble();
+    Failure failure = buffer.lastFailure();
     if (failure != null) {
       return failure.exception();
     }
-    return buffer.isSettled() ? null : troubles.present();
+    return buffer.isSettled() ? null : failures.current();
   }
 
   boolean isOwnThread() {
@@ -161,7 +161,7 @@ final class Sender implements ProduceStream.Events {
     cancelSilentStreams(now);
     if (now - sweptNanos >= IDLE_NANOS_MAX) {
       sweptNanos = now;
-      troubles.noteSilence(ids, streams, now);
+      failures.checkUnresponsive(ids, streams, now);
       for (PartitionSender partition : List.copyOf(active)) {
         expire(partition, now);
         queue.add(partition);
@@ -200,7 +200,7 @@ final class Sender implements ProduceStream.Events {
   }
 
   private FunesException neverSent(ProducerBatch batch) {
-    FunesException cause = troubles.last();
+    FunesException cause = failures.last();
     return new FunesException(
         cause == null ? ErrorCode.TIMEOUT : cause.code(),
         "not sent to %s within %d ms%s"
@@ -261,11 +261,11 @@ final class Sender implements ProduceStream.Events {
   }
 
   private long readyInNanos(PartitionSender partition, long now) {
-    return buffer.readyInNanos(partition.lane, streams.underWay(partition), now);
+    return buffer.readyInNanos(partition.lane, streams.inFlightState(partition), now);
   }
 
   private @Nullable ProducerBatch take(PartitionSender partition, long now) {
-    ProducerBatch batch = buffer.takeReady(partition.lane, streams.underWay(partition), now);
+    ProducerBatch batch = buffer.takeReady(partition.lane, streams.inFlightState(partition), now);
     if (batch != null) {
       routes.sealed(partition.partition(), buffer.stickyBytesMax());
       var builder = partition.add(batch);
@@ -279,19 +279,19 @@ final class Sender implements ProduceStream.Events {
     if (request == null) {
       return;
     }
-    streams.answered(stream);
-    noteAnswered(stream);
+    streams.responded(stream);
+    onResponse(stream);
     PartitionSender partition = request.partition();
     queue.add(partition);
     switch (response.getOutcomeCase()) {
       case APPENDED -> {
-        troubles.over();
+        failures.clear();
         streams.appended(partition, stream, response);
         partition.appended(request.batch(), response.getAppended().getBaseOffset());
       }
       case ERROR -> {
         Failure failure = Failure.of(response.getError());
-        streams.refused(partition, stream, response, failure);
+        streams.rejected(partition, stream, response, failure);
         partition.failed(request.batch(), failure, nanoClock.getAsLong());
       }
       case OUTCOME_NOT_SET ->
@@ -303,7 +303,7 @@ final class Sender implements ProduceStream.Events {
   }
 
   /** When nothing is under way to a node any more, what lingers need not wait. */
-  private void noteAnswered(ProduceStream stream) {
+  private void onResponse(ProduceStream stream) {
     if (!stream.isWaiting()) {
       wakeThoseThatLinger();
     }
@@ -319,13 +319,13 @@ final class Sender implements ProduceStream.Events {
     if (!streams.ended(stream)) {
       return; // Ended before, by us.
     }
-    troubles.meet(failure.exception());
+    failures.add(failure.exception());
     long now = nanoClock.getAsLong();
     for (ProduceStream.Request request : stream.takeAll()) {
       request.partition().failed(request.batch(), failure, now);
       queue.add(request.partition());
     }
-    noteAnswered(stream);
+    onResponse(stream);
     PartitionSender waiting;
     while ((waiting = stream.pollWaiting()) != null) {
       queue.add(waiting);
@@ -349,7 +349,7 @@ final class Sender implements ProduceStream.Events {
 
   /** What kept records waiting was the want of a producer id, and that is over. */
   private void identified() {
-    troubles.over();
+    failures.clear();
     active.forEach(queue::add);
   }
 
@@ -360,6 +360,6 @@ final class Sender implements ProduceStream.Events {
     } else {
       batch.fail(failure);
     }
-    buffer.forget(batch); // Last: who flushes waits for the callbacks, too.
+    buffer.remove(batch); // Last: who flushes waits for the callbacks, too.
   }
 }

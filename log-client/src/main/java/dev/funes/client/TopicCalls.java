@@ -28,19 +28,19 @@ final class TopicCalls {
             .setPartitionCount(partitionCount)
             .setSettings(ToProto.settings(settings))
             .build();
-    UnaryCalls.Answer<CreateTopicResponse> answer =
+    UnaryCalls.Result<CreateTopicResponse> result =
         calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request, true);
-    if (answer.value() != null) {
-      return FromProto.topic(answer.value().getTopic());
+    if (result.value() != null) {
+      return FromProto.topic(result.value().getTopic());
     }
-    if (answer.failedWith(ErrorCode.TOPIC_EXISTS) && answer.maybeRepeated()) {
+    if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
       TopicInfo existing = find(name).topic();
       if (existing.partitionCount() == partitionCount) {
         return existing;
       }
     }
-    throw answer.exception();
+    throw result.exception();
   }
 
   List<TopicInfo> list() {
@@ -123,15 +123,15 @@ final class TopicCalls {
   }
 
   void delete(String name) {
-    UnaryCalls.Answer<DeleteTopicResponse> answer =
+    UnaryCalls.Result<DeleteTopicResponse> result =
         calls.ask(
             TopicServiceGrpc.getDeleteTopicMethod(),
             DeleteTopicRequest.newBuilder().setName(name).build(),
             true);
     boolean deletedBefore =
-        answer.failedWith(ErrorCode.UNKNOWN_TOPIC) && answer.maybeRepeated(); // by our lost try
-    if (answer.value() == null && !deletedBefore) {
-      throw answer.exception();
+        result.failedWith(ErrorCode.UNKNOWN_TOPIC) && result.maybeRepeated(); // by our lost try
+    if (result.value() == null && !deletedBefore) {
+      throw result.exception();
     }
   }
 }

@@ -65,17 +65,17 @@ final class TopicLookup {
   private static boolean passes(ErrorCode code, Connections connections) {
     // Addresses at which nobody was ever met, and nobody listens, are more likely wrong than down.
     return code == ErrorCode.UNREACHABLE
-        ? connections.hasMetNode() || !connections.isRefusedEverywhere()
+        ? connections.hasMetNode() || !connections.isConnectionRefusedEverywhere()
         : Failure.isTransient(code);
   }
 
   /**
-   * @param patience how long to ask again while it may help
+   * @param retryTimeout how long to retry a lookup after transient failures
    * @throws FunesException UNKNOWN_TOPIC; or why nobody could tell for so long
    */
-  TopicDescription find(String topic, Duration patience) {
+  TopicDescription find(String topic, Duration retryTimeout) {
     long started = System.nanoTime();
-    long leftMillis = patience.toMillis();
+    long leftMillis = retryTimeout.toMillis();
     // The rest of the time when no question gets an answer in it any more.
     long rest = Math.min(REST_MILLIS_MAX, leftMillis / 10);
     while (true) {
@@ -83,7 +83,7 @@ final class TopicLookup {
         return share(topic, Duration.ofMillis(Math.min(leftMillis, timeout.toMillis())));
       } catch (FunesException e) {
         leftMillis =
-            patience.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
+            retryTimeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - started);
         if (leftMillis <= rest || !passes.test(e) || Thread.currentThread().isInterrupted()) {
           throw e;
         }
@@ -110,9 +110,9 @@ final class TopicLookup {
   }
 
   private static TopicDescription await(
-      String topic, CompletableFuture<TopicDescription> answer, Duration most) {
+      String topic, CompletableFuture<TopicDescription> result, Duration most) {
     try {
-      return answer.get(most.toMillis(), TimeUnit.MILLISECONDS);
+      return result.get(most.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof FunesException failure
           ? failure.rethrowable()

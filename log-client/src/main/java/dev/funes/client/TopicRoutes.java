@@ -55,23 +55,23 @@ final class TopicRoutes {
   }
 
   private final TopicLookup lookup;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private final ConcurrentHashMap<String, Route> routes = new ConcurrentHashMap<>();
 
   /**
-   * @param patience how long to look for a topic while nobody can tell
+   * @param retryTimeout how long to retry a lookup after transient failures
    */
-  TopicRoutes(TopicLookup lookup, Duration patience) {
+  TopicRoutes(TopicLookup lookup, Duration retryTimeout) {
     this.lookup = lookup;
-    this.patience = patience;
+    this.retryTimeout = retryTimeout;
   }
 
   /** Finds a topic; asks the cluster the first time, and blocks for it. Throws FunesException. */
   Route topic(String name) {
-    return topic(name, patience);
+    return topic(name, retryTimeout);
   }
 
-  /** The same, with another patience. */
+  /** The same, with another retry timeout. */
   Route topic(String name, Duration most) {
     Route known = routes.get(name);
     if (known != null) {
@@ -121,7 +121,7 @@ final class TopicRoutes {
   }
 
   /** The topic is not what it was; the next record asks the cluster again. */
-  void forget(String topic) {
+  void invalidate(String topic) {
     routes.remove(topic);
   }
 }

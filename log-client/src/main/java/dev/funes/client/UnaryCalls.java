@@ -46,7 +46,7 @@ final class UnaryCalls {
    *
    * @param maybeRepeated an earlier try of the same request may have been carried out
    */
-  record Answer<A>(@Nullable A value, @Nullable Failure failure, boolean maybeRepeated) {
+  record Result<A>(@Nullable A value, @Nullable Failure failure, boolean maybeRepeated) {
     boolean failedWith(ErrorCode code) {
       return failure != null && failure.code() == code;
     }
@@ -61,7 +61,7 @@ final class UnaryCalls {
 
   /** Asks something that may be asked twice. */
   <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    return callUntil(method, request, answer -> Optional.empty());
+    return callUntil(method, request, result -> Optional.empty());
   }
 
   /**
@@ -71,20 +71,20 @@ final class UnaryCalls {
    */
   <Q, A> A callUntil(
       MethodDescriptor<Q, A> method, Q request, Function<A, Optional<Failure>> passing) {
-    Answer<A> answer = ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing);
-    if (answer.value() == null) {
-      throw answer.exception();
+    Result<A> result = ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing);
+    if (result.value() == null) {
+      throw result.exception();
     }
-    return answer.value();
+    return result.value();
   }
 
-  <Q, A> Answer<A> ask(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
-    return ask(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, answer -> Optional.empty());
+  <Q, A> Result<A> ask(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
+    return ask(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
   }
 
   /** Asks what may take long, and must not be asked again after it may have been carried out. */
-  <Q, A> Answer<A> askOnce(MethodDescriptor<Q, A> method, Q request) {
-    return ask(method, request, false, 1, answer -> Optional.empty());
+  <Q, A> Result<A> askOnce(MethodDescriptor<Q, A> method, Q request) {
+    return ask(method, request, false, 1, result -> Optional.empty());
   }
 
   /**
@@ -93,7 +93,7 @@ final class UnaryCalls {
    * @param repeatable false: do not ask again after a try that may have been carried out
    * @param attempts how many are to find room in the timeout when nobody answers
    */
-  private <Q, A> Answer<A> ask(
+  private <Q, A> Result<A> ask(
       MethodDescriptor<Q, A> method,
       Q request,
       boolean repeatable,
@@ -104,7 +104,7 @@ final class UnaryCalls {
     }
   }
 
-  private <Q, A> Answer<A> retry(
+  private <Q, A> Result<A> retry(
       MethodDescriptor<Q, A> method,
       Q request,
       boolean repeatable,
@@ -128,7 +128,7 @@ final class UnaryCalls {
         if (passed.isEmpty()) {
           connections.succeeded(address);
           learnNodes(channel);
-          return new Answer<>(value, null, maybeDone);
+          return new Result<>(value, null, maybeDone);
         }
         failure = passed.get();
       } catch (StatusRuntimeException e) {
@@ -141,7 +141,7 @@ final class UnaryCalls {
         connections.failed(address, failure.surelyUnsent());
       }
       if (!failure.isTransient()) {
-        return new Answer<>(null, failure, maybeDone);
+        return new Result<>(null, failure, maybeDone);
       }
       wait.failed(address, failure);
       connections.passOver(address);
@@ -203,7 +203,7 @@ final class UnaryCalls {
                 last.retryAfterMillis(),
                 Backoff.millis(failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
     long limit =
-        !reached && connections.isRefusedEverywhere()
+        !reached && connections.isConnectionRefusedEverywhere()
             ? Math.min(UNREACHABLE_MILLIS_MAX, timeout.toMillis())
             : timeout.toMillis();
     if (elapsed + pause >= limit) {

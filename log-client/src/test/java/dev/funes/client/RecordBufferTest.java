@@ -17,11 +17,11 @@ class RecordBufferTest {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
     Lane lane = laneWithOneRecord(buffer);
 
-    assertThat(buffer.readyInNanos(lane, UnderWay.OTHER_NODE, 0)).isEqualTo(millis(5));
-    assertThat(buffer.takeReady(lane, UnderWay.OTHER_NODE, 0)).isNull();
+    assertThat(buffer.readyInNanos(lane, InFlightState.OTHER_NODE, 0)).isEqualTo(millis(5));
+    assertThat(buffer.takeReady(lane, InFlightState.OTHER_NODE, 0)).isNull();
 
-    assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
-    assertThat(buffer.takeReady(lane, UnderWay.NONE, 0)).isNotNull();
+    assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isZero();
+    assertThat(buffer.takeReady(lane, InFlightState.NONE, 0)).isNotNull();
   }
 
   @Test
@@ -29,9 +29,9 @@ class RecordBufferTest {
     RecordBuffer buffer = new RecordBuffer(ClientConfig.builder().build(), () -> 0, () -> {});
     Lane lane = laneWithOneRecord(buffer);
 
-    assertThat(buffer.readyInNanos(lane, UnderWay.SAME_NODE, 0)).isEqualTo(millis(20));
-    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, millis(19))).isNull();
-    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, millis(20))).isNotNull();
+    assertThat(buffer.readyInNanos(lane, InFlightState.SAME_NODE, 0)).isEqualTo(millis(20));
+    assertThat(buffer.takeReady(lane, InFlightState.SAME_NODE, millis(19))).isNull();
+    assertThat(buffer.takeReady(lane, InFlightState.SAME_NODE, millis(20))).isNotNull();
   }
 
   @Test
@@ -40,8 +40,8 @@ class RecordBufferTest {
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
     Lane lane = laneWithOneRecord(buffer);
 
-    assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isEqualTo(millis(100));
-    assertThat(buffer.readyInNanos(lane, UnderWay.SAME_NODE, 0)).isEqualTo(millis(100));
+    assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isEqualTo(millis(100));
+    assertThat(buffer.readyInNanos(lane, InFlightState.SAME_NODE, 0)).isEqualTo(millis(100));
   }
 
   @Test
@@ -55,14 +55,14 @@ class RecordBufferTest {
     RecordBuffer buffer = new RecordBuffer(config, () -> 0, () -> {});
     Lane lane = laneWithOneRecord(buffer);
     fill(buffer, PARTITION, 64 << 10);
-    ProducerBatch first = buffer.takeReady(lane, UnderWay.NONE, 0);
+    ProducerBatch first = buffer.takeReady(lane, InFlightState.NONE, 0);
     assertThat(first).isNotNull();
 
     fill(buffer, new TopicPartition("orders", 1), 2 << 20);
     fill(buffer, PARTITION, 256 << 10);
-    assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isPositive();
+    assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isPositive();
     fill(buffer, PARTITION, 768 << 10);
-    assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
+    assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isZero();
   }
 
   @Test
@@ -77,8 +77,8 @@ class RecordBufferTest {
     fill(buffer, PARTITION, 256 << 10);
 
     assertThat(wakes).hasValue(0);
-    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, 0)).isNotNull();
-    assertThat(buffer.takeReady(lane, UnderWay.SAME_NODE, 0)).isNotNull();
+    assertThat(buffer.takeReady(lane, InFlightState.SAME_NODE, 0)).isNotNull();
+    assertThat(buffer.takeReady(lane, InFlightState.SAME_NODE, 0)).isNotNull();
   }
 
   @Test
@@ -90,7 +90,7 @@ class RecordBufferTest {
 
     fill(buffer, new TopicPartition("orders", 1), 1 << 20);
     fill(buffer, PARTITION, 64 << 10);
-    assertThat(buffer.readyInNanos(lane, UnderWay.NONE, 0)).isZero();
+    assertThat(buffer.readyInNanos(lane, InFlightState.NONE, 0)).isZero();
   }
 
   @Test
@@ -105,7 +105,7 @@ class RecordBufferTest {
     }
 
     Lane lane = buffer.signalledLanes().getLast();
-    assertThat(buffer.takeReady(lane, UnderWay.NONE, 0))
+    assertThat(buffer.takeReady(lane, InFlightState.NONE, 0))
         .returns(records, ProducerBatch::recordCount);
     assertThat(buffer.isEmpty(lane)).isTrue();
     assertThat((long) buffer.stickyBytesMax()).isBetween(bytes * records, 2 * bytes * records);

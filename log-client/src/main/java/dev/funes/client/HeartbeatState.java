@@ -3,14 +3,13 @@ package dev.funes.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a member is alive, and whether it can be sure that the coordinator thinks so.
+ * Tracks whether a group member is live, and whether the coordinator has confirmed its membership.
  *
- * <p>A process that stood still, or did not poll for too long, may have lost everything it holds
- * while it did not listen. So it acts on nothing that it has heard before, until a heartbeat that
- * was sent afterwards is answered, or it has joined through another stream. One thread at a time
- * uses it.
+ * <p>A process that stalled or did not poll in time may have lost its partitions. It does not trust
+ * its assignment until a later heartbeat is acknowledged or it has joined on a new stream. One
+ * thread at a time uses this class.
  */
-final class MemberPulse {
+final class HeartbeatState {
   private static final long SILENCE_MILLIS_MIN = 2_000;
 
   private final GroupOptions options;
@@ -19,23 +18,23 @@ final class MemberPulse {
   private long polledNanos = System.nanoTime();
   private boolean polling;
   private long sent; // heartbeats, on this stream
-  private long answered;
+  private long acknowledged;
   private boolean unsure;
-  private long sureAfter; // so many answers on this stream
+  private long sureAfter; // acknowledged heartbeats on this stream
 
   /**
-   * @param joinMillisMax how long an answer to a join may take: there may be an election
+   * @param joinMillisMax how long to wait for a join response, which an election may delay
    */
-  MemberPulse(GroupOptions options, long joinMillisMax) {
+  HeartbeatState(GroupOptions options, long joinMillisMax) {
     this.options = options;
     this.joinMillisMax = joinMillisMax;
   }
 
-  /** There is a new stream. */
+  /** Resets the counters for a new stream. */
   void opened() {
     heardNanos = System.nanoTime();
     sent = 0;
-    answered = 0;
+    acknowledged = 0;
     sureAfter = Long.MAX_VALUE; // Only joining will do.
   }
 
@@ -51,12 +50,12 @@ final class MemberPulse {
     heardNanos = System.nanoTime();
   }
 
-  void answered() {
-    answered++;
-    unsure &= answered < sureAfter;
+  void acknowledged() {
+    acknowledged++;
+    unsure &= acknowledged < sureAfter;
   }
 
-  /** True when the coordinator has to be asked whether it still knows the member. */
+  /** Returns true if the membership must be confirmed with the coordinator. */
   boolean pollStarts(boolean joined) {
     boolean wasStuck = isStuck();
     polling = true;
@@ -65,16 +64,16 @@ final class MemberPulse {
   }
 
   /**
-   * Looks whether the process has stood still. A coordinator that is away is no reason to doubt:
-   * the next one gives its members time to come.
+   * Checks whether the process has stalled. An unavailable coordinator does not count, because its
+   * successor gives members time to reconnect.
    */
   boolean doubt(boolean joined) {
     return doubt(joined, false);
   }
 
   private boolean doubt(boolean joined, boolean wasStuck) {
-    boolean stoodStill = joined && !unsure && isSilent(options.sessionTimeout().toMillis());
-    if (!wasStuck && !stoodStill) {
+    boolean stalled = joined && !unsure && isSilent(options.sessionTimeout().toMillis());
+    if (!wasStuck && !stalled) {
       return false;
     }
     unsure = true;
@@ -87,17 +86,17 @@ final class MemberPulse {
     polledNanos = System.nanoTime();
   }
 
-  /** True when nobody has polled for too long. */
+  /** Returns true if the application has not polled within the maximum poll interval. */
   boolean isStuck() {
     return !polling && System.nanoTime() - polledNanos > options.pollIntervalMax().toNanos();
   }
 
-  /** True when what was heard last may not hold any more. */
+  /** Returns true if the last assignment may be out of date. */
   boolean isUnsure() {
     return unsure;
   }
 
-  /** True when the stream has been silent for so long that another is better. */
+  /** Returns true if the stream has been silent for so long that it should be replaced. */
   boolean isSilent(boolean joined, long heartbeatMillis) {
     return isSilent(
         Math.max(

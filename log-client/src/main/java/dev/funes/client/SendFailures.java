@@ -1,0 +1,60 @@
+package dev.funes.client;
+
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records why batches cannot be sent, so that {@link Producer#trouble()} can report it before the
+ * delivery timeout. Only the sender's thread modifies it.
+ */
+final class SendFailures {
+
+  private static final long UNRESPONSIVE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** Returns the latest failure since the last success, or null. Any thread may call it. */
+  private volatile @Nullable FunesException current;
+
+  /** Returns the latest failure, even if it was cleared. */
+  private @Nullable FunesException last;
+
+  /** Since a batch was written last; null when nothing is known. Any thread. */
+  @Nullable FunesException current() {
+    return current;
+  }
+
+  /** What was met last, over or not. */
+  @Nullable FunesException last() {
+    return last;
+  }
+
+  void add(FunesException failure) {
+    last = failure;
+    current = failure;
+  }
+
+  void clear() {
+    current = null;
+  }
+
+  /** Records a timeout if a request has had no response for {@link #UNRESPONSIVE_NANOS}. */
+  void checkUnresponsive(ProducerIds ids, ProduceStreams streams, long now) {
+    if (current != null) {
+      return;
+    }
+    if (ids.silentNanos(now) >= UNRESPONSIVE_NANOS) {
+      current = timeout("the cluster has given no producer id");
+    }
+    for (ProduceStream stream : streams.open()) {
+      Long oldest = stream.oldestSentNanos();
+      if (oldest != null && now - oldest >= UNRESPONSIVE_NANOS) {
+        current = timeout(stream.address + " has not answered");
+      }
+    }
+  }
+
+  private static FunesException timeout(String what) {
+    return new FunesException(
+        ErrorCode.TIMEOUT,
+        what + " for " + TimeUnit.NANOSECONDS.toSeconds(UNRESPONSIVE_NANOS) + " s");
+  }
+}

@@ -1,0 +1,50 @@
+package dev.funes.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatStateTest {
+  private final HeartbeatState heartbeats =
+      new HeartbeatState(
+          GroupOptions.builder().pollIntervalMax(Duration.ofSeconds(1)).build(), 10_000);
+
+  private void beStuck() {
+    heartbeats.pollEnds();
+    await().until(heartbeats::isStuck);
+  }
+
+  @Test
+  void isSureWhenAHeartbeatIsAnsweredThatWasSentAfterIt() {
+    heartbeats.opened();
+    heartbeats.joined();
+    heartbeats.sent();
+    beStuck();
+    assertThat(heartbeats.pollStarts(true)).isTrue();
+    heartbeats.sent();
+    assertThat(heartbeats.isUnsure()).isTrue();
+
+    heartbeats.acknowledged(); // the first, of before
+    assertThat(heartbeats.isUnsure()).isTrue();
+    heartbeats.acknowledged();
+    assertThat(heartbeats.isUnsure()).isFalse();
+  }
+
+  @Test
+  void hasToAskEachTimeItWasStuckUntilItHasJoined() {
+    heartbeats.opened();
+    for (int i = 0; i < 2; i++) {
+      beStuck();
+      assertThat(heartbeats.pollStarts(false)).as("time %d", i).isTrue();
+      assertThat(heartbeats.isUnsure()).isTrue();
+    }
+    heartbeats.opened();
+    assertThat(heartbeats.isUnsure()).isTrue();
+    heartbeats.joined();
+    assertThat(heartbeats.isUnsure()).isFalse();
+    heartbeats.pollEnds();
+    assertThat(heartbeats.pollStarts(true)).isFalse();
+  }
+}
