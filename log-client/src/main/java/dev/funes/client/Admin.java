@@ -7,10 +7,15 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Creates, shows and changes topics, stored offsets and the cluster. Thread-safe.
+ * Manages topics, committed offsets, consumer groups and the cluster. Thread-safe.
  *
- * <p>Every call blocks, tries other nodes and waits out elections for {@link
- * ClientConfig#requestTimeout()} at the longest, and fails with a {@link FunesException}.
+ * <p>Every method blocks. A request that fails with a transient error, such as a leader election,
+ * is retried on other nodes for up to {@link ClientConfig#requestTimeout()}, or for up to 3 seconds
+ * if every address refuses the connection. Any method can throw {@link FunesException}; the method
+ * descriptions list only the error codes specific to them.
+ *
+ * <p>Methods that change the cluster's nodes or placement return when the change is durable. The
+ * cluster then moves data in the background, and {@link #describeCluster} reports the progress.
  */
 public final class Admin implements AutoCloseable {
   private final Connections connections;
@@ -32,7 +37,7 @@ public final class Admin implements AutoCloseable {
     this.ownsConnections = ownsConnections;
   }
 
-  /** Opens an admin; it connects with the first call. */
+  /** Creates an admin client. It connects on the first request. */
   public static Admin open(ClientConfig config) {
     return new Admin(new Connections(config.servers(), System::nanoTime), config, true);
   }
@@ -45,21 +50,22 @@ public final class Admin implements AutoCloseable {
   /**
    * Creates a topic.
    *
-   * @param name 1 to 249 of [a-zA-Z0-9._-], not "." or ".."
-   * @param partitionCount from 1
-   * @throws FunesException TOPIC_EXISTS, INVALID_ARGUMENT, LIMIT_EXCEEDED
+   * @param name 1 to 249 characters from {@code [a-zA-Z0-9._-]}, other than "." and ".."
+   * @param partitionCount the number of partitions, at least 1
+   * @param settings the topic's settings; null components take their defaults
+   * @throws FunesException TOPIC_EXISTS, INVALID_ARGUMENT or LIMIT_EXCEEDED
    */
   public TopicInfo createTopic(String name, int partitionCount, TopicSettings settings) {
     return topics.create(name, partitionCount, settings);
   }
 
-  /** All topics, by name. */
+  /** Returns all topics, sorted by name. */
   public List<TopicInfo> listTopics() {
     return topics.list();
   }
 
   /**
-   * A topic and its settings.
+   * Returns a topic's id, partition count and settings.
    *
    * @throws FunesException UNKNOWN_TOPIC
    */
@@ -68,8 +74,8 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * A topic, its partitions, their leaders and how far they go. Takes longer than {@link #topic}:
-   * the node may have to ask others.
+   * Returns a topic with the leader, replicas, offsets and size of each partition. This is slower
+   * than {@link #topic}, because the node may have to query other nodes.
    *
    * @throws FunesException UNKNOWN_TOPIC
    */
@@ -78,16 +84,16 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Changes the settings that are not null.
+   * Changes a topic's settings and returns the updated topic. Null components are left unchanged.
    *
-   * @throws FunesException UNKNOWN_TOPIC, INVALID_ARGUMENT
+   * @throws FunesException UNKNOWN_TOPIC or INVALID_ARGUMENT
    */
   public TopicInfo alterTopic(String name, TopicSettings settings) {
     return topics.alter(name, settings);
   }
 
   /**
-   * Deletes a topic with all that is in it.
+   * Deletes a topic and all of its records.
    *
    * @throws FunesException UNKNOWN_TOPIC
    */
@@ -96,12 +102,12 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Deletes the records before a position in every partition of a topic, by moving the log start
-   * offsets forward. An invalid request deletes nothing. After a timeout some partitions may be
-   * trimmed; it is safe to retry.
+   * Deletes the records before a position in every partition of a topic, by advancing the log start
+   * offsets. An invalid request deletes nothing. After a timeout some partitions may be trimmed; it
+   * is safe to retry.
    *
    * @param before the first record to keep; at or before the log start offset, nothing changes
-   * @param dryRun true: return the same result but delete nothing
+   * @param dryRun if true, returns the result without deleting anything
    * @return one result for each partition, in order
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an offset beyond a partition's end
    */
@@ -110,10 +116,10 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * As {@link #trimTopic(String, LogPosition, boolean)}, for the given partitions only, each with
-   * its own position. An empty map trims nothing.
+   * Trims the given partitions, each at its own position. An empty map trims nothing. Otherwise the
+   * same as {@link #trimTopic(String, LogPosition, boolean)}.
    *
-   * @throws FunesException also UNKNOWN_PARTITION
+   * @throws FunesException UNKNOWN_TOPIC, UNKNOWN_PARTITION or INVALID_ARGUMENT
    */
   public List<TrimmedPartition> trimTopic(
       String name, Map<Integer, LogPosition> before, boolean dryRun) {
@@ -121,9 +127,9 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Turns places in the log into offsets. No partitions: no offsets.
+   * Resolves a position to an offset in each of the given partitions.
    *
-   * @throws FunesException UNKNOWN_TOPIC or UNKNOWN_PARTITION, when one of them is
+   * @throws FunesException UNKNOWN_TOPIC or UNKNOWN_PARTITION if any of them does not exist
    */
   public SortedMap<TopicPartition, ListedOffset> listOffsets(
       Map<TopicPartition, LogPosition> places) {
@@ -131,46 +137,46 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * One place in all partitions of some topics: of a timestamp, the same moment in each.
+   * Resolves one position, such as a timestamp, in every partition of the named topics.
    *
-   * @throws FunesException UNKNOWN_TOPIC, when one of them is
+   * @throws FunesException UNKNOWN_TOPIC if any of the topics does not exist
    */
   public Cut cut(Collection<String> names, LogPosition position) {
     return positions.cut(names, position);
   }
 
-  /** All stored offsets of a consumer group, by topic and partition. */
+  /** Returns all committed offsets of a consumer group, sorted by topic and partition. */
   public List<CommittedOffset> committedOffsets(String group) {
     return committedOffsets(group, List.of());
   }
 
   /**
-   * The stored offsets of a consumer group, by topic and partition.
+   * Returns a consumer group's committed offsets, sorted by topic and partition.
    *
-   * @param topics none means all
+   * @param topics the topics to include; empty means all
    */
   public List<CommittedOffset> committedOffsets(String group, Collection<String> topics) {
     return offsets.committed(group, topics);
   }
 
   /**
-   * The stored offsets of a consumer group as they were. Of an offset that has changed since, only
-   * partition and offset are known.
+   * Returns a consumer group's committed offsets at a point in its history. For an offset that has
+   * changed since then, only the partition and the offset are set.
    *
-   * @throws FunesException UNKNOWN_GROUP, UNKNOWN_BOOKMARK; INVALID_ARGUMENT when the history does
-   *     not reach back so far
+   * @throws FunesException UNKNOWN_GROUP or UNKNOWN_BOOKMARK; INVALID_ARGUMENT if the history does
+   *     not go back that far
    */
   public List<CommittedOffset> committedOffsetsAt(String group, OffsetsAt at) {
     return offsets.committedAt(group, at, List.of());
   }
 
   /**
-   * What was committed and reset, newest first.
+   * Returns one page of a consumer group's offset history, newest entry first.
    *
-   * @param beforeId only entries with smaller ids; 0: from the newest
-   * @param countMax 1 to 1,000; there may be fewer although there are more, see {@link
-   *     OffsetHistoryPage#more()}
-   * @param resetsOnly only what is not a commit
+   * @param beforeId only entries with a smaller id are returned; 0 starts at the newest entry
+   * @param countMax the maximum number of entries, up to 1,000; 0 means 100. A page can be shorter
+   *     although older entries exist, so check {@link OffsetHistoryPage#more()}
+   * @param resetsOnly if true, omits ordinary commits
    * @throws FunesException UNKNOWN_GROUP
    */
   public OffsetHistoryPage offsetHistory(
@@ -179,23 +185,23 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Gives the stored offsets of now a name.
+   * Saves a consumer group's current committed offsets as a named bookmark.
    *
-   * @param name 1 to 249 of [a-zA-Z0-9._-]
-   * @param replace an older bookmark of that name goes
-   * @throws FunesException UNKNOWN_GROUP, BOOKMARK_EXISTS, LIMIT_EXCEEDED
+   * @param name 1 to 249 characters from {@code [a-zA-Z0-9._-]}
+   * @param replace if true, replaces an existing bookmark of that name
+   * @throws FunesException UNKNOWN_GROUP, BOOKMARK_EXISTS or LIMIT_EXCEEDED
    */
   public OffsetBookmark putBookmark(String group, String name, boolean replace) {
     return offsets.putBookmark(group, name, replace);
   }
 
-  /** The bookmarks of a consumer group, by name. */
+  /** Returns a consumer group's bookmarks, sorted by name. */
   public List<OffsetBookmark> bookmarks(String group) {
     return offsets.bookmarks(group);
   }
 
   /**
-   * Forgets a bookmark.
+   * Deletes a bookmark.
    *
    * @throws FunesException UNKNOWN_BOOKMARK
    */
@@ -203,7 +209,12 @@ public final class Admin implements AutoCloseable {
     offsets.deleteBookmark(group, name);
   }
 
-  /** Stores offsets: all or, when it fails, none. Durable on a majority when it returns. */
+  /**
+   * Commits offsets for a consumer group atomically. When this method returns, they are durable on
+   * a majority of replicas.
+   *
+   * @throws FunesException NOT_OWNER if a member of the group owns one of the partitions
+   */
   public void commitOffsets(String group, Collection<CommittedOffset> offsets) {
     commitMessages(group, offsets.stream().map(ToProto::stored).toList());
   }
@@ -213,26 +224,29 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Forgets the stored offsets of a group.
+   * Deletes a consumer group's committed offsets.
    *
-   * @param topics none means all
-   * @return how many there were
+   * @param topics the topics whose offsets are deleted; empty means all
+   * @return the number of offsets deleted
    */
   public int deleteOffsets(String group, Collection<String> topics) {
     return offsets.delete(group, topics);
   }
 
   /**
-   * Moves the stored offsets of a group. Members that run are made to let go of the partitions, and
-   * begin again at the new offsets; nobody has to stop.
+   * Resets a consumer group's committed offsets. Running members release the affected partitions
+   * and resume from the new offsets, so they need not be stopped.
    *
-   * @param topics none means every partition that the group has a stored offset for, or the
-   *     bookmark has; has to be none for {@link ResetTo.Targets} and {@link ResetTo.Undo}
-   * @param dryRun true: only tell what would be done
+   * <p>A reset that may already have been applied is not retried. It fails with UNKNOWN_OUTCOME,
+   * and {@link #offsetHistory} shows whether it took effect.
+   *
+   * @param topics the partitions to reset; empty means every partition that has a committed offset,
+   *     or that is in the bookmark. Must be empty for {@link ResetTo.Targets} and {@link
+   *     ResetTo.Undo}
+   * @param dryRun if true, returns the result without changing anything
    * @throws FunesException UNKNOWN_GROUP, UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BOOKMARK,
-   *     NOTHING_TO_UNDO, INVALID_ARGUMENT; GROUP_RESETTING: another reset is under way;
-   *     UNKNOWN_OUTCOME: it is not tried again when it may have been carried out or still goes on,
-   *     and the history tells
+   *     NOTHING_TO_UNDO, INVALID_ARGUMENT or UNKNOWN_OUTCOME; GROUP_RESETTING if another reset is
+   *     in progress
    */
   public ResetResult resetOffsets(
       String group, Collection<ResetTopic> topics, ResetTo to, boolean dryRun) {
@@ -240,23 +254,23 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Takes back the newest reset, import, copy or deletion that has not been taken back: every
-   * offset is again exactly what it was before, also where there was none.
+   * Undoes the most recent reset, import, copy or deletion of offsets that has not been undone yet.
+   * The previous offsets are restored exactly, and an offset that did not exist is deleted.
    *
-   * @param dryRun true: only tell what would be done
-   * @throws FunesException NOTHING_TO_UNDO, and as for {@link #resetOffsets}
+   * @param dryRun if true, returns the result without changing anything
+   * @throws FunesException NOTHING_TO_UNDO, or any error of {@link #resetOffsets}
    */
   public ResetResult undoReset(String group, boolean dryRun) {
     return resetOffsets(group, List.of(), new ResetTo.Undo(), dryRun);
   }
 
-  /** All consumer groups that have members, offsets or a history, by name. */
+  /** Returns all consumer groups that have members, offsets or a history, sorted by name. */
   public List<GroupInfo> listGroups() {
     return groups.list();
   }
 
   /**
-   * A consumer group, its members, and how far it has come.
+   * Returns a consumer group's state, members, committed offsets and lag.
    *
    * @throws FunesException UNKNOWN_GROUP
    */
@@ -265,17 +279,17 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Forgets a consumer group that has no members: its offsets, their history and its bookmarks.
+   * Deletes a consumer group that has no members, with its offsets, history and bookmarks.
    *
-   * @throws FunesException UNKNOWN_GROUP, GROUP_NOT_EMPTY
+   * @throws FunesException UNKNOWN_GROUP or GROUP_NOT_EMPTY
    */
   public void deleteGroup(String group) {
     groups.delete(group);
   }
 
   /**
-   * Stops delivery to all members of a consumer group until {@link #resumeGroup}. They keep what
-   * they hold, and who joins meanwhile gets nothing to read either.
+   * Pauses delivery to all members of a consumer group, including those that join later, until
+   * {@link #resumeGroup} is called. Members keep their partitions.
    *
    * @throws FunesException UNKNOWN_GROUP
    */
@@ -284,7 +298,7 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Starts delivery again.
+   * Resumes delivery to a paused consumer group.
    *
    * @throws FunesException UNKNOWN_GROUP
    */
@@ -293,26 +307,25 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Sends a member away: what it holds goes to the others at once, and its commits are refused.
+   * Removes a member from a consumer group. Its partitions are reassigned immediately, and its
+   * later commits are rejected.
    *
-   * @param member its id, or its instance id
-   * @throws FunesException UNKNOWN_GROUP, UNKNOWN_MEMBER
+   * @param member the member id or instance id
+   * @throws FunesException UNKNOWN_GROUP or UNKNOWN_MEMBER
    */
   public void kickMember(String group, String member) {
     groups.kick(group, member);
   }
 
-  /** The nodes, the raft groups, and whether all is well. */
+  /** Returns the cluster's nodes, Raft groups and health. */
   public ClusterDescription describeCluster() {
     return cluster.describe();
   }
 
   /**
-   * Makes a node one of the cluster; it runs already and waits for that, or is started soon. It
-   * gets no data raft group before {@link #balance}. Nothing changes when the same node is there.
-   *
-   * <p>This and what follows is stored when the call returns; what takes longer the cluster does by
-   * itself, and {@link #describeCluster} shows how far it is.
+   * Adds a node to the cluster. The node can already be running and waiting to join, or can be
+   * started afterwards. It holds no data Raft groups until {@link #balance} is called. Adding the
+   * same node again has no effect.
    *
    * @throws FunesException INVALID_ARGUMENT
    */
@@ -321,28 +334,30 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Forgets a node for ever. Nothing changes when it was removed before.
+   * Removes a node permanently; its id cannot be reused. Removing it again has no effect.
    *
-   * @throws FunesException INVALID_ARGUMENT when there is no such node, or a data raft group is
-   *     placed on it
+   * @throws FunesException INVALID_ARGUMENT if the node does not exist, or a data Raft group is
+   *     still placed on it
    */
   public void removeNode(int nodeId) {
     cluster.remove(nodeId);
   }
 
   /**
-   * Moves all data raft groups away from a node, and keeps new ones away from it.
+   * Moves all data Raft groups off a node and prevents others from being placed on it.
    *
-   * @param dryRun only tell what would move
-   * @return what moves where, in this order
-   * @throws FunesException INVALID_ARGUMENT when there is no such node, or too few are left
+   * @param dryRun if true, returns the moves without starting them
+   * @return the moves, in the order in which they run
+   * @throws FunesException INVALID_ARGUMENT if the node does not exist, or too few nodes would
+   *     remain
    */
   public List<RaftGroupMove> drainNode(int nodeId, boolean dryRun) {
     return cluster.drain(nodeId, false, dryRun);
   }
 
   /**
-   * Lets a node have data raft groups again; what has moved stays where it is.
+   * Allows data Raft groups to be placed on a drained node again. Those that have already moved are
+   * not moved back.
    *
    * @throws FunesException INVALID_ARGUMENT
    */
@@ -351,9 +366,10 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Puts a new node in the place of one that is gone for good, which is removed at the end.
+   * Replaces a permanently lost node with a new one. The old node is removed when all moves are
+   * complete.
    *
-   * @param dryRun only tell what would move
+   * @param dryRun if true, returns the moves without starting them
    * @throws FunesException INVALID_ARGUMENT
    */
   public List<RaftGroupMove> replaceNode(int nodeId, ClusterNode successor, boolean dryRun) {
@@ -361,23 +377,24 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Spreads replicas and leads of the data raft groups over zones and nodes.
+   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes.
    *
-   * @param dryRun only tell what would move
+   * @param dryRun if true, returns the moves without starting them
    */
   public List<RaftGroupMove> balance(boolean dryRun) {
     return cluster.balance(false, dryRun);
   }
 
-  /** Ends {@link #balance} after the move that is under way. */
+  /** Stops {@link #balance} after the move that is in progress. */
   public void stopBalancing() {
     cluster.balance(true, false);
   }
 
   /**
-   * Makes a replica the preferred leader of its raft group, and has it given the lead.
+   * Makes a replica the preferred leader of its Raft group. The cluster then transfers leadership
+   * to it.
    *
-   * @param raftGroup from 1
+   * @param raftGroup a data Raft group, numbered from 1
    * @throws FunesException INVALID_ARGUMENT
    */
   public void transferLeader(int raftGroup, int nodeId) {
@@ -385,16 +402,17 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Lets nodes read all their segments now, and repair what their disks have changed. Returns when
-   * they have begun; {@link #describeCluster} tells how far they are.
+   * Starts a scrub, in which a node verifies all of its segments and repairs corruption. Returns
+   * when the scrub has started; {@link #describeCluster} reports its progress.
    *
-   * @param node id of the node; 0: all of them
-   * @throws FunesException with {@link ErrorCode#INVALID_ARGUMENT} when there is no such node
+   * @param node a node id, or 0 for all nodes
+   * @throws FunesException INVALID_ARGUMENT if the node does not exist
    */
   public ScrubStart startScrub(int node) {
     return cluster.startScrub(node);
   }
 
+  /** Closes the connections. Later requests fail with CLOSED. */
   @Override
   public void close() {
     if (ownsConnections) {

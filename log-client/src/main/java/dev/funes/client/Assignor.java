@@ -1,11 +1,14 @@
 package dev.funes.client;
 
-/** How the partitions of a consumer group are spread; the choice of its oldest member counts. */
+/**
+ * The strategy for assigning partitions to the members of a consumer group. The group uses the
+ * strategy of its oldest member.
+ */
 public enum Assignor {
-  /** As even as can be, moving as little as can be. */
+  /** Assigns partitions as evenly as possible, and moves as few as possible. The default. */
   BALANCED,
-  /** Neighbouring partitions of each topic to the same member. */
+  /** Assigns each member a contiguous range of each topic's partitions. */
   RANGE,
-  /** As BALANCED, and where it stays even, to members in the zone of a replica. */
+  /** Like BALANCED, but prefers a member in the zone of a replica if the result stays even. */
   RACK
 }

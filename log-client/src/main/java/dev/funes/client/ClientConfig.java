@@ -5,33 +5,25 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a client finds and treats its cluster. Every limit is checked here: a value out of its range
- * is an {@link IllegalArgumentException} that names it.
+ * Settings shared by all clients. Immutable; create one with {@link #builder()}. The methods of
+ * {@link Builder} describe each setting with its default and range.
  *
- * @param servers the nodes to try first; the others are learned from them
- * @param requestTimeout how long one request may take, its retries included; 10 s
- * @param deliveryTimeout how long a producer tries to deliver a record, and before that to find its
- *     topic, and a consumer to get its stream back, before they give up; 120 s
- * @param maxBlock how long {@link Producer#send} waits for room in the buffer; 60 s
- * @param linger how long a batch waits for more records at most; 5 ms, and 0 sends at once
- * @param lingerAdapts whether a batch waits only while others of the producer are under way, so
- *     that a lone record is sent at once; and for 20 ms at most while another one of its partition
- *     is. True, unless a linger was given
- * @param batchBytes when a batch is full, 1 KiB to 4 MiB; 64 KiB. One that has to wait for others
- *     of its partition, or while half of the buffer is under way, grows on, to 16 times as much but
- *     not above 1 MiB; the latter only with a linger of up to 20 ms
- * @param recordBytesMax the largest record that is sent, as it is encoded; 1 MiB like the nodes'
- * @param compression of the batches that a producer builds; LZ4. A batch that it does not make
- *     smaller is sent as it is, and the ones after it are not tried for a while
- * @param bufferBytes what a producer holds of records that are not acknowledged; 16 MiB. More
- *     brings no more a second, but a record waits longer
- * @param inFlightPerPartition batches of one partition under way at a time, 1 to 5; 5, which is
- *     what the nodes remember to tell a duplicate
- * @param prefetchBytes what a consumer holds of batches that were not polled, beside 4 MiB in the
- *     window of its connection; 8 MiB
- * @param fetchResponseBytesMax the most that a node sends a consumer in one piece; 1 MiB
- * @param offsetReset what a consumer does when its position lies outside the log; ERROR
- * @param waitListener is told what the client is waiting for; none
+ * @param servers the bootstrap addresses
+ * @param requestTimeout the time limit for one request, including retries
+ * @param deliveryTimeout how long producers and consumers retry after transient failures
+ * @param maxBlock how long {@link Producer#send} waits for buffer space
+ * @param linger how long a batch waits for more records
+ * @param lingerAdapts whether the wait depends on the batches in flight; true unless {@link
+ *     Builder#linger} was called
+ * @param batchBytes the size at which a batch is ready to send
+ * @param recordBytesMax the maximum encoded size of a record
+ * @param compression the codec for produced batches
+ * @param bufferBytes the maximum size of a producer's unacknowledged records
+ * @param inFlightPerPartition the maximum number of batches in flight per partition
+ * @param prefetchBytes how much a consumer fetches ahead of {@link Consumer#poll}
+ * @param fetchResponseBytesMax the size limit of one fetch response
+ * @param offsetReset what a consumer does when its position is out of range
+ * @param waitListener receives reports of what the client is waiting for
  */
 public record ClientConfig(
     List<ServerAddress> servers,
@@ -53,6 +45,11 @@ public record ClientConfig(
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int IN_FLIGHT_MAX = 5;
 
+  /**
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException if a value is out of range; the message names the setting
+   */
   public ClientConfig {
     servers = List.copyOf(servers);
     if (servers.isEmpty()) {
@@ -70,7 +67,7 @@ public record ClientConfig(
     within("prefetchBytes", prefetchBytes, fetchResponseBytesMax, 1L << 30);
   }
 
-  /** A configuration without a wait listener. */
+  /** Creates a configuration without a wait listener. */
   public ClientConfig(
       List<ServerAddress> servers,
       Duration requestTimeout,
@@ -109,12 +106,12 @@ public record ClientConfig(
     return toBuilder().offsetReset(policy).build();
   }
 
-  /** The defaults, for a node at {@code localhost:7070}. */
+  /** Returns a builder with the default settings. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** These settings, to change some of them. */
+  /** Returns a builder initialized with these settings. */
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.servers = servers;
@@ -148,7 +145,10 @@ public record ClientConfig(
     }
   }
 
-  /** Collects settings; each has a default. Not thread-safe. */
+  /**
+   * Builds a {@link ClientConfig}. Every setting has a default, and {@link #build()} checks the
+   * ranges. Not thread-safe.
+   */
   public static final class Builder {
     private List<ServerAddress> servers =
         List.of(new ServerAddress("localhost", ServerAddress.DEFAULT_PORT));
@@ -169,82 +169,156 @@ public record ClientConfig(
 
     private Builder() {}
 
-    /** Addresses with commas between them, such as {@code a:7070,b:7070}. */
+    /**
+     * Sets the bootstrap addresses from a comma-separated list such as {@code a:7070,b:7070}.
+     *
+     * @throws IllegalArgumentException if an address is malformed; see {@link ServerAddress#parse}
+     */
     public Builder servers(String addresses) {
       return servers(ServerAddress.parseAll(addresses));
     }
 
+    /**
+     * Sets the bootstrap addresses, from which the client discovers the other nodes. At least one
+     * is required. The default is {@code localhost:7070}.
+     */
     public Builder servers(List<ServerAddress> addresses) {
       servers = List.copyOf(addresses);
       return this;
     }
 
+    /**
+     * Sets the time limit for one request, including retries. A producer that gets no response to a
+     * batch within this time reconnects and resends it. The default is 10 seconds, and the minimum
+     * is 1 ms.
+     */
     public Builder requestTimeout(Duration timeout) {
       requestTimeout = timeout;
       return this;
     }
 
+    /**
+     * Sets how long a producer retries a batch or a topic lookup, and how long a consumer retries a
+     * failed fetch or looks for its group's coordinator. The default is 120 seconds, and the
+     * minimum is 1 ms.
+     */
     public Builder deliveryTimeout(Duration timeout) {
       deliveryTimeout = timeout;
       return this;
     }
 
+    /**
+     * Sets how long {@link Producer#send} waits for buffer space before the record fails with
+     * TIMEOUT. The default is 60 seconds. With 0 it does not wait.
+     */
     public Builder maxBlock(Duration timeout) {
       maxBlock = timeout;
       return this;
     }
 
+    /**
+     * Sets a fixed time for which a batch waits for more records. With 0, batches are sent
+     * immediately.
+     *
+     * <p>By default the linger is adaptive. A batch is sent immediately if the producer has nothing
+     * in flight. It waits up to 20 ms while batches are in flight to the same node, and up to 5 ms
+     * while they are in flight only to other nodes.
+     */
     public Builder linger(Duration duration) {
       linger = duration;
       lingerAdapts = false;
       return this;
     }
 
+    /**
+     * Sets the size at which a batch is ready to send, from 1 KiB to 4 MiB. The default is 64 KiB.
+     *
+     * <p>A batch that has to wait behind others of its partition keeps growing, to 16 times this
+     * size or 1 MiB, whichever is less. Batches also grow while more than half of the buffer is in
+     * use, unless the linger exceeds 20 ms.
+     */
     public Builder batchBytes(int bytes) {
       batchBytes = bytes;
       return this;
     }
 
+    /**
+     * Sets the maximum encoded size of a record before compression, from 1 byte to 4 MiB. A larger
+     * record fails with RECORD_TOO_LARGE without being sent. The default is 1 MiB, which is also
+     * the nodes' default limit.
+     */
     public Builder recordBytesMax(int bytes) {
       recordBytesMax = bytes;
       return this;
     }
 
+    /**
+     * Sets the codec for produced batches. The default is LZ4. A batch that does not get smaller is
+     * sent uncompressed, and the producer then skips compression for some batches.
+     */
     public Builder compression(Compression codec) {
       compression = codec;
       return this;
     }
 
+    /**
+     * Sets the maximum size of a producer's unacknowledged records. {@link Producer#send} blocks
+     * while the buffer is full. The default is 16 MiB, and the minimum is the larger of the batch
+     * size and the maximum record size. Atomic appends have a separate buffer of the same size, but
+     * at least 4 MiB.
+     */
     public Builder bufferBytes(long bytes) {
       bufferBytes = bytes;
       return this;
     }
 
+    /**
+     * Sets the maximum number of batches in flight per partition, from 1 to 5. The default is 5,
+     * which is how many batches a node remembers in order to detect duplicates.
+     */
     public Builder inFlightPerPartition(int batches) {
       inFlightPerPartition = batches;
       return this;
     }
 
+    /**
+     * Sets how much a consumer fetches ahead of {@link Consumer#poll}, from the fetch response size
+     * to 1 GiB. The default is 8 MiB. Each connection's flow-control window can hold another 4 MiB.
+     */
     public Builder prefetchBytes(long bytes) {
       prefetchBytes = bytes;
       return this;
     }
 
+    /**
+     * Sets the size limit of one fetch response, from 1 byte to 64 MiB. A larger batch is still
+     * delivered. The default is 1 MiB.
+     */
     public Builder fetchResponseBytesMax(int bytes) {
       fetchResponseBytesMax = bytes;
       return this;
     }
 
+    /**
+     * Sets what a consumer does when its position is out of range, or its topic was deleted and
+     * re-created. The default is {@link OffsetReset#ERROR}.
+     */
     public Builder offsetReset(OffsetReset policy) {
       offsetReset = policy;
       return this;
     }
 
+    /** Sets a listener that is notified while the client is blocked. By default there is none. */
     public Builder waitListener(WaitListener listener) {
       waitListener = listener;
       return this;
     }
 
+    /**
+     * Returns the configuration.
+     *
+     * @throws IllegalArgumentException if a value is out of range; the message names the setting
+     */
     public ClientConfig build() {
       return new ClientConfig(
           servers,

@@ -3,17 +3,20 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * What the cluster is made of and how it fares.
+ * The nodes, Raft groups and health of a cluster.
  *
- * @param nodeId the node that answered
- * @param healthy every node answers, every raft group has a leader, no replica is far behind or
- *     stalled
- * @param problems why it is not healthy, a line each
- * @param members what is stored of the nodes
- * @param replicationFactor nodes that have each data raft group
- * @param balancing raft groups are being spread evenly
- * @param movesLeft how often a raft group is yet to move before what was asked for is done; one
- *     that moves counts, and one whose voters are not known just now
+ * @param clusterId the cluster's identifier
+ * @param nodeId the node that served the request
+ * @param nodes the runtime status of each node
+ * @param raftGroups the status of each Raft group
+ * @param healthy true if every node responds, every Raft group has a leader, and no replica is
+ *     stalled or far behind
+ * @param problems why the cluster is unhealthy, one line per problem
+ * @param members the nodes as recorded in the cluster's metadata
+ * @param replicationFactor the number of replicas of each data Raft group
+ * @param balancing true while {@link Admin#balance} is in progress
+ * @param movesLeft the number of Raft group moves still to complete, including one in progress and
+ *     Raft groups whose voters are currently unknown
  */
 public record ClusterDescription(
     String clusterId,
@@ -29,6 +32,7 @@ public record ClusterDescription(
   /** Half a second of a raft group that takes a hundred entries a second. */
   private static final long CAUGHT_UP_ENTRIES_MAX = 50;
 
+  /** Copies the lists. */
   public ClusterDescription {
     nodes = List.copyOf(nodes);
     raftGroups = List.copyOf(raftGroups);
@@ -37,9 +41,9 @@ public record ClusterDescription(
   }
 
   /**
-   * True when the cluster is healthy and no replica is more than 50 Raft entries behind its leader:
-   * the next node may be stopped, and nobody will have to wait for one that still catches up. Under
-   * full load this comes and goes.
+   * Returns true if the cluster is healthy and no replica is more than 50 Raft entries behind its
+   * leader. In a rolling restart, this means that the next node can be stopped. Under heavy load
+   * the result can change from one description to the next.
    */
   public boolean isCaughtUp() {
     return healthy

@@ -3,10 +3,12 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster has stored of one of its nodes.
+ * A node as recorded in the cluster's metadata.
  *
- * @param successor of a node that is replaced; else null
- * @param dataId names its data directory; empty until the node has run
+ * @param node its id, addresses and zone
+ * @param duty whether it is active, drained or being replaced
+ * @param successor the id of the node that replaces it, or null
+ * @param dataId the id of its data directory; empty until the node has registered
  */
 public record ClusterMember(
     ClusterNode node, NodeDuty duty, @Nullable Integer successor, String dataId) {}

@@ -1,9 +1,11 @@
 package dev.funes.client;
 
 /**
- * A member of a consumer group tried to commit what is not its own (any more): NOT_OWNER when
- * another was given the partition meanwhile or the offsets were reset, UNKNOWN_MEMBER when the
- * session of the member has ended. Nothing was stored.
+ * Thrown when a member of a consumer group commits an offset for a partition that it does not own.
+ * None of the offsets are committed.
+ *
+ * <p>The code is NOT_OWNER if the partition was reassigned or its offset was reset. It is
+ * UNKNOWN_MEMBER, MEMBER_KICKED or MEMBER_REPLACED if the consumer is no longer a member.
  */
 public final class CommitFencedException extends FunesException {
   private static final long serialVersionUID = 1L;

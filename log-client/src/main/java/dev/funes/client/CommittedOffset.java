@@ -3,12 +3,13 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored offset of a consumer group in one partition.
+ * A consumer group's committed offset in one partition.
  *
+ * @param partition the partition
  * @param offset the offset of the next record to read
- * @param leaderEpoch of the last record read; null when unknown
- * @param metadata free text of the consumer, at most 4,096 bytes
- * @param commitTimeMillis when it was stored, milliseconds since 1970-01-01 UTC; set by the cluster
+ * @param leaderEpoch the leader epoch of the last record read, or null if unknown
+ * @param metadata free text supplied by the consumer, at most 4,096 bytes
+ * @param commitTimeMillis the commit time in epoch milliseconds, set by the cluster
  */
 public record CommittedOffset(
     TopicPartition partition,
@@ -16,7 +17,7 @@ public record CommittedOffset(
     @Nullable Integer leaderEpoch,
     String metadata,
     long commitTimeMillis) {
-  /** An offset to be stored. */
+  /** Creates an offset to commit, without a leader epoch or metadata. */
   public static CommittedOffset of(TopicPartition partition, long offset) {
     return new CommittedOffset(partition, offset, null, "", 0);
   }

@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads partitions from any offset on, and stores for its consumer group how far it has come.
+ * Reads records from partitions and commits offsets for a consumer group.
  *
- * <p>With {@link #subscribe} it is a member of the group, which gives each partition to one of its
- * members; with {@link #assign} it reads what it is told, and no member may hold that.
+ * <p>With {@link #subscribe}, the consumer joins its group, which assigns each partition to one
+ * member. With {@link #assign}, the application chooses the partitions and commits explicitly. The
+ * two modes cannot be mixed.
  *
- * <p>Streams from the nodes carry the partitions. They read ahead for {@link
- * ClientConfig#prefetchBytes()}; then the nodes wait for the caller. One that breaks is opened
- * again where the caller is, on another node if need be, for {@link ClientConfig#deliveryTimeout()}
- * at the longest.
+ * <p>The consumer prefetches up to {@link ClientConfig#prefetchBytes()}. If a fetch fails, it
+ * reconnects, to another node if necessary, and resumes at its position. It retries for up to
+ * {@link ClientConfig#deliveryTimeout()}.
  *
  * <p>Not thread-safe, except for {@link #wakeup()}.
  */
@@ -47,33 +47,34 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Opens a consumer; it connects when it is first asked for something.
+   * Creates a consumer with the default {@link GroupOptions}. It connects on first use.
    *
-   * @param group the consumer group whose offsets it uses; null: it stores and finds none
+   * @param group the consumer group, or null for a consumer that neither subscribes nor commits
    */
   public static Consumer open(ClientConfig config, @Nullable String group) {
     return new Consumer(config, group, GroupOptions.DEFAULTS);
   }
 
-  /** The same, with settings of its own as a member of a consumer group. */
+  /** Creates a consumer with the given group membership settings. It connects on first use. */
   public static Consumer open(ClientConfig config, String group, GroupOptions options) {
     return new Consumer(config, group, options);
   }
 
-  /** As {@link #subscribe(Subscription, RebalanceListener)}, with nobody to listen. */
+  /** Calls {@link #subscribe(Subscription, RebalanceListener)} without a listener. */
   public void subscribe(Subscription subscription) {
     subscribe(subscription, new RebalanceListener() {});
   }
 
   /**
-   * Joins the consumer group as a member, or changes what it wants to read. The group gives its
-   * members the partitions, each to one at a time; {@link #poll} takes over what was given, from
-   * the stored offset on (or as {@link ClientConfig#offsetReset()} says where there is none: END at
-   * the end, else at the start), and lets go of what was revoked. When the session has ended
-   * meanwhile, it joins again by itself.
+   * Joins the consumer group, or replaces the current subscription. This method does not block;
+   * assignments take effect during {@link #poll}. If the member's session expires, the consumer
+   * rejoins automatically.
    *
-   * @param listener hears of what comes and goes; the one of the first call stays
-   * @throws IllegalStateException without a consumer group, or when partitions are assigned
+   * <p>A newly assigned partition starts at the group's committed offset. Without one, it starts at
+   * the end of the log if {@link ClientConfig#offsetReset()} is END, and otherwise at the start.
+   *
+   * @param listener notified of assignment changes; ignored if the consumer is already subscribed
+   * @throws IllegalStateException if the consumer has no group, or has manually assigned partitions
    */
   public void subscribe(Subscription subscription, RebalanceListener listener) {
     JoinGroup join = ToProto.join(offsets.groupName(), subscription, options);
@@ -92,11 +93,12 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Waits until the group has accepted this member. Optional: without it, {@link #poll} returns no
-   * records until then, and fails only after {@link ClientConfig#deliveryTimeout()}.
+   * Waits until the group has accepted this member. Calling it is optional: without it, {@link
+   * #poll} returns no records until then, and fails only after {@link
+   * ClientConfig#deliveryTimeout()}.
    *
-   * @throws FunesException when the join is rejected, or no coordinator responds within the timeout
-   * @throws IllegalStateException before {@link #subscribe}
+   * @throws FunesException if the join is rejected, or no coordinator responds within the timeout
+   * @throws IllegalStateException if the consumer is not subscribed
    */
   public void awaitJoined(Duration timeout) {
     if (membership == null) {
@@ -105,7 +107,10 @@ public final class Consumer implements AutoCloseable {
     membership.awaitJoined(timeout);
   }
 
-  /** Stores how far it came, as the delivery says, and leaves the group. */
+  /**
+   * Ends the subscription. Commits and leaves the group in the same way as {@link #close()}, but
+   * keeps the consumer open. Has no effect if the consumer is not subscribed.
+   */
   public void unsubscribe() {
     try {
       if (membership != null) {
@@ -117,23 +122,23 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  /** The id that the group has given this member; empty before it has joined. */
+  /** Returns the member id assigned by the group, or an empty string if not a member. */
   public String memberId() {
     return membership == null ? "" : membership.session().memberId();
   }
 
-  /** The newest generation of the group's assignment that this member has taken over; 0: none. */
+  /** Returns the generation of the last assignment that this member applied, or 0 if none. */
   public long generation() {
     return membership == null ? 0 : membership.commits().generation();
   }
 
-  /** True when somebody has paused the whole consumer group: polls return nothing. */
+  /** Returns true if the consumer group is paused, in which case polls return no records. */
   public boolean isPaused() {
     return membership != null && membership.isPaused();
   }
 
   /**
-   * The partitions of a topic, by number.
+   * Returns the partitions of a topic in ascending order. Sends a request to the cluster.
    *
    * @throws FunesException UNKNOWN_TOPIC
    */
@@ -143,10 +148,11 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Reads these partitions from now on and no others. A partition that was not assigned before
-   * starts at the stored offset of the group, or else at the start of its log; seek to change it.
+   * Replaces the set of partitions to read, and clears any stop offsets. Partitions that were
+   * already assigned keep their positions. The others start at the group's committed offset, or at
+   * the start of the log if there is none.
    *
-   * @throws IllegalStateException when it has subscribed
+   * @throws IllegalStateException if the consumer is subscribed
    */
   public void assign(Collection<TopicPartition> partitions) {
     requireManual("assign()");
@@ -166,15 +172,15 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  /** The partitions that are read. */
+  /** Returns a snapshot of the partitions currently assigned to this consumer. */
   public Set<TopicPartition> assignment() {
     return positions.partitions();
   }
 
   /**
-   * Reads on at this offset.
+   * Sets the offset of the next record to read from a partition.
    *
-   * @throws IllegalArgumentException when the partition is not assigned, or the offset is negative
+   * @throws IllegalArgumentException if the partition is not assigned or the offset is negative
    */
   public void seek(TopicPartition partition, long offset) {
     if (offset < 0) {
@@ -184,18 +190,33 @@ public final class Consumer implements AutoCloseable {
     fetcher.moved(partition);
   }
 
-  /** Reads on at the first offsets that are still there. */
+  /**
+   * Seeks to the log start offset. The offsets are looked up when they are first needed.
+   *
+   * @throws IllegalArgumentException if a partition is not assigned
+   */
   public void seekToBeginning(Collection<TopicPartition> partitions) {
     seekTo(partitions, new LogPosition.Start());
   }
 
-  /** Reads on with what comes after this call. */
+  /**
+   * Seeks to the end offset. The offsets are looked up immediately, so the consumer reads every
+   * record written after this method returns.
+   *
+   * @throws IllegalArgumentException if a partition is not assigned
+   */
   public void seekToEnd(Collection<TopicPartition> partitions) {
     seekTo(partitions, new LogPosition.End());
     positions.resolve(); // Now, not when it is polled.
   }
 
-  /** Reads on at the first record that is not older, in milliseconds since 1970-01-01 UTC. */
+  /**
+   * Seeks to the first record with a timestamp at or after the given one, or to the end if there is
+   * none. The offsets are looked up when they are first needed.
+   *
+   * @param timestampMillis the timestamp in epoch milliseconds
+   * @throws IllegalArgumentException if a partition is not assigned
+   */
   public void seekToTimestamp(Collection<TopicPartition> partitions, long timestampMillis) {
     seekTo(partitions, new LogPosition.Timestamp(timestampMillis));
   }
@@ -207,7 +228,11 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  /** The offset of the next record that {@link #poll} will return; may ask the cluster. */
+  /**
+   * Returns the offset of the next record to read. May block to look it up in the cluster.
+   *
+   * @throws IllegalArgumentException if the partition is not assigned
+   */
   public long position(TopicPartition partition) {
     ReadPosition position = positions.of(partition);
     positions.resolve();
@@ -215,17 +240,19 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Returns the next records as soon as there are some, or none after the timeout, after {@link
-   * #wakeup()}, or when {@link #atEnd()}. The records of one partition come in offset order.
+   * Returns the next records as soon as any are available. Records of one partition are in offset
+   * order. Returns an empty list if the timeout expires, {@link #wakeup()} is called, or {@link
+   * #atEnd()} is true.
    *
-   * <p>Of a member of a consumer group it is the call in which everything happens: partitions are
-   * taken over and given away, listeners are called, and what earlier polls returned is committed.
+   * <p>For a subscribed consumer, this method also applies assignment changes, calls the {@link
+   * RebalanceListener}, and commits as {@link GroupOptions#delivery()} specifies. Call it at least
+   * once per {@link GroupOptions#pollIntervalMax()}.
    *
-   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, when the position is outside
-   *     the log or its topic was deleted and re-created; the position stays until you seek
-   * @throws FunesException MEMBER_KICKED or MEMBER_REPLACED when somebody sent the member away or
-   *     took its place for good; else when reading has failed for good, or no node could be reached
-   *     for {@link ClientConfig#deliveryTimeout()}
+   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, if a position is outside the
+   *     log or its topic was deleted and re-created; the position is unchanged until you seek
+   * @throws FunesException MEMBER_KICKED or MEMBER_REPLACED if the member was removed from the
+   *     group; CLOSED if the consumer is closed; TIMEOUT if the thread is interrupted; another code
+   *     if a fetch fails permanently or for longer than {@link ClientConfig#deliveryTimeout()}
    */
   public List<ConsumedRecord> poll(Duration timeout) {
     List<ConsumedRecord> records = polls.next(membership, timeout);
@@ -233,9 +260,10 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Hands records to the listener on this thread, until {@link #wakeup()} or {@link #atEnd()}.
+   * Polls on the calling thread and passes the records to the listener, until {@link #wakeup()} is
+   * called or {@link #atEnd()} is true.
    *
-   * @throws FunesException as {@link #poll} does
+   * @throws FunesException for the same reasons as {@link #poll}
    */
   public void listen(RecordListener listener) {
     while (true) {
@@ -251,19 +279,22 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  /** Makes the poll under way, or else the next one, return at once. From any thread. */
+  /**
+   * Makes the current {@link #poll} or {@link #listen} call return, or the next one if none is in
+   * progress. Any thread may call this method.
+   */
   public void wakeup() {
     polls.wakeup();
   }
 
   /**
-   * Reads up to where the assigned partitions end now and no further. The next {@link #assign}
-   * lifts the bound.
+   * Limits reading to the current end offsets of the assigned partitions. The next call to {@link
+   * #assign} removes the limit.
    *
-   * @return those ends
-   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, when a topic that was read
-   *     has been deleted and re-created
-   * @throws IllegalStateException when it has subscribed: what it reads may change
+   * @return the end offsets
+   * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, if a topic that was being
+   *     read has been deleted and re-created
+   * @throws IllegalStateException if the consumer is subscribed
    */
   public Map<TopicPartition, Long> stopAtEnd() {
     requireManual("stopAtEnd()");
@@ -272,10 +303,11 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Reads up to these offsets, exclusive, and no further; {@link #atEnd()} tells when. The next
-   * {@link #assign} lifts the bound. Every assigned partition must have one.
+   * Limits reading to the records before the given offsets. {@link #atEnd()} reports when all of
+   * them are reached. The next call to {@link #assign} removes the limit.
    *
-   * @throws IllegalArgumentException when one is missing, or belongs to a partition that is not
+   * @param offsets an exclusive stop offset for every assigned partition
+   * @throws IllegalArgumentException if an assigned partition is missing, or a partition is not
    *     assigned
    */
   public void stopAt(Map<TopicPartition, Long> offsets) {
@@ -289,11 +321,11 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * From now on returns only the records for which an expression is true (docs/replay.md). The
-   * nodes judge them; positions, and with them commits, move past what they do not send. A wrong
-   * expression is an INVALID_ARGUMENT of the next {@link #poll}.
+   * Returns only records that match an expression from now on; docs/replay.md describes the syntax.
+   * The nodes evaluate the filter. Positions, and therefore commits, advance past records that do
+   * not match. An invalid expression makes the next {@link #poll} fail with INVALID_ARGUMENT.
    *
-   * @param expression empty: all records again
+   * @param expression the filter, or an empty string to remove it
    */
   public void filter(String expression) {
     positions.filter(expression);
@@ -301,29 +333,31 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * True after {@link #stopAtEnd()} or {@link #stopAt}, when everything up to those ends has been
-   * returned.
+   * Returns true if every partition has reached the offset set by {@link #stopAtEnd()} or {@link
+   * #stopAt}. Always false without such a limit.
    */
   public boolean atEnd() {
     return positions.isAtEnd();
   }
 
-  /** Where the assigned partitions start now: the first offset still there. */
+  /** Looks up the log start offset of each assigned partition. */
   public Map<TopicPartition, Long> startOffsets() {
     return positions.list(new LogPosition.Start());
   }
 
-  /** Where the assigned partitions end now: the next offset to be written. */
+  /** Looks up the end offset of each assigned partition: the next offset to be written. */
   public Map<TopicPartition, Long> endOffsets() {
     return positions.list(new LogPosition.End());
   }
 
   /**
-   * Stores the positions of all assigned partitions for the group: everything that was returned is
-   * done. Durable when it returns.
+   * Commits the positions of all assigned partitions, which marks every returned record as
+   * processed. Blocks until the commit is durable.
    *
-   * @throws CommitFencedException when a partition is not the member's any more
-   * @throws FunesException NOT_OWNER after {@link #assign}, when a member of the group holds one
+   * @throws CommitFencedException if this member no longer owns one of the partitions
+   * @throws FunesException NOT_OWNER if a manually assigned partition is owned by a group member;
+   *     UNKNOWN_TOPIC if its topic was deleted
+   * @throws IllegalStateException if the consumer has no group
    */
   public void commit() {
     var unused = offsets.groupName();
@@ -336,10 +370,13 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Stores these offsets, each of the next record to read. Durable when it returns.
+   * Commits the given offsets atomically. Blocks until the commit is durable.
    *
-   * @throws CommitFencedException when a partition is not the member's (any more)
-   * @throws FunesException NOT_OWNER after {@link #assign}, when a member of the group holds one
+   * @param nextOffsets the offset of the next record to read in each partition
+   * @throws CommitFencedException if this member does not own one of the partitions
+   * @throws FunesException NOT_OWNER if a manually assigned partition is owned by a group member;
+   *     UNKNOWN_TOPIC if its topic was deleted
+   * @throws IllegalStateException if the consumer has no group
    */
   public void commit(Map<TopicPartition, Long> nextOffsets) {
     var unused = offsets.groupName();
@@ -350,15 +387,21 @@ public final class Consumer implements AutoCloseable {
     }
   }
 
-  /** The stored offsets of the group, in every partition that has one. */
+  /**
+   * Returns all committed offsets of the group, including those of unassigned partitions.
+   *
+   * @throws IllegalStateException if the consumer has no group
+   */
   public Map<TopicPartition, Long> committed() {
     return offsets.committed();
   }
 
   /**
-   * Closes. A member of a consumer group stores what is done as its {@link Delivery} says (what the
-   * last poll returned is not known to be done: {@link #commit()} says that it is) and leaves,
-   * unless it has an instance id. After {@link #assign} nothing is stored.
+   * Closes the consumer. A subscribed consumer leaves its group, unless it has an instance id.
+   *
+   * <p>With {@link Delivery#AT_LEAST_ONCE}, a subscribed consumer first commits the records that it
+   * has processed. Those of the last poll do not count as processed; call {@link #commit()} first
+   * to include them. In all other cases nothing is committed.
    */
   @Override
   public void close() {

@@ -1,11 +1,11 @@
 package dev.funes.client;
 
 /**
- * A copy of a checkpoint that is under way: the replica was away for longer than the Raft log is
- * kept, or is new.
+ * The progress of a replica that is copying a checkpoint, because it is new or has fallen behind
+ * the start of the Raft log.
  *
- * @param fromNodeId the node that it is read from
- * @param doneBytes what is here, also what was here before
- * @param totalBytes of the whole checkpoint; 0 until that is known
+ * @param fromNodeId the source node
+ * @param doneBytes the bytes present on the replica, including those that it already had
+ * @param totalBytes the size of the checkpoint, or 0 if not yet known
  */
 public record CopyDescription(int fromNodeId, long doneBytes, long totalBytes) {}

@@ -6,12 +6,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A place in each of some partitions: the same moment in all of them, say. What is before it has an
- * offset below; the offset itself is the first one after it.
+ * An offset in each of a set of partitions, such as the offsets at one point in time. The record at
+ * each offset is the first one after the cut.
  *
- * @param offsets by partition, each 0 or more
+ * @param offsets the offset in each partition
  */
 public record Cut(SortedMap<TopicPartition, Long> offsets) {
+  /**
+   * Copies the offsets.
+   *
+   * @throws IllegalArgumentException if an offset is negative
+   */
   public Cut {
     offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));
     offsets.forEach(
@@ -23,15 +28,15 @@ public record Cut(SortedMap<TopicPartition, Long> offsets) {
         });
   }
 
-  /** A cut at these offsets. */
+  /** Creates a cut at the given offsets, none of which may be negative. */
   public static Cut of(Map<TopicPartition, Long> offsets) {
     return new Cut(new TreeMap<>(offsets));
   }
 
   /**
-   * The offset in a partition.
+   * Returns the offset in a partition.
    *
-   * @throws IllegalArgumentException when the cut does not go through it
+   * @throws IllegalArgumentException if the partition is not part of the cut
    */
   public long offset(TopicPartition partition) {
     Long offset = offsets.get(partition);

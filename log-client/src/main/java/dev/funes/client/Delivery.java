@@ -1,18 +1,19 @@
 package dev.funes.client;
 
-/** When a member of a consumer group stores how far it has come. */
+/** Determines when a subscribed consumer commits offsets. */
 public enum Delivery {
   /**
-   * After the work: what a poll returned counts as done when the next one begins, and is stored at
-   * most once in a {@link GroupOptions#commitInterval()}, before a partition is given away, and by
-   * {@link Consumer#close()}. After a crash a little comes again, and nothing is passed over.
+   * Commits after processing. The records of a poll count as processed when the next poll begins.
+   * They are committed at most once per {@link GroupOptions#commitInterval()}, and also before a
+   * partition is revoked and on {@link Consumer#close()}. After a crash, records may be
+   * redelivered, but none are skipped. The default.
    */
   AT_LEAST_ONCE,
   /**
-   * Before the work: a poll stores what it is about to return. After a crash a little is passed
-   * over, and nothing comes again. Costs a round trip for each poll.
+   * Commits before a poll returns its records, which costs one round trip per poll. After a crash,
+   * records may be skipped, but none are redelivered.
    */
   AT_MOST_ONCE,
-  /** When {@link Consumer#commit()} is called, and else never. */
+  /** Commits only when the application calls {@link Consumer#commit()}. */
   MANUAL
 }

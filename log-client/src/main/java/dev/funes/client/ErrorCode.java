@@ -1,65 +1,83 @@
 package dev.funes.client;
 
-/** What went wrong, for programs. The names are stable. */
+/** Identifies the cause of a {@link FunesException}. The names are stable. */
 public enum ErrorCode {
-  /** The request is wrong and will stay wrong; nothing was written. */
+  /** The request is invalid, and retrying will not help. Nothing was written. */
   INVALID_ARGUMENT,
+  /** The topic does not exist. */
   UNKNOWN_TOPIC,
+  /** The topic has no partition with this number. */
   UNKNOWN_PARTITION,
+  /** A topic with this name already exists. */
   TOPIC_EXISTS,
+  /** The consumer group does not exist. */
   UNKNOWN_GROUP,
+  /** A record exceeds the size limit of the client or the node. */
   RECORD_TOO_LARGE,
+  /** A batch exceeds the size limit of the client or the node. */
   BATCH_TOO_LARGE,
-  /** A record batch is damaged or not of the layout. */
+  /** A record batch is malformed or fails its checksum. */
   CORRUPT_BATCH,
-  /** A batch of an idempotent producer came although one before it is missing. */
+  /** A batch does not have the next sequence number of its producer. */
   OUT_OF_ORDER_SEQUENCE,
-  /** A newer producer with this producer id is at work. */
+  /** A newer producer is using the same producer id. */
   PRODUCER_FENCED,
-  /** The cluster has forgotten the producer id, or never handed it out. */
+  /** The producer id has expired or was never allocated. */
   UNKNOWN_PRODUCER,
-  /** A limit of the cluster was passed; the message and {@link FunesException#limit()} name it. */
+  /**
+   * A limit was exceeded. The message names it, and {@link FunesException#limit()} is its value.
+   */
   LIMIT_EXCEEDED,
-  /** The offset lies outside the log; see {@link OffsetOutOfRangeException}. */
+  /** The offset is outside the log; see {@link OffsetOutOfRangeException}. */
   OFFSET_OUT_OF_RANGE,
   /**
-   * The partition did not end where it was expected to; {@link FunesException#limit()} is where.
+   * The partition does not end at the offset that {@link Producer#appendAt} expected. {@link
+   * FunesException#limit()} is the actual end offset.
    */
   OFFSET_CONFLICT,
-  /** The session of this member of a consumer group has ended. */
+  /** The consumer group has no such member, usually because its session expired. */
   UNKNOWN_MEMBER,
-  /** An operator sent this member of a consumer group away. */
+  /** An operator removed this member from the consumer group. */
   MEMBER_KICKED,
-  /** Another process has joined the consumer group with the same instance id. */
+  /** Another consumer joined the group with the same instance id. */
   MEMBER_REPLACED,
-  /** The partition is held by another member of the consumer group, or by nobody any more. */
+  /** A commit includes a partition that the consumer does not own. */
   NOT_OWNER,
-  /** The consumer group has members. */
+  /** The consumer group still has members. */
   GROUP_NOT_EMPTY,
-  /** Another reset of the consumer group is under way. */
+  /** Another offset reset of the consumer group is in progress. */
   GROUP_RESETTING,
+  /** The consumer group has no bookmark with this name. */
   UNKNOWN_BOOKMARK,
+  /** The consumer group already has a bookmark with this name. */
   BOOKMARK_EXISTS,
-  /** The history has no reset that could be undone. */
+  /** The offset history contains no change that can be undone. */
   NOTHING_TO_UNDO,
+  /** The request did not reach the leader before the timeout. No records were written. */
   NOT_LEADER,
-  /** The node was too busy until the timeout; nothing was written. */
+  /** The node was overloaded until the timeout. No records were written. */
   RETRY,
   /**
-   * The disk of a node was full up to its reserve until the timeout; nothing was written. Reads and
-   * deletions go on, and writes do when there is room again.
+   * A node's free disk space was below its reserve until the timeout. No records were written.
+   * Reads and deletions still work, and writes resume when space is available.
    */
   DISK_FULL,
-  /** The write may or may not have happened. */
+  /** The write may or may not have been applied. */
   UNKNOWN_OUTCOME,
-  /** Nodes answered, but there was no leader or no quorum until the timeout. */
+  /** Nodes responded, but there was no leader or no quorum until the timeout. */
   UNAVAILABLE,
-  /** No node could be reached; the message names the addresses that were tried. */
+  /** No node could be reached. */
   UNREACHABLE,
-  /** There was no answer, or no room in the producer's buffer, in time. */
+  /**
+   * No response arrived in time, the producer's buffer stayed full, or the waiting thread was
+   * interrupted.
+   */
   TIMEOUT,
-  /** The producer, consumer or admin was closed. */
+  /** The client was closed. */
   CLOSED,
-  /** A fault of the cluster or of the client; a write may or may not have happened. */
+  /**
+   * An unexpected error occurred in the cluster or the client. A write may or may not have been
+   * applied.
+   */
   INTERNAL
 }

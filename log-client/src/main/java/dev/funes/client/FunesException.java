@@ -3,8 +3,8 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that failed for good, or for longer than its timeout. The message is one line for
- * people and names the field or the limit at fault.
+ * Reports an operation that failed permanently, or kept failing until its timeout. Programs should
+ * test {@link #code()}. The message is a single line for people, and its wording can change.
  */
 public sealed class FunesException extends RuntimeException
     permits CommitFencedException, OffsetOutOfRangeException, RequestTimeoutException {
@@ -30,16 +30,20 @@ public sealed class FunesException extends RuntimeException
     this.limit = limit;
   }
 
+  /** Returns the error code. */
   public final ErrorCode code() {
     return code;
   }
 
-  /** The field of the request at fault, such as {@code topic}; empty when none is. */
+  /** Returns the request field at fault, such as {@code topic}, or an empty string if none. */
   public final String field() {
     return field;
   }
 
-  /** The limit that was passed, in the unit that the message names; 0 when none was. */
+  /**
+   * Returns the limit that was exceeded, in the unit that the message names, or 0 if none. For
+   * {@link ErrorCode#OFFSET_CONFLICT}, returns the partition's end offset.
+   */
   public final long limit() {
     return limit;
   }

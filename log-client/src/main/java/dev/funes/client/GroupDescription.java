@@ -4,13 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer group, its members and how far it has come.
+ * The state, members and progress of a consumer group.
  *
- * @param generation grows with each change of who holds what
- * @param paused nothing is delivered until somebody resumes it
- * @param coordinator the node that keeps its members together; null when it is not known
- * @param members by the time of joining
- * @param partitions every one that is subscribed to or has a stored offset, by topic and number
+ * @param name the group's name
+ * @param state the group's current state
+ * @param generation a counter that increases with every change of the assignment
+ * @param paused true if delivery is paused
+ * @param coordinator the node that manages the group's membership, or null if unknown
+ * @param assignor the assignment strategy in use
+ * @param members the members, in the order in which they joined
+ * @param partitions every partition that is subscribed to or has a committed offset, sorted by
+ *     topic and partition
  */
 public record GroupDescription(
     String name,
@@ -21,6 +25,7 @@ public record GroupDescription(
     Assignor assignor,
     List<GroupMember> members,
     List<GroupPartition> partitions) {
+  /** Copies the lists. */
   public GroupDescription(
       String name,
       GroupState state,

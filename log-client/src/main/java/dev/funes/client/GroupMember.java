@@ -5,14 +5,15 @@ import java.util.List;
 /**
  * A member of a consumer group.
  *
- * @param instanceId of a static member; empty: it is none
- * @param clientId what the member says of itself
- * @param host where it connected from
- * @param zone where it says that it runs; empty: unknown
- * @param topics what it has subscribed to by name
- * @param topicPattern what it has subscribed to by pattern; empty: none
- * @param connected false while its stream is broken and its session has not run out
- * @param joinedMillis when it joined, in milliseconds since 1970-01-01 UTC
+ * @param id the member id assigned by the group
+ * @param instanceId the instance id of a static member; otherwise empty
+ * @param clientId the label that the member supplied
+ * @param host the host that it connected from
+ * @param zone the zone that the member supplied; empty if unknown
+ * @param topics the topics that it subscribed to by name
+ * @param topicPattern the pattern that it subscribed to; empty if none
+ * @param connected false while the member is disconnected but its session has not expired
+ * @param joinedMillis the time at which it joined, in epoch milliseconds
  */
 public record GroupMember(
     String id,
@@ -24,6 +25,7 @@ public record GroupMember(
     String topicPattern,
     boolean connected,
     long joinedMillis) {
+  /** Copies the list. */
   public GroupMember {
     topics = List.copyOf(topics);
   }

@@ -3,24 +3,18 @@ package dev.funes.client;
 import java.time.Duration;
 
 /**
- * How a consumer is a member of its consumer group. Every limit is checked here: a value out of its
- * range is an {@link IllegalArgumentException} that names it.
+ * Settings for a consumer's membership of its group. Immutable; create one with {@link #builder()}.
+ * The methods of {@link Builder} describe each setting with its default and range.
  *
- * @param instanceId a name that outlives the process, at most 249 characters: who joins with it
- *     takes over what the last one held, so that a restart moves nothing. Such a member does not
- *     leave when it is closed; its session runs out instead. Empty: none
- * @param clientId shown to people, at most 249 characters; the host and process, say
- * @param zone where it runs, for {@link Assignor#RACK}; at most 249 characters, empty: unknown
- * @param assignor how partitions are spread; BALANCED
- * @param sessionTimeout how long the cluster waits without hearing of the member before others get
- *     its partitions, 1 s to 30 min; 10 s
- * @param rebalanceTimeout how long the member may take to let go of a partition that was revoked
- *     before it is sent away, 1 s to 1 h; 60 s
- * @param pollIntervalMax how long the member may go without a poll before it is taken for stuck and
- *     its heartbeats stop, 1 s to 24 h; 5 min
- * @param delivery when it stores how far it has come; AT_LEAST_ONCE
- * @param commitInterval how often at most it does with AT_LEAST_ONCE, 0 to 1 h; 1 s, and 0 with
- *     every poll
+ * @param instanceId the identity of a static member; empty for a dynamic member
+ * @param clientId a label shown in group descriptions
+ * @param zone the member's location, for {@link Assignor#RACK}
+ * @param assignor the partition assignment strategy
+ * @param sessionTimeout how long the member may go without a heartbeat
+ * @param rebalanceTimeout how long the member may take to release a revoked partition
+ * @param pollIntervalMax the maximum time between polls
+ * @param delivery when offsets are committed
+ * @param commitInterval the minimum time between automatic commits
  */
 public record GroupOptions(
     String instanceId,
@@ -32,11 +26,16 @@ public record GroupOptions(
     Duration pollIntervalMax,
     Delivery delivery,
     Duration commitInterval) {
-  /** What is used when nothing else is said. */
+  /** The default settings. */
   public static final GroupOptions DEFAULTS = builder().build();
 
   private static final int NAME_CHARACTERS_MAX = 249;
 
+  /**
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException if a value is out of range; the message names the setting
+   */
   public GroupOptions {
     name("instanceId", instanceId);
     name("clientId", clientId);
@@ -81,12 +80,15 @@ public record GroupOptions(
         commitInterval);
   }
 
-  /** The defaults. */
+  /** Returns a builder with the default settings. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** Collects settings; each has a default. Not thread-safe. */
+  /**
+   * Builds {@link GroupOptions}. Every setting has a default, and {@link #build()} checks the
+   * ranges. Not thread-safe.
+   */
   public static final class Builder {
     private String instanceId = "";
     private String clientId = "";
@@ -100,51 +102,86 @@ public record GroupOptions(
 
     private Builder() {}
 
+    /**
+     * Makes the consumer a static member with this id, of at most 249 characters. A consumer that
+     * joins with the same id takes over the member's partitions, so a restart within the session
+     * timeout causes no rebalance. A static member does not leave the group when it is closed; its
+     * session expires instead. The default is empty, for a dynamic member.
+     */
     public Builder instanceId(String id) {
       instanceId = id;
       return this;
     }
 
+    /** Sets a label of at most 249 characters for group descriptions. The default is empty. */
     public Builder clientId(String id) {
       clientId = id;
       return this;
     }
 
+    /**
+     * Sets the member's zone for {@link Assignor#RACK}, of at most 249 characters. The default is
+     * empty, for an unknown zone.
+     */
     public Builder zone(String name) {
       zone = name;
       return this;
     }
 
+    /** Sets the assignment strategy. The default is {@link Assignor#BALANCED}. */
     public Builder assignor(Assignor choice) {
       assignor = choice;
       return this;
     }
 
+    /**
+     * Sets how long the coordinator waits for a heartbeat before it reassigns the member's
+     * partitions, from 1 second to 30 minutes. The default is 10 seconds.
+     */
     public Builder sessionTimeout(Duration timeout) {
       sessionTimeout = timeout;
       return this;
     }
 
+    /**
+     * Sets how long the member may take to release a revoked partition before it is removed from
+     * the group, from 1 second to 1 hour. The default is 60 seconds. Partitions are released during
+     * a poll, so this must exceed the time needed to process the records of one poll.
+     */
     public Builder rebalanceTimeout(Duration timeout) {
       rebalanceTimeout = timeout;
       return this;
     }
 
+    /**
+     * Sets the maximum time between polls, from 1 second to 24 hours. After that the member stops
+     * sending heartbeats, and its session expires. The default is 5 minutes.
+     */
     public Builder pollIntervalMax(Duration interval) {
       pollIntervalMax = interval;
       return this;
     }
 
+    /** Sets when offsets are committed. The default is {@link Delivery#AT_LEAST_ONCE}. */
     public Builder delivery(Delivery choice) {
       delivery = choice;
       return this;
     }
 
+    /**
+     * Sets the minimum time between automatic commits under {@link Delivery#AT_LEAST_ONCE}, from 0
+     * (every poll) to 1 hour. The default is 1 second.
+     */
     public Builder commitInterval(Duration interval) {
       commitInterval = interval;
       return this;
     }
 
+    /**
+     * Returns the options.
+     *
+     * @throws IllegalArgumentException if a value is out of range; the message names the setting
+     */
     public GroupOptions build() {
       return new GroupOptions(
           instanceId,

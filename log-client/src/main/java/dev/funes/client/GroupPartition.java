@@ -3,19 +3,20 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a consumer group has come in one partition.
+ * A consumer group's progress in one partition.
  *
- * @param memberId who reads it; empty: nobody
- * @param revoking that member has to let go of it
- * @param storedOffset of the next record to read; null when none was stored
- * @param commitTimeMillis when it was, in milliseconds since 1970-01-01 UTC
- * @param metadata free text that was stored beside it
- * @param logStartOffset the first offset still there
+ * @param partition the partition
+ * @param memberId the member that owns the partition; empty if none
+ * @param revoking true if that member has been asked to release the partition
+ * @param storedOffset the committed offset, or null if there is none
+ * @param commitTimeMillis the commit time in epoch milliseconds, or null if there is none
+ * @param metadata the free text that was committed with the offset
+ * @param logStartOffset the offset of the oldest retained record
  * @param endOffset the next offset to be written
- * @param lagRecords how many records can still be read, so not counting deleted ones; null without
- *     a stored offset, or while the partition has no leader
- * @param lagMillis how long the oldest of them has been waiting; 0 without lag, null when unknown
- * @param recordsPerSecond how many were committed a second over the last minute
+ * @param lagRecords the number of unread records, excluding deleted ones; null if there is no
+ *     committed offset or the partition has no leader
+ * @param lagMillis the age of the oldest unread record; 0 if there is no lag, null if unknown
+ * @param recordsPerSecond the rate at which records were committed over the last minute
  */
 public record GroupPartition(
     TopicPartition partition,
@@ -29,6 +30,7 @@ public record GroupPartition(
     @Nullable Long lagRecords,
     @Nullable Long lagMillis,
     double recordsPerSecond) {
+  /** Creates a description of one partition. */
   public GroupPartition(
       TopicPartition partition,
       String memberId,
@@ -55,8 +57,8 @@ public record GroupPartition(
   }
 
   /**
-   * True when the committed offset is outside the log, usually because retention deleted records
-   * that the group had not read. False when the lag is unknown.
+   * Returns true if the committed offset is outside the log, usually because retention deleted
+   * records that the group had not read. Returns false if the lag is unknown.
    */
   public boolean isOffsetOutOfRange() {
     return storedOffset != null

@@ -1,15 +1,15 @@
 package dev.funes.client;
 
-/** How a consumer group fares. */
+/** The state of a consumer group. */
 public enum GroupState {
-  /** It has no members. */
+  /** The group has no members. */
   EMPTY,
-  /** Every member holds what it should. */
+  /** Every member owns the partitions assigned to it. */
   STABLE,
-  /** Partitions are on their way from one member to another. */
+  /** Partitions are moving between members. */
   REBALANCING,
-  /** A reset moves offsets. */
+  /** An offset reset is in progress. */
   RESETTING,
-  /** Nothing is delivered until somebody resumes it. */
+  /** Delivery is paused until the group is resumed. */
   PAUSED
 }

@@ -3,9 +3,10 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An offset that was asked for by {@link LogPosition}.
+ * The offset that a {@link LogPosition} resolved to.
  *
- * @param timestampMillis the timestamp of the record there, when a timestamp was asked for and
- *     there is such a record
+ * @param offset the offset
+ * @param timestampMillis for {@link LogPosition.Timestamp} and {@link LogPosition.At}, the
+ *     timestamp of the record at that offset; null if there is no such record
  */
 public record ListedOffset(long offset, @Nullable Long timestampMillis) {}

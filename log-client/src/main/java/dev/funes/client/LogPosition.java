@@ -1,20 +1,20 @@
 package dev.funes.client;
 
-/** A place in a partition that the cluster turns into an offset. */
+/** A position in a partition, which the cluster resolves to an offset. */
 public sealed interface LogPosition {
-  /** The first offset still there. */
+  /** The log start offset: that of the oldest retained record. */
   record Start() implements LogPosition {}
 
-  /** The next offset to be written. */
+  /** The end offset: the next offset to be written. */
   record End() implements LogPosition {}
 
   /**
-   * The first offset whose record is not older than this; the end when all are older.
+   * The first record with a timestamp at or after the given one, or the end if there is none.
    *
-   * @param millis milliseconds since 1970-01-01 UTC
+   * @param millis the timestamp in epoch milliseconds
    */
   record Timestamp(long millis) implements LogPosition {}
 
-  /** The first record at or after this offset: to learn its timestamp. Without one, the end. */
+  /** The first record at or after an offset, or the end if there is none. */
   record At(long offset) implements LogPosition {}
 }

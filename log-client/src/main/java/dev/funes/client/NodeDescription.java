@@ -1,12 +1,21 @@
 package dev.funes.client;
 
 /**
- * A node of the cluster.
+ * The runtime status of a node.
  *
- * @param diskReserveBytes what records leave free on its disk
- * @param diskShort whether less is free: records and topics are refused wherever it has a replica
- * @param scrub what it has found of damage by its disk
- * @param reachable false when it did not answer in time; then what follows is empty or 0
+ * @param address the node's id and client address
+ * @param reachable false if the node did not respond in time; the remaining components are then
+ *     empty, false or 0
+ * @param version the Funes version that it runs
+ * @param uptimeMillis the time since it started
+ * @param heapUsedBytes the Java heap in use
+ * @param heapMaxBytes the maximum Java heap
+ * @param directUsedBytes the direct memory in use
+ * @param dataFreeBytes the free space on the data disk or the Raft log disk, whichever has less
+ * @param diskReserveBytes the disk space that the node keeps free
+ * @param diskShort true if free space is below the reserve, in which case writes and new topics are
+ *     rejected wherever the node has a replica
+ * @param scrub the progress and findings of its scrubber
  */
 public record NodeDescription(
     NodeAddress address,

@@ -1,13 +1,13 @@
 package dev.funes.client;
 
-/** What the cluster asks of a node. */
+/** The administrative state of a node. */
 public enum NodeDuty {
-  /** It has its share of the raft groups. */
+  /** Raft groups can be placed on the node. */
   ACTIVE,
-  /** Its data raft groups move to other nodes. */
+  /** The node's data Raft groups are moving, or have moved, to other nodes. */
   DRAINED,
-  /** It is gone for good, and its successor takes its place. */
+  /** The node is permanently lost, and a successor is taking its place. */
   REPLACED,
-  /** A newer version of the cluster says something that this client does not know. */
+  /** The cluster reported a state that this client version does not know. */
   UNKNOWN
 }

@@ -1,19 +1,19 @@
 package dev.funes.client;
 
 /**
- * How far a node is with reading its segments again to find what its disk has changed, and what it
- * has found since it started.
+ * The status of a node's scrubber, which verifies segments in the background and repairs
+ * corruption. The counters start at 0 when the node starts.
  *
- * @param running whether it is at it just now, or about to be
- * @param passDoneBytes of the reading that is under way, or of the last one
- * @param passTotalBytes what was there when it began
- * @param passes how many readings of everything were brought to an end
- * @param scrubbedBytes in all
- * @param corruptBatches damaged places that were found
- * @param repairedBatches of these, the ones that are right again
- * @param repairedIndexes index files that were written anew
- * @param damagedSegments segments with damage that is not repaired
- * @param problem why one of them is not; empty when there is none
+ * @param running true if a pass is running or about to start
+ * @param passDoneBytes the bytes verified in the current or last pass
+ * @param passTotalBytes the bytes to verify when that pass began
+ * @param passes the number of completed passes
+ * @param scrubbedBytes the bytes verified in all passes
+ * @param corruptBatches the number of corrupt batches found
+ * @param repairedBatches how many of those were repaired
+ * @param repairedIndexes the number of index files rebuilt
+ * @param damagedSegments the number of segments with unrepaired corruption
+ * @param problem why one of those segments is not repaired; empty if there are none
  */
 public record NodeScrub(
     boolean running,

@@ -3,12 +3,14 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * Stored offsets of a consumer group that were given a name.
+ * A named snapshot of a consumer group's committed offsets.
  *
- * @param timeMillis when, in milliseconds since 1970-01-01 UTC
- * @param offsets by topic and partition
+ * @param name the bookmark's name
+ * @param timeMillis the creation time in epoch milliseconds
+ * @param offsets the offsets, sorted by topic and partition
  */
 public record OffsetBookmark(String name, long timeMillis, List<CommittedOffset> offsets) {
+  /** Copies the list. */
   public OffsetBookmark {
     offsets = List.copyOf(offsets);
   }

@@ -1,16 +1,19 @@
 package dev.funes.client;
 
-/** Why stored offsets changed. The names are stable. */
+/** The reason for a change of committed offsets. The names are stable. */
 public enum OffsetCause {
-  /** A consumer stored how far it has come. */
+  /** A consumer committed its progress. */
   COMMIT,
+  /** The offsets were reset. */
   RESET,
-  /** A reset was taken back. */
+  /** An earlier change was undone. */
   UNDO,
+  /** The offsets were imported. */
   IMPORT,
+  /** The offsets were copied from another group. */
   COPY,
-  /** Forgotten by request, or because the topic is gone. */
+  /** The offsets were deleted, on request or with their topic. */
   DELETE,
-  /** A cause that only newer nodes and clients know. */
+  /** The cluster reported a cause that this client version does not know. */
   OTHER
 }

@@ -3,10 +3,11 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one stored offset changed.
+ * A change of one committed offset.
  *
- * @param topic its name; {@code (deleted topic ID)} when it is gone
- * @param from null when there was none before
- * @param to null when it was forgotten
+ * @param topic the topic name, or {@code (deleted topic ID)} if the topic no longer exists
+ * @param partition the partition number
+ * @param from the previous offset, or null if there was none
+ * @param to the new offset, or null if it was deleted
  */
 public record OffsetChange(String topic, int partition, @Nullable Long from, @Nullable Long to) {}

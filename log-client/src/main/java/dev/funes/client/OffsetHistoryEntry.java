@@ -3,13 +3,14 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * One change of the stored offsets of a consumer group.
+ * One entry in a consumer group's offset history.
  *
- * @param id grows with every change of this group; not dense
- * @param timeMillis milliseconds since 1970-01-01 UTC
- * @param memberId who committed; empty for a commit without membership and for a reset
- * @param undoneId of an undo: the entry that it took back; otherwise 0
- * @param changes by topic and partition
+ * @param id the entry's id; ids increase within a group but are not consecutive
+ * @param timeMillis the time of the change in epoch milliseconds
+ * @param cause the reason for the change
+ * @param memberId the member that committed; empty for a reset or a commit by a non-member
+ * @param undoneId for an undo, the id of the entry that was undone; otherwise 0
+ * @param changes the changed offsets, sorted by topic and partition
  */
 public record OffsetHistoryEntry(
     long id,
@@ -18,6 +19,7 @@ public record OffsetHistoryEntry(
     String memberId,
     long undoneId,
     List<OffsetChange> changes) {
+  /** Copies the list. */
   public OffsetHistoryEntry {
     changes = List.copyOf(changes);
   }

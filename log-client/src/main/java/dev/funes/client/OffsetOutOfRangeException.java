@@ -1,8 +1,8 @@
 package dev.funes.client;
 
 /**
- * A consumer's offset is before the start or beyond the end of a partition, or belongs to a topic
- * that was deleted and re-created.
+ * Thrown when a consumer's position is before the start or beyond the end of a partition, or
+ * belongs to a topic that was deleted and re-created.
  */
 public final class OffsetOutOfRangeException extends FunesException {
   private static final long serialVersionUID = 1L;
@@ -53,27 +53,29 @@ public final class OffsetOutOfRangeException extends FunesException {
   }
 
   /**
-   * True when the offset belongs to a deleted topic. {@link #logStartOffset()} and {@link
+   * Returns true if the offset belongs to a deleted topic. {@link #logStartOffset()} and {@link
    * #endOffset()} then describe the new topic of the same name.
    */
   public boolean isTopicRecreated() {
     return topicRecreated;
   }
 
+  /** Returns the partition that was being read. */
   public TopicPartition partition() {
     return partition;
   }
 
+  /** Returns the offset that is out of range. */
   public long requestedOffset() {
     return requestedOffset;
   }
 
-  /** The first offset that is still there. */
+  /** Returns the offset of the oldest retained record. */
   public long logStartOffset() {
     return logStartOffset;
   }
 
-  /** The next offset to be written; a consumer may wait there. */
+  /** Returns the next offset to be written, which is the highest valid position. */
   public long endOffset() {
     return endOffset;
   }

@@ -1,14 +1,14 @@
 package dev.funes.client;
 
 /**
- * What a consumer does when its position is outside the log, for example because of retention, or
- * when its topic was deleted and re-created.
+ * Determines what a consumer does when its position is outside the log, for example because of
+ * retention, or when its topic was deleted and re-created.
  */
 public enum OffsetReset {
-  /** {@link Consumer#poll} throws an {@link OffsetOutOfRangeException}. */
+  /** {@link Consumer#poll} throws an {@link OffsetOutOfRangeException}. The default. */
   ERROR,
-  /** It goes on at the first offset that is still there. */
+  /** The consumer continues at the oldest retained record. */
   START,
-  /** It goes on with what comes next. */
+  /** The consumer continues at the end of the log. */
   END
 }

@@ -3,12 +3,18 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a reset is to move one stored offset.
+ * The new committed offset of one partition, for {@link ResetTo.Targets}.
  *
- * @param offset null: forget it
+ * @param partition the partition
+ * @param offset the new offset, or null to delete the committed offset
  */
 public record OffsetTarget(TopicPartition partition, @Nullable Long offset) {
-  /** Written out so that callers in other modules see what may be null. */
+  /**
+   * Creates a target.
+   *
+   * @throws IllegalArgumentException if the offset is negative
+   */
+  // Written out: javac drops the @Nullable of the components from a compact constructor.
   public OffsetTarget(TopicPartition partition, @Nullable Long offset) {
     if (offset != null && offset < 0) {
       throw new IllegalArgumentException("offset: " + offset + " is negative");
@@ -17,7 +23,7 @@ public record OffsetTarget(TopicPartition partition, @Nullable Long offset) {
     this.offset = offset;
   }
 
-  /** Where a group has this offset stored: to export it, or to copy it to another group. */
+  /** Creates a target from a committed offset, for example to copy it to another group. */
   public static OffsetTarget of(CommittedOffset stored) {
     return new OffsetTarget(stored.partition(), stored.offset());
   }

@@ -1,13 +1,13 @@
 package dev.funes.client;
 
-/** A moment in the history of the stored offsets of a consumer group. */
+/** A point in a consumer group's offset history, for {@link Admin#committedOffsetsAt}. */
 public sealed interface OffsetsAt {
-  /** At this time, in milliseconds since 1970-01-01 UTC. */
+  /** The offsets at a time, given in epoch milliseconds. */
   record Time(long millis) implements OffsetsAt {}
 
-  /** After this entry of the history; just before the first one it is the id of that less 1. */
+  /** The offsets after a history entry. For those before the oldest entry, use its id minus 1. */
   record Entry(long id) implements OffsetsAt {}
 
-  /** When this bookmark was made. */
+  /** The offsets saved in a bookmark. */
   record Bookmark(String name) implements OffsetsAt {}
 }

@@ -4,14 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a partition lies and how far it goes.
+ * The placement, offsets and size of a partition. The offsets and size come from the node that
+ * served the request, or from the leader if that node has no replica. They are null if neither
+ * could provide them.
  *
- * @param raftGroup the raft group that replicates it
- * @param leader null when there is none, or it is not known
- * @param logStartOffset the first offset still there, as the node that was asked sees it, or the
- *     leader when that one holds no replica; null when neither can tell, like the two that follow
- * @param endOffset the next offset to be written, as that node sees it
- * @param sizeBytes what the partition takes on that node's disk
+ * @param partition the partition number
+ * @param raftGroup the Raft group that replicates the partition
+ * @param leader the leader, or null if there is none or it is unknown
+ * @param replicas the nodes that hold a replica
+ * @param logStartOffset the offset of the oldest retained record
+ * @param endOffset the next offset to be written
+ * @param sizeBytes the size of one replica on disk
  */
 public record PartitionDescription(
     int partition,
@@ -21,6 +24,7 @@ public record PartitionDescription(
     @Nullable Long logStartOffset,
     @Nullable Long endOffset,
     @Nullable Long sizeBytes) {
+  /** Copies the list. */
   // Written out: javac drops the @Nullable of the components from a compact constructor.
   public PartitionDescription(
       int partition,

@@ -15,25 +15,26 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records. Thread-safe; one producer for a whole program is best.
+ * Writes records to topics. Thread-safe; share one producer across an application.
  *
- * <p>Records are gathered into batches, one partition each, which are sent when they are full or
- * have lingered, several under way at a time. A record goes to the partition that it names, else to
- * the one of its key (as Kafka's producers choose it), else to one that changes from batch to
- * batch.
+ * <p>The producer batches records by partition and sends a batch when it is full or its linger has
+ * expired. A record goes to the partition that it specifies. Otherwise its key selects the
+ * partition, with the same hash as Kafka's Java producer. Records without a key go to one partition
+ * for a short time, and then to the next.
  *
- * <p>A producer is idempotent: batches carry a producer id and are numbered in each partition, so
- * however often one is sent again, it is in the log once, and the records of a partition stay in
- * the order in which they were sent. Failures that pass (a node is lost, a leader moves, a node is
- * busy) are hidden for {@link ClientConfig#deliveryTimeout()}. When a batch fails for good, its
- * records fail and the ones after it go on, under a new producer id; only when it is not even known
- * whether the failed batch was written do those fail with it that were sent behind it and whose
- * outcome is unknown, too.
+ * <p>The producer is idempotent. Each batch carries a producer id and a sequence number, so a retry
+ * never writes it twice, and the records of a partition stay in the order in which they were sent.
+ * Transient failures, such as a leader change or an overloaded node, are retried for up to {@link
+ * ClientConfig#deliveryTimeout()}.
+ *
+ * <p>If a batch fails permanently, its records fail and later batches are still sent. If it is
+ * unknown whether the failed batch was written, later batches whose own outcome is unknown also
+ * fail with UNKNOWN_OUTCOME.
  */
 public final class Producer implements AutoCloseable {
   /**
-   * The largest batch of {@link #appendAt} and {@link #appendAtomically} before compression, in
-   * bytes. Nodes may be configured to take less.
+   * The maximum uncompressed size of a batch written by {@link #appendAt} or {@link
+   * #appendAtomically}: 4 MiB. Nodes can be configured with a lower limit.
    */
   public static final int ATOMIC_BYTES_MAX = AtomicAppend.BATCH_BYTES_MAX;
 
@@ -67,7 +68,7 @@ public final class Producer implements AutoCloseable {
             config, new AppendCalls(config, connections, routes, () -> allocateIdentity(calls)));
   }
 
-  /** Opens a producer; it connects when the first record is sent. */
+  /** Creates a producer. It connects when the first record is sent. */
   public static Producer open(ClientConfig config) {
     Producer producer = new Producer(config, new Connections(config.servers(), System::nanoTime));
     producer.sender.start();
@@ -90,17 +91,18 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Takes a record to be written.
+   * Sends a record asynchronously. The future completes when a majority of replicas have fsynced
+   * the record. An invalid record or a cluster failure is never thrown: the future fails with a
+   * {@link FunesException} instead.
    *
-   * <p>Blocks while the buffer is full, for {@link ClientConfig#maxBlock()} at the longest, and for
-   * the first record of a topic until the cluster has told its partitions, for {@link
-   * ClientConfig#deliveryTimeout()} at the longest; but for 3 s only when no node was ever met and
-   * nobody listens at any address. Never throws for what is wrong with the record or the cluster:
-   * the future then fails with a {@link FunesException}.
+   * <p>This method blocks while the buffer is full, for up to {@link ClientConfig#maxBlock()}. For
+   * the first record of a topic it also blocks to look up the partitions, for up to {@link
+   * ClientConfig#deliveryTimeout()}. That lookup fails after 3 seconds if no node has ever
+   * responded and every address refuses the connection.
    *
-   * <p>Futures of one partition complete in the order of its offsets, on the thread of the
-   * producer: what depends on them must be quick. If it sends, it does not wait for room, and for a
-   * topic for {@link ClientConfig#requestTimeout()} at the longest.
+   * <p>The futures of one partition complete in offset order on the producer's thread, so dependent
+   * actions must not block. A send from that thread does not wait for buffer space, and waits at
+   * most {@link ClientConfig#requestTimeout()} for a topic lookup.
    */
   public CompletableFuture<RecordPosition> send(ProducerRecord record) {
     SentRecord sent = new SentRecord();
@@ -109,9 +111,9 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Does the same for programs that send hundreds of thousands of records a second: the producer
-   * then takes less CPU, for it makes no future. The callback is called where the future would
-   * complete, and on this thread for a record that is refused before it is sent.
+   * Sends a record like {@link #send(ProducerRecord)}, but reports the result to a callback, which
+   * uses less CPU than a future at high record rates. The callback runs on the producer's thread,
+   * or on the calling thread if the record fails before it is buffered.
    */
   public void send(ProducerRecord record, SendCallback callback) {
     try {
@@ -142,27 +144,27 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Appends records as one batch, if the partition ends at an offset: compare and append. So of
-   * several who saw the same end, one succeeds.
+   * Appends records as one atomic batch, but only if the partition ends at the expected offset. If
+   * several writers expect the same offset, at most one succeeds.
    *
-   * <p>All of them are written or none. Tries that pass (a node is lost, an answer is lost) are
-   * repeated for {@link ClientConfig#deliveryTimeout()}, and never write twice or conflict with
-   * themselves. The appends of one partition go one after the other in the order of their calls,
-   * beside what {@link #send} writes.
+   * <p>Transient failures are retried for up to {@link ClientConfig#deliveryTimeout()}. A retry
+   * never writes the batch twice or conflicts with an earlier attempt. Atomic appends to one
+   * partition run one at a time in call order, and are not ordered relative to {@link #send}.
    *
-   * <p>Blocks while the buffer is full, as {@code send} does. The future completes with the place
-   * of the first record, on a thread of its partition: what depends on it must not wait for another
-   * append of the same partition. It fails with
+   * <p>This method blocks in the same cases as {@code send}. The future completes with the position
+   * of the first record. Dependent actions must not wait for another append to the same partition,
+   * because they run on the thread that performs those appends. Failures include:
    *
    * <ul>
-   *   <li>{@code OFFSET_CONFLICT}: the partition ends elsewhere, at {@link FunesException#limit()};
-   *       nothing was written
-   *   <li>{@code BATCH_TOO_LARGE}, {@code RECORD_TOO_LARGE}, {@code INVALID_ARGUMENT} (no record,
-   *       or one for another partition): nothing was written
-   *   <li>{@code UNKNOWN_OUTCOME}: it may have been written
+   *   <li>{@code OFFSET_CONFLICT}: the partition ends at {@link FunesException#limit()} instead.
+   *       Nothing was written.
+   *   <li>{@code BATCH_TOO_LARGE} or {@code RECORD_TOO_LARGE}: nothing was written.
+   *   <li>{@code INVALID_ARGUMENT}: the offset is negative, the list is empty, or a record names
+   *       another topic or partition. Nothing was written.
+   *   <li>{@code UNKNOWN_OUTCOME}: the batch may have been written.
    * </ul>
    *
-   * @param expectedOffset from 0; 0 for a partition that never held a record
+   * @param expectedOffset the expected end offset; 0 for a partition that has never held a record
    */
   public CompletableFuture<RecordPosition> appendAt(
       TopicPartition partition, long expectedOffset, List<ProducerRecord> records) {
@@ -175,8 +177,8 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Appends records as one batch wherever the partition ends: all of them or none, and next to each
-   * other. Otherwise as {@link #appendAt}.
+   * Appends records as one atomic batch: either all are written at consecutive offsets, or none
+   * are. This is {@link #appendAt} without the offset check.
    */
   public CompletableFuture<RecordPosition> appendAtomically(
       TopicPartition partition, List<ProducerRecord> records) {
@@ -240,10 +242,10 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Why some of what was sent is not acknowledged yet: what its last try has met, such as {@code
-   * DISK_FULL}, while it is sent again and again, or who has not answered for two seconds. Empty
-   * when nothing waits for long. For programs that want to tell somebody who waits; they need do
-   * nothing about it.
+   * Returns the reason why records are still unacknowledged, or empty if none is known. This is
+   * either the last error of a batch that is being retried, such as {@code DISK_FULL}, or {@code
+   * TIMEOUT} if a request has had no response for two seconds. The result is informational; the
+   * producer keeps retrying.
    */
   public Optional<FunesException> trouble() {
     FunesException trouble = sender.trouble();
@@ -253,9 +255,11 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Sends what is buffered without lingering, and waits until all of it has completed or failed.
+   * Sends all buffered records without lingering, and waits until each has been acknowledged or has
+   * failed. Failures are reported through the records' futures and callbacks.
    *
-   * @throws FunesException TIMEOUT when the thread is interrupted before that
+   * @throws FunesException TIMEOUT if the thread is interrupted
+   * @throws IllegalStateException if called on the producer's thread, such as from a callback
    */
   public void flush() {
     try {
@@ -286,15 +290,22 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Flushes and closes. What cannot be delivered fails by itself, with the reason, when {@link
-   * ClientConfig#deliveryTimeout()} is over.
+   * Flushes and closes the producer. Records that cannot be delivered fail when their {@link
+   * ClientConfig#deliveryTimeout()} expires, so this method can block for that long.
+   *
+   * @throws IllegalStateException if called on the producer's thread, such as from a callback
    */
   @Override
   public void close() {
     close(config.deliveryTimeout().plus(GIVE_UP_TIMEOUT));
   }
 
-  /** Flushes for so long; what is not acknowledged by then fails with {@code CLOSED}. */
+  /**
+   * Flushes for up to the timeout, and then closes the producer. Records that are still
+   * unacknowledged fail with {@code CLOSED}, although they may have been written.
+   *
+   * @throws IllegalStateException if called on the producer's thread, such as from a callback
+   */
   public void close(Duration timeout) {
     try {
       flush(timeout);

@@ -5,11 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record to be written. The arrays are not copied: leave them alone until {@link Producer#send}
- * has returned.
+ * A record to send. The key and value arrays are not copied, so do not modify them until {@link
+ * Producer#send} returns.
  *
- * @param partition where it goes; null lets the key choose, or the producer when there is no key
- * @param timestampMillis milliseconds since 1970-01-01 UTC; -1 means the time of {@code send}
+ * @param topic the topic to write to
+ * @param partition the partition, or null to let the producer choose it from the key
+ * @param key the key, or null
+ * @param value the value, or null
+ * @param headers the headers, in order
+ * @param timestampMillis the timestamp in epoch milliseconds, or {@link #NOW}
  */
 @SuppressWarnings("ArrayRecordComponent") // A carrier; nobody compares producer records.
 public record ProducerRecord(
@@ -19,9 +23,14 @@ public record ProducerRecord(
     byte @Nullable [] value,
     List<Header> headers,
     long timestampMillis) {
-  /** The timestamp that stands for the time of {@code send}. */
+  /** The timestamp value that the producer replaces with the current time. */
   public static final long NOW = -1;
 
+  /**
+   * Creates a record.
+   *
+   * @throws IllegalArgumentException if the partition is negative, or the timestamp is less than -1
+   */
   // Written out: javac drops the @Nullable of the components from a compact constructor.
   public ProducerRecord(
       String topic,
@@ -45,7 +54,7 @@ public record ProducerRecord(
     this.timestampMillis = timestampMillis;
   }
 
-  /** A record without headers, for now and for the partition of its key. */
+  /** Creates a record with no explicit partition, no headers and the timestamp {@link #NOW}. */
   public static ProducerRecord of(String topic, byte @Nullable [] key, byte @Nullable [] value) {
     return new ProducerRecord(topic, null, key, value, List.of(), NOW);
   }

@@ -4,12 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A raft group and its replicas.
+ * The status of a Raft group and its replicas.
  *
- * @param raftGroup 0 is the metadata raft group; data raft groups are numbered from 1
- * @param leader null when there is none, or it is not known
+ * @param raftGroup 0 for the metadata Raft group; data Raft groups are numbered from 1
+ * @param leader the leader, or null if there is none or it is unknown
  * @param term the Raft term
- * @param placement where it should be, and where it is
+ * @param replicas the status of each replica
+ * @param partitionCount the number of partitions that the Raft group replicates
+ * @param placement the desired and actual placement
  */
 public record RaftGroupDescription(
     int raftGroup,
@@ -18,6 +20,7 @@ public record RaftGroupDescription(
     List<RaftReplicaDescription> replicas,
     int partitionCount,
     RaftGroupPlacement placement) {
+  /** Copies the list. */
   // Written out: javac drops the @Nullable of the components from a compact constructor.
   public RaftGroupDescription(
       int raftGroup,

@@ -4,18 +4,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A data raft group goes to other nodes, or only its lead does.
+ * A change of a data Raft group's replicas or preferred leader.
  *
- * @param from ids of its nodes, the preferred leader first
- * @param to as it is to be
+ * @param raftGroup the Raft group
+ * @param from the node ids before the move, preferred leader first
+ * @param to the node ids after the move, preferred leader first
  */
 public record RaftGroupMove(int raftGroup, List<Integer> from, List<Integer> to) {
+  /** Copies the lists. */
   public RaftGroupMove {
     from = List.copyOf(from);
     to = List.copyOf(to);
   }
 
-  /** False when only the lead changes. */
+  /** Returns true if the set of replicas changes, and false if only the leader does. */
   public boolean movesData() {
     return !Set.copyOf(from).equals(Set.copyOf(to));
   }

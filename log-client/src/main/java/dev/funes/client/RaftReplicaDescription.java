@@ -3,11 +3,12 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's replica of a raft group.
+ * The status of one node's replica of a Raft group.
  *
- * @param appliedIndex the last Raft index applied; null when the node did not answer
- * @param lagEntries how many Raft entries it is behind the leader's commit; null when unknown
- * @param copying the checkpoint that it copies from its leader; null when it does not
+ * @param address the node
+ * @param appliedIndex the last applied Raft index, or null if the node did not respond
+ * @param lagEntries the number of entries behind the leader's commit index, or null if unknown
+ * @param copying the progress of a checkpoint copy, or null if none is running
  */
 public record RaftReplicaDescription(
     NodeAddress address,

@@ -3,26 +3,29 @@ package dev.funes.client;
 import java.util.Collection;
 
 /**
- * Hears which partitions a member of a consumer group is given and has to give away. Called on the
- * consumer's own thread, from within {@link Consumer#poll} or {@link Consumer#close}; it may use
- * the consumer, except for polling. What it throws, that call throws.
+ * Receives changes to the partition assignment of a subscribed consumer.
+ *
+ * <p>The methods run on the consumer's thread, within {@link Consumer#poll}, {@link
+ * Consumer#unsubscribe} or {@link Consumer#close}, and their exceptions propagate from that call.
+ * They may use the consumer, but must not poll.
  */
 public interface RebalanceListener {
   /**
-   * These will be read from now on, from their stored offsets, or from where {@link Consumer#seek}
-   * says here.
+   * Called before the first records of newly assigned partitions are returned. Call {@link
+   * Consumer#seek} here to start somewhere other than the committed offset.
    */
   default void onAssigned(Consumer consumer, Collection<TopicPartition> partitions) {}
 
   /**
-   * These are not read any more, and go to other members when this returns. Their offsets can still
-   * be committed here; with {@link Delivery#AT_LEAST_ONCE} they have been.
+   * Called before partitions are released to other members. Their offsets can still be committed
+   * here. With {@link Delivery#AT_LEAST_ONCE}, the consumer has already attempted that commit.
    */
   default void onRevoked(Consumer consumer, Collection<TopicPartition> partitions) {}
 
   /**
-   * These are not the member's any more, and others may be reading them already: nothing can be
-   * committed for them. They come again at their stored offsets, here or elsewhere.
+   * Called when partitions were taken away without an orderly release, for example after the
+   * session expired. Other members may already be reading them, and their offsets cannot be
+   * committed. The next owner resumes at the last committed offsets.
    */
   default void onLost(Consumer consumer, Collection<TopicPartition> partitions) {}
 }

@@ -2,12 +2,12 @@ package dev.funes.client;
 
 import java.util.List;
 
-/** Takes what {@link Consumer#listen} reads. */
+/** Receives the records that {@link Consumer#listen} reads. */
 @FunctionalInterface
 public interface RecordListener {
   /**
-   * Called on the thread that called {@code listen}, never with an empty list; the records of one
-   * partition come in offset order. The consumer may be used from here, to commit say.
+   * Processes a non-empty list of records, on the thread that called {@code listen}. Records of one
+   * partition are in offset order. This method may use the consumer, for example to commit.
    */
   void onRecords(List<ConsumedRecord> records);
 }

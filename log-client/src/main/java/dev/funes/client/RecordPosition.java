@@ -1,8 +1,11 @@
 package dev.funes.client;
 
 /**
- * Where an acknowledged record lies. It is on disk on a majority of its replicas.
+ * The location of an acknowledged record, which a majority of replicas have fsynced.
  *
- * @param timestampMillis the timestamp that was written, milliseconds since 1970-01-01 UTC
+ * @param topic the topic
+ * @param partition the partition number
+ * @param offset the record's offset
+ * @param timestampMillis the record's timestamp in epoch milliseconds
  */
 public record RecordPosition(String topic, int partition, long offset, long timestampMillis) {}

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range of partitions from a cut to a cut, in one order that is the same every time: by
- * time over all of them, or one after the other.
+ * Reads the records between two {@link Cut cuts} in a repeatable order: merged by timestamp, or one
+ * partition after another.
  *
  * <pre>{@code
  * Cut from = admin.cut(List.of("orders", "payments"), new LogPosition.Timestamp(monday));
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>By time means: of the next records of all partitions, the one with the least timestamp comes
- * first; of equal ones the one of the first topic by name, and of the least partition. Within a
- * partition the order is always that of the log, also where its timestamps go back.
+ * <p>The merge compares the next record of each partition and returns the one with the lowest
+ * timestamp. Ties are broken by topic name and then by partition number. Records of one partition
+ * are always in offset order, even if their timestamps decrease.
  *
- * <p>Each partition is read on a stream of its own, and what it holds is bounded: {@value
- * #BUFFER_BYTES_MAX} bytes as they are sent for all of them, or 64 KiB for each if that is more,
- * and one response of each decoded. When a node fails, reading goes on at another.
+ * <p>A replay buffers up to 32 MiB of fetched data in total, or 64 KiB per partition if that is
+ * more, plus one decoded response per partition. It ignores the prefetch, fetch size and offset
+ * reset settings of its {@link ClientConfig}. If a node fails, it continues on another node.
  *
  * <p>Not thread-safe, except for {@link #stop()}.
  */
@@ -77,11 +77,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     waiting.addAll(readers);
   }
 
-  /**
-   * Opens a replay; it connects when it is first asked for something.
-   *
-   * @throws IllegalArgumentException see {@link ReplayRange}
-   */
+  /** Creates a replay of a range. It connects on first use. */
   public static Replay open(ClientConfig config, ReplayRange range) {
     return new Replay(config, range);
   }
@@ -97,19 +93,24 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   }
 
   /**
-   * Whether there is another record; waits until that is known, or until {@link #stop()}.
+   * Returns true if there is another record. Blocks until that is known or {@link #stop()} is
+   * called.
    *
-   * @throws OffsetOutOfRangeException when a part of the range is not there any more, or a topic
-   *     was deleted and re-created during the replay
-   * @throws FunesException when reading has failed for good: a wrong filter (INVALID_ARGUMENT), or
-   *     no node could be reached for {@link ClientConfig#deliveryTimeout()}
+   * @throws OffsetOutOfRangeException if part of the range is outside the log, or a topic was
+   *     deleted and re-created during the replay
+   * @throws FunesException INVALID_ARGUMENT for an invalid filter; another code if a fetch fails
+   *     permanently or for longer than {@link ClientConfig#deliveryTimeout()}
    */
   @Override
   public boolean hasNext() {
     return head() != null;
   }
 
-  /** The next record; throws as {@link #hasNext()} does, and when there is none. */
+  /**
+   * Returns the next record. Blocks and fails in the same way as {@link #hasNext()}.
+   *
+   * @throws NoSuchElementException if the replay is complete or stopped
+   */
   @Override
   public ConsumedRecord next() {
     Head head = head();
@@ -176,24 +177,25 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     }
   }
 
-  /** What it reads. */
+  /** Returns the range that this replay reads. */
   public ReplayRange range() {
     return range;
   }
 
-  /** How far it is: a replay from here on goes on where this one is. */
+  /** Returns the current position. A new replay from this cut resumes where this one is. */
   public Cut position() {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     readers.forEach(reader -> offsets.put(reader.partition, reader.nextOffset()));
     return new Cut(offsets);
   }
 
-  /** Ends the wait for records: there is none from now on. From any thread. */
+  /** Ends the replay early, so that {@link #hasNext()} returns false. Any thread may call it. */
   public void stop() {
     stopped = true;
     readers.forEach(ReplayReader::stop);
   }
 
+  /** Stops the replay and closes its connections. */
   @Override
   public void close() {
     stopped = true;

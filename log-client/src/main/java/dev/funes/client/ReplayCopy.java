@@ -9,9 +9,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Copies the records of a {@link Replay} into a topic, each once, whatever happens: a process that
- * is killed in the middle leaves a copy that the next one with the same id completes, without a gap
- * and without a double, and in the same order.
+ * Copies the records of a {@link Replay} to a topic exactly once. If the process dies, a new copy
+ * with the same id resumes it in the same order, without gaps or duplicates.
  *
  * <pre>{@code
  * try (ReplayCopy copy = ReplayCopy.open(config, "orders-again", "2026-11-22");
@@ -21,13 +20,15 @@ import java.util.regex.Pattern;
  * }
  * }</pre>
  *
- * <p>A record goes to the partition of its key; without a key, to the one with the number of its
- * source partition, modulo. It keeps its timestamp and headers, and gets headers that tell where it
- * came from: funes-source-topic, -partition, -offset, -timestamp, and funes-replay with the id. The
- * last record of each batch has funes-replay-position besides, which is how the next process finds
- * out what is there.
+ * <p>A record's key selects its target partition. A record without a key goes to its source
+ * partition number modulo the target's partition count. Each record keeps its timestamp and
+ * headers, and gains the headers {@code funes-source-topic}, {@code funes-source-partition}, {@code
+ * funes-source-offset}, {@code funes-source-timestamp} and {@code funes-replay} (the copy id). The
+ * last record of each batch also carries {@code funes-replay-position} and {@code
+ * funes-replay-topic-ids}, from which a later run resumes.
  *
- * <p>Others may write to the target meanwhile, which makes the copy slower. Not thread-safe.
+ * <p>Other producers may write to the target at the same time, but they slow the copy down. Not
+ * thread-safe.
  */
 public final class ReplayCopy implements AutoCloseable {
   private static final Pattern ID = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
@@ -63,21 +64,24 @@ public final class ReplayCopy implements AutoCloseable {
   }
 
   /**
-   * Opens a copy, and looks in the target for what an earlier one of this id has left. In a topic
-   * that holds much of others, the nodes look through all of it once.
+   * Opens a copy and searches the target for the progress of earlier runs with the same id. If
+   * there were none, the nodes scan the entire target topic once.
    *
-   * @param topic the target; has to exist, and must not be among the topics that are replayed
-   * @param id names the copy: another range or filter needs another id
+   * @param topic the target topic, which must exist and must not be one of the source topics
+   * @param id 1 to 100 characters from {@code [a-zA-Z0-9._-]}; use a new id for a different range
+   *     or filter
    * @throws FunesException UNKNOWN_TOPIC
+   * @throws IllegalArgumentException if the id is invalid
    */
   public static ReplayCopy open(ClientConfig config, String topic, String id) {
     return new ReplayCopy(config, topic, id);
   }
 
   /**
-   * The part of a range that is not known to be copied; what is copied of it is passed over.
+   * Returns the part of a range that remains to be replayed. It can include records that are
+   * already copied, which {@link #add} skips.
    *
-   * @throws FunesException INVALID_ARGUMENT when a source topic was deleted and re-created since an
+   * @throws FunesException INVALID_ARGUMENT if a source topic was deleted and re-created since an
    *     earlier run of this copy
    */
   public ReplayRange remaining(ReplayRange range) {
@@ -96,12 +100,13 @@ public final class ReplayCopy implements AutoCloseable {
   }
 
   /**
-   * Copies a record, unless it is there already. Gathers records into batches; waits while the last
-   * batch of the same partition is under way.
+   * Adds a record to the copy, unless it is already in the target. Records are batched. When a
+   * batch is full, this method blocks until the previous batch for that partition is acknowledged.
    *
-   * @throws FunesException RECORD_TOO_LARGE: the record fits, but not with where it came from; and
-   *     whatever keeps the target from being written for {@link ClientConfig#deliveryTimeout()},
-   *     after which this copy is of no use: open another one with the same id
+   * @throws FunesException RECORD_TOO_LARGE if the added headers take the record over {@link
+   *     ClientConfig#recordBytesMax()}; another code if a write fails permanently or for longer
+   *     than {@link ClientConfig#deliveryTimeout()}. After a failed write, close this copy and open
+   *     a new one with the same id
    */
   public void add(ConsumedRecord record) {
     topics.checkSource(record.topic());
@@ -134,23 +139,27 @@ public final class ReplayCopy implements AutoCloseable {
     }
   }
 
-  /** Sends what was gathered, and waits until all that was added is in the log. */
+  /**
+   * Sends all buffered records and waits until they are acknowledged.
+   *
+   * @throws FunesException if a write fails, as for {@link #add}
+   */
   public void flush() {
     lanes.forEach(lane -> lane.send(position));
     lanes.forEach(CopyLane::settle);
   }
 
-  /** Records that were written. */
+  /** Returns the number of records that this instance has written. */
   public long copied() {
     return lanes.stream().mapToLong(CopyLane::copied).sum();
   }
 
-  /** Records that were added and are there from an earlier copy. */
+  /** Returns the number of added records that were already in the target. */
   public long skipped() {
     return lanes.stream().mapToLong(CopyLane::skipped).sum();
   }
 
-  /** Closes without a flush: what was gathered is not copied. */
+  /** Closes the copy without flushing. Records that are still buffered are not copied. */
   @Override
   public void close() {
     producer.close();

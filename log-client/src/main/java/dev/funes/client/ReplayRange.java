@@ -1,22 +1,28 @@
 package dev.funes.client;
 
 /**
- * What to replay.
+ * The range, order and filter of a {@link Replay}.
  *
- * @param from the first offset of each partition
- * @param to where to stop in each partition, exclusive; not before {@code from}
- * @param order of the records of all partitions
- * @param filter an expression that the records must fulfil (docs/replay.md); empty: all
+ * @param from the first offset to read in each partition
+ * @param to the exclusive end offset in each partition
+ * @param order the order of records across partitions
+ * @param filter an expression that records must match (see docs/replay.md); empty matches all
  */
 public record ReplayRange(Cut from, Cut to, Order order, String filter) {
-  /** The order of records of several partitions; those of one always come in offset order. */
+  /** The order of records across partitions. Records of one partition are in offset order. */
   public enum Order {
-    /** By timestamp, and where it is equal by topic, then partition. */
+    /** Merged by timestamp. Ties are broken by topic name and then by partition number. */
     BY_TIME,
-    /** One partition after the other, by topic and number. */
+    /** One partition after another, sorted by topic name and partition number. */
     BY_PARTITION
   }
 
+  /**
+   * Validates the range.
+   *
+   * @throws IllegalArgumentException if the cuts are empty or cover different partitions, or a
+   *     partition's range ends before it starts
+   */
   public ReplayRange {
     if (from.offsets().isEmpty()) {
       throw new IllegalArgumentException("from: has no partition");
@@ -35,17 +41,17 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
             });
   }
 
-  /** Everything from a cut to a cut, by time. */
+  /** Creates an unfiltered range between two cuts, ordered by time. */
   public static ReplayRange between(Cut from, Cut to) {
     return new ReplayRange(from, to, Order.BY_TIME, "");
   }
 
-  /** The same range, filtered. */
+  /** Returns a copy of this range with the given filter. */
   public ReplayRange withFilter(String expression) {
     return new ReplayRange(from, to, order, expression);
   }
 
-  /** The same range in another order. */
+  /** Returns a copy of this range with the given order. */
   public ReplayRange withOrder(Order other) {
     return new ReplayRange(from, to, other, filter);
   }

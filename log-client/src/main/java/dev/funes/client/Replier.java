@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers the requests of a topic, as a member of a consumer group: repliers of one group share
- * them, and when one is gone, the others take over what it has not answered.
+ * Reads requests from a topic, passes them to a {@link RequestHandler}, and writes the replies.
+ * Repliers in the same consumer group share the requests and take over from one that fails.
  *
- * <p>At least once: a reply is stored before the request counts as read. So after a crash a request
- * may be answered again; whoever asked takes the first reply. What the handler throws is sent as a
- * reply, too, and the replier goes on.
+ * <p>Requests are handled at least once: a request's offset is committed only after its reply is
+ * acknowledged. After a crash a request can be handled again, and the requester uses the first
+ * reply. If the handler throws, the replier sends an error reply and continues.
  *
- * <p>One thread runs it; {@link #stop} may be called from any.
+ * <p>Not thread-safe, except for {@link #stop}.
  */
 public final class Replier implements AutoCloseable {
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -66,22 +66,22 @@ public final class Replier implements AutoCloseable {
     this.replies = new Replies(producer, new ReplyTopics(admin));
   }
 
-  /** The consumer group of those who answer the requests of a topic and name no other. */
+  /** Returns the default consumer group for a request topic: its name plus {@code .repliers}. */
   public static String defaultGroup(String topic) {
     return topic + GROUP_SUFFIX;
   }
 
-  /** A replier in the group {@link #defaultGroup}; it connects when it runs. */
+  /** Creates a replier in the topic's {@link #defaultGroup}. It connects when it is run. */
   public static Replier open(ClientConfig config, String topic, RequestHandler handler) {
     return open(
         config, topic, defaultGroup(topic), GroupOptions.DEFAULTS, handler, ReplierListener.NONE);
   }
 
   /**
-   * A replier; it connects when it runs.
+   * Creates a replier in the given consumer group. It connects when it is run.
    *
-   * @param options how it is a member of the group; when offsets are stored is its own affair,
-   *     though
+   * @param options the group membership settings; the delivery mode is ignored, because the replier
+   *     commits offsets itself
    */
   public static Replier open(
       ClientConfig config,
@@ -94,17 +94,20 @@ public final class Replier implements AutoCloseable {
   }
 
   /**
-   * Answers until {@link #stop}. A group that is new begins at the start of the topic.
+   * Handles requests on the calling thread until {@link #stop} is called. A new group starts at the
+   * beginning of the topic.
    *
-   * @throws FunesException UNKNOWN_TOPIC, MEMBER_KICKED, or when reading or replying has failed for
-   *     good; what was not answered is answered by whoever runs next
+   * @throws FunesException UNKNOWN_TOPIC, MEMBER_KICKED or MEMBER_REPLACED; another code if reading
+   *     or replying fails permanently. The next replier handles the remaining requests
    */
   public void run() {
     var unused = run(Long.MAX_VALUE);
   }
 
   /**
-   * Answers until {@link #stop} or until it has answered so many; returns how many it has answered.
+   * Runs like {@link #run()}, but also returns after the given number of replies.
+   *
+   * @return the number of requests that were replied to
    */
   public long run(long countMax) {
     var unused =
@@ -223,13 +226,15 @@ public final class Replier implements AutoCloseable {
     }
   }
 
-  /** Lets {@link #run} return when the request under way is answered. From any thread. */
+  /** Makes {@link #run} return after the current request. Any thread may call this method. */
   public void stop() {
     stopped = true;
     consumer.wakeup();
   }
 
-  /** Leaves the group. Not while it runs: {@link #stop} it first. */
+  /**
+   * Leaves the group and closes the replier. Call {@link #stop} and let {@link #run} return first.
+   */
   @Override
   public void close() {
     consumer.close();

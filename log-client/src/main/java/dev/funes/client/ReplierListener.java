@@ -2,18 +2,23 @@ package dev.funes.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Hears what a {@link Replier} does, on the thread that runs it. */
+/** Observes a {@link Replier}. The methods are called on the thread that runs the replier. */
 public interface ReplierListener {
-  /** Hears nothing. */
+  /** A listener that does nothing. */
   ReplierListener NONE = new ReplierListener() {};
 
-  /** A request was answered; the failure is null unless the handler threw it. */
+  /**
+   * Called after a reply is passed to the producer, possibly before it is acknowledged.
+   *
+   * @param failure the exception that the handler threw, or null
+   */
   default void answered(Request request, @Nullable Exception failure) {}
 
   /**
-   * A record was passed over: it is no request, or its reply can go nowhere.
+   * Called when a record is skipped, because it has no correlation id or its reply topic cannot be
+   * created.
    *
-   * @param why one line for people
+   * @param why a one-line explanation
    */
   default void skipped(ConsumedRecord consumed, String why) {}
 }

@@ -7,9 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replier answered, and where the answer is stored.
+ * A reply to a request, and its location in the reply topic.
  *
- * @param record its key is the correlation id
+ * @param correlationId the correlation id of the request
+ * @param topic the reply topic
+ * @param partition the partition of the reply topic
+ * @param record the reply record, whose key is the correlation id
  */
 public record Reply(String correlationId, String topic, int partition, LogRecord record) {
   /** Null when the record has no correlation id, and so is no reply. */
@@ -20,13 +23,13 @@ public record Reply(String correlationId, String topic, int partition, LogRecord
         : new Reply(id, consumed.topic(), consumed.partition(), consumed.record());
   }
 
-  /** True when the replier could not answer; {@link #errorMessage} says why. */
+  /** Returns true if the replier reported an error; see {@link #errorMessage}. */
   public boolean isError() {
     return RequestHeaders.ERROR.equals(
         RequestHeaders.text(record.headers(), RequestHeaders.REPLY_STATUS));
   }
 
-  /** One line for people; empty unless {@link #isError()}. */
+  /** Returns the first line of the error, or an empty string if this is not an error reply. */
   public String errorMessage() {
     byte[] value = record.value();
     return isError() && value != null
@@ -34,14 +37,17 @@ public record Reply(String correlationId, String topic, int partition, LogRecord
         : "";
   }
 
+  /** Returns the reply's value, or null if it has none. */
   public byte @Nullable [] value() {
     return record.value();
   }
 
+  /** Returns the reply's headers. */
   public List<Header> headers() {
     return record.headers();
   }
 
+  /** Returns the reply's offset in its partition. */
   public long offset() {
     return record.offset();
   }

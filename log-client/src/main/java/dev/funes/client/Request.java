@@ -5,9 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that a replier is to answer, and where it is stored.
+ * A request, as passed to a {@link RequestHandler}.
  *
- * @param replyTopic where the reply will go
+ * @param correlationId the id that links the reply to this request
+ * @param replyTopic the topic to which the reply is written
+ * @param consumed the request record and its location
  */
 public record Request(String correlationId, String replyTopic, ConsumedRecord consumed) {
   /** Null when the record has no correlation id, and so nobody waits for a reply. */
@@ -22,14 +24,17 @@ public record Request(String correlationId, String replyTopic, ConsumedRecord co
         id, topic == null ? RequestHeaders.defaultReplyTopic(consumed.topic()) : topic, consumed);
   }
 
+  /** Returns the request's key, or null if it has none. */
   public byte @Nullable [] key() {
     return consumed.record().key();
   }
 
+  /** Returns the request's value, or null if it has none. */
   public byte @Nullable [] value() {
     return consumed.record().value();
   }
 
+  /** Returns the request's headers, including those in {@link RequestHeaders}. */
   public List<Header> headers() {
     return consumed.record().headers();
   }

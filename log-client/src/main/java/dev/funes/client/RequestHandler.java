@@ -2,14 +2,15 @@ package dev.funes.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Answers requests for a {@link Replier}, on the thread that runs it. */
+/** Computes replies for a {@link Replier}, on the thread that runs the replier. */
 @FunctionalInterface
 public interface RequestHandler {
   /**
-   * The value of the reply. A request may come again after a crash or a change of the consumer
-   * group: answering twice must do no harm.
+   * Returns the value of the reply. A request can be redelivered after a crash or a rebalance, so
+   * handling it must be idempotent.
    *
-   * @throws Exception becomes a reply with the status {@code error} and the exception's message
+   * @throws Exception to send an error reply with the exception's message; an {@link
+   *     InterruptedException} stops the replier instead
    */
   byte @Nullable [] reply(Request request) throws Exception;
 }

@@ -6,37 +6,40 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The headers that make a record a request or a reply (docs/request-reply.md). Their values are
- * UTF-8.
+ * The record headers of the request-reply protocol (see docs/request-reply.md). Their values are
+ * UTF-8 text.
  */
 public final class RequestHeaders {
-  /** Of both: says which reply belongs to which request. */
+  /** The header that links a reply to its request. Both records carry it. */
   public static final String CORRELATION_ID = "funes-correlation-id";
 
-  /** Of a request: where the reply is to go. Without it: {@link #defaultReplyTopic}. */
+  /**
+   * The request header that names the reply topic. If absent, {@link #defaultReplyTopic} applies.
+   */
   public static final String REPLY_TOPIC = "funes-reply-topic";
 
-  /** Of both: who asked. */
+  /** The header that identifies the requester. Both records carry it. */
   public static final String REPLY_TO = "funes-reply-to";
 
-  /** Of a reply: {@link #OK} or {@link #ERROR}. */
+  /** The reply header that holds the status: {@link #OK} or {@link #ERROR}. */
   public static final String REPLY_STATUS = "funes-reply-status";
 
+  /** The status of a successful reply. */
   public static final String OK = "ok";
 
-  /** The request could not be answered; the value of the reply says why, for people. */
+  /** The status of an error reply, whose value is the error message. */
   public static final String ERROR = "error";
 
   private static final String REPLY_TOPIC_SUFFIX = ".replies";
 
   private RequestHeaders() {}
 
-  /** Where replies to the requests of a topic go. */
+  /** Returns the default reply topic for a request topic: its name plus {@code .replies}. */
   public static String defaultReplyTopic(String topic) {
     return topic + REPLY_TOPIC_SUFFIX;
   }
 
-  /** The value of the first header of this name as text; null when there is none or it is empty. */
+  /** Returns the first non-empty value of the named header as text, or null if there is none. */
   public static @Nullable String text(List<Header> headers, String name) {
     for (Header header : headers) {
       byte[] value = header.value();

@@ -3,8 +3,8 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No reply came in time. It may still come: {@link Requester#await} and {@link Requester#find} pick
- * it up by the correlation id.
+ * Reports that no reply arrived in time. A late reply can still be retrieved by its correlation id,
+ * with {@link Requester#await} or {@link Requester#find}.
  */
 public final class RequestTimeoutException extends FunesException {
   private static final long serialVersionUID = 1L;
@@ -18,11 +18,12 @@ public final class RequestTimeoutException extends FunesException {
     this.request = request;
   }
 
+  /** Returns the correlation id of the request. */
   public String correlationId() {
     return correlationId;
   }
 
-  /** Where the request is stored; null when that is not known. */
+  /** Returns the position of the request record, or null if it is unknown. */
   public @Nullable RecordPosition request() {
     return request;
   }

@@ -15,11 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks over topics: writes a request to one, and waits for the reply in another. Both are records
- * like all others, so a request outlives the requester and the replier, and a reply that comes too
- * late can be picked up (docs/request-reply.md).
+ * Writes requests to a topic and waits for the replies on a reply topic. Requests and replies are
+ * ordinary durable records, so they survive a restart of either side, and a late reply can still be
+ * retrieved. See docs/request-reply.md.
  *
- * <p>Thread-safe; one for a whole program is best. There may be any number of them.
+ * <p>Thread-safe; share one requester across an application. Any number of requesters can use the
+ * same topics.
  */
 public final class Requester implements AutoCloseable {
   // For requests that are not stored yet: who wanted to wait for them has done so.
@@ -45,34 +46,39 @@ public final class Requester implements AutoCloseable {
     clock.setRemoveOnCancelPolicy(true);
   }
 
-  /** Opens a requester; it connects with the first request. */
+  /** Creates a requester. It connects on the first request. */
   public static Requester open(ClientConfig config) {
     return new Requester(config);
   }
 
-  /** What its requests have in {@link RequestHeaders#REPLY_TO}. */
+  /** Returns the id that this requester sends in the {@link RequestHeaders#REPLY_TO} header. */
   public String id() {
     return id;
   }
 
-  /** A name for a request, never used before, for those who want to know it beforehand. */
+  /**
+   * Returns a new, unique correlation id. To know a request's id before sending it, pass this value
+   * in the {@link RequestHeaders#CORRELATION_ID} header.
+   */
   public static String newCorrelationId() {
     return CorrelationIds.create();
   }
 
   /**
-   * Asks, and waits for the first reply; later ones to the same request are passed over.
+   * Sends a request and returns a future for its first reply. Later replies are ignored.
    *
-   * <p>The headers {@link RequestHeaders#CORRELATION_ID} and {@link RequestHeaders#REPLY_TOPIC} are
-   * added unless they are given. The reply topic is created when it is missing. Blocks for the
-   * first request of a topic, until replies to it are being read.
+   * <p>The {@link RequestHeaders#CORRELATION_ID} and {@link RequestHeaders#REPLY_TOPIC} headers are
+   * added unless the caller supplies them. The first request for a reply topic blocks until the
+   * requester is reading that topic, and creates the topic if necessary. This method also blocks in
+   * the same cases as {@link Producer#send}.
    *
-   * <p>The future completes with a reply, which may say that the replier could not answer ({@link
-   * Reply#isError}), or fails with a {@link RequestTimeoutException} or another {@link
-   * FunesException}; its callbacks must be quick.
+   * <p>The reply can be an error reply; see {@link Reply#isError}. The future fails with a {@link
+   * RequestTimeoutException} if no reply arrives in time, with LIMIT_EXCEEDED if 100,000 requests
+   * are already waiting on the reply topic, or with another {@link FunesException}. Dependent
+   * actions run on the requester's threads and must not block.
    *
-   * @param key chooses the partition of the request; null: any
-   * @param timeout from now until the reply
+   * @param key selects the request's partition; if null, the producer chooses
+   * @param timeout how long to wait for the reply, measured from this call
    */
   public CompletableFuture<Reply> request(
       String topic,
@@ -102,16 +108,18 @@ public final class Requester implements AutoCloseable {
     }
   }
 
-  /** As {@link #request(String, byte[], byte[], List, Duration)}, without headers. */
+  /** Calls {@link #request(String, byte[], byte[], List, Duration)} without headers. */
   public CompletableFuture<Reply> request(
       String topic, byte @Nullable [] key, byte @Nullable [] value, Duration timeout) {
     return request(topic, key, value, List.of(), timeout);
   }
 
   /**
-   * The stored reply to an earlier request, of whichever requester, if there is one by now. Blocks
-   * while it looks through a partition of the reply topic, from the time of the request on.
+   * Searches the default reply topic for the reply to an earlier request from any requester. Blocks
+   * while it scans one partition of that topic.
    *
+   * @param topic the request topic
+   * @return the first reply, or empty if there is none yet
    * @throws FunesException UNKNOWN_TOPIC
    */
   public Optional<Reply> find(String topic, String correlationId) {
@@ -127,9 +135,11 @@ public final class Requester implements AutoCloseable {
   }
 
   /**
-   * Waits for the reply to an earlier request, of whichever requester: one that is stored already,
-   * or else the next that comes. Blocks for the first call of a topic only; fails as {@link
-   * #request} does.
+   * Returns a future for the reply to an earlier request from any requester. It completes with a
+   * reply that is already in the default reply topic, or with the next one to arrive. Only the
+   * first call for a topic blocks. The future fails in the same ways as that of {@link #request}.
+   *
+   * @param topic the request topic
    */
   public CompletableFuture<Reply> await(String topic, String correlationId, Duration timeout) {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
@@ -168,7 +178,10 @@ public final class Requester implements AutoCloseable {
     }
   }
 
-  /** What waits for its reply fails; a request that is not stored within a second may be lost. */
+  /**
+   * Closes the requester. Pending futures fail with CLOSED. A request that is not acknowledged
+   * within one second may not be written.
+   */
   @Override
   public void close() {
     List<ReplyReader> open;

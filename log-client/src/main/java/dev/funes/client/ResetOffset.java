@@ -3,14 +3,15 @@ package dev.funes.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a reset moves, or would move, one stored offset.
+ * The effect of a reset, or of a dry run, on one committed offset.
  *
- * @param fromOffset null when the group had none here
- * @param toOffset null when it is forgotten; within the log, except after an undo
- * @param askedOffset what was asked for, when that lies outside the log and {@code toOffset} is its
- *     start or end instead; otherwise null
- * @param logStartOffset where the log began when the reset was computed
- * @param logEndOffset where it ended
+ * @param partition the partition
+ * @param fromOffset the previous offset, or null if there was none
+ * @param toOffset the new offset, or null if it is deleted; within the log, except after an undo
+ * @param askedOffset the requested offset if it was outside the log and had to be clamped;
+ *     otherwise null
+ * @param logStartOffset the log start offset when the reset was computed
+ * @param logEndOffset the end offset when the reset was computed
  */
 public record ResetOffset(
     TopicPartition partition,
@@ -19,7 +20,8 @@ public record ResetOffset(
     @Nullable Long askedOffset,
     long logStartOffset,
     long logEndOffset) {
-  /** Written out so that callers in other modules see what may be null. */
+  /** Creates the result for one partition. */
+  // Written out: javac drops the @Nullable of the components from a compact constructor.
   public ResetOffset(
       TopicPartition partition,
       @Nullable Long fromOffset,
@@ -35,12 +37,18 @@ public record ResetOffset(
     this.logEndOffset = logEndOffset;
   }
 
-  /** Records of the log that will be read once more; 0 when it moves on, or one end is unknown. */
+  /**
+   * Returns the number of retained records that the group will read again. This is 0 if the offset
+   * moves forward or either offset is null.
+   */
   public long readAgain() {
     return Math.max(0, -distance());
   }
 
-  /** Records of the log that will not be read; 0 when it moves back, or one end is unknown. */
+  /**
+   * Returns the number of retained records that the group will skip. This is 0 if the offset moves
+   * back or either offset is null.
+   */
   public long skipped() {
     return Math.max(0, distance());
   }

@@ -3,13 +3,14 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * What a reset moved, or would move.
+ * The result of an offset reset, or of a dry run.
  *
- * @param historyId its entry in the history; 0 for a dry run
- * @param undoneId with an undo: the entry that it takes back; otherwise 0
- * @param offsets by topic and partition
+ * @param historyId the id of the reset's history entry; 0 for a dry run
+ * @param undoneId for an undo, the id of the entry that was undone; otherwise 0
+ * @param offsets the affected offsets, sorted by topic and partition
  */
 public record ResetResult(long historyId, long undoneId, List<ResetOffset> offsets) {
+  /** Copies the list. */
   public ResetResult {
     offsets = List.copyOf(offsets);
   }

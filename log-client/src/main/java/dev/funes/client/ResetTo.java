@@ -2,40 +2,40 @@ package dev.funes.client;
 
 import java.util.List;
 
-/** Where {@link Admin#resetOffsets} moves the stored offsets of a group. */
+/** The target of {@link Admin#resetOffsets}. */
 public sealed interface ResetTo {
-  /** The first offset still there. */
+  /** The log start offset: that of the oldest retained record. */
   record Start() implements ResetTo {}
 
-  /** The next offset to be written. */
+  /** The end offset: the next offset to be written. */
   record End() implements ResetTo {}
 
-  /** This offset in every partition, kept within its log. */
+  /** The same offset in every partition, clamped to the bounds of each log. */
   record Offset(long offset) implements ResetTo {}
 
-  /** The first record that is not older, in milliseconds since 1970-01-01 UTC. */
+  /** The first record with a timestamp at or after the given one, in epoch milliseconds. */
   record Timestamp(long millis) implements ResetTo {}
 
-  /** This much further than each stored offset; may be negative. */
+  /** Each committed offset plus a number of records, which may be negative. */
   record ShiftBy(long records) implements ResetTo {}
 
-  /** To what a bookmark holds; partitions that it does not hold stay where they are. */
+  /** The offsets in a bookmark. Partitions that are not in it are unchanged. */
   record Bookmark(String name) implements ResetTo {}
 
   /**
-   * To these, each kept within its log; others stay where they are.
+   * An explicit offset per partition, clamped to the bounds of its log. Other partitions are
+   * unchanged.
    *
-   * @param cause what the history says of it: RESET, IMPORT or COPY
+   * @param targets the new offsets
+   * @param cause the cause to record in the history: RESET, IMPORT or COPY
    */
   record Targets(List<OffsetTarget> targets, OffsetCause cause) implements ResetTo {
+    /** Copies the list. */
     public Targets {
       targets = List.copyOf(targets);
     }
   }
 
-  /**
-   * To exactly what was before the newest reset, import, copy or deletion that has not been undone,
-   * also where there was nothing.
-   */
+  /** The offsets before the most recent change that can be undone; see {@link Admin#undoReset}. */
   record Undo() implements ResetTo {}
 }

@@ -3,16 +3,18 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * The part of a topic whose stored offsets are reset.
+ * Selects the partitions of a topic for an offset reset.
  *
- * @param partitions none means all
+ * @param topic the topic
+ * @param partitions the partition numbers; empty means all
  */
 public record ResetTopic(String topic, List<Integer> partitions) {
+  /** Copies the list. */
   public ResetTopic {
     partitions = List.copyOf(partitions);
   }
 
-  /** All partitions of a topic. */
+  /** Selects all partitions of a topic. */
   public static ResetTopic all(String topic) {
     return new ResetTopic(topic, List.of());
   }

@@ -3,10 +3,10 @@ package dev.funes.client;
 import java.util.List;
 
 /**
- * Which nodes have begun to look for damage.
+ * The result of {@link Admin#startScrub}.
  *
- * @param nodes ids of those that have
- * @param unreachable ids of those that did not answer
+ * @param nodes the ids of the nodes that started a scrub
+ * @param unreachable the ids of the nodes that did not respond
  */
 public record ScrubStart(List<Integer> nodes, List<Integer> unreachable) {
   /** Copies the lists. */

@@ -2,17 +2,15 @@ package dev.funes.client;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Told once what became of a record, for those who send so many that a future for each of them
- * costs too much: see {@link Producer#send(ProducerRecord, SendCallback)}.
- */
+/** Receives the result of {@link Producer#send(ProducerRecord, SendCallback)}. */
 @FunctionalInterface
 public interface SendCallback {
   /**
-   * One of the two is there. Must be quick, and what it throws is only logged.
+   * Called once per record, with exactly one non-null argument. It must not block. An exception
+   * that it throws on the producer's thread is logged and otherwise ignored.
    *
-   * @param position where the record is, on the disks of a majority
-   * @param failure why it is not, or that nobody knows
+   * @param position the position of the acknowledged record, or null on failure
+   * @param failure the failure, or null on success
    */
   void done(@Nullable RecordPosition position, @Nullable FunesException failure);
 }

@@ -4,14 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Where a node is reached: a host name or an IP address, and a port. */
+/** The host name or IP address of a node, and its port. */
 public record ServerAddress(String host, int port) {
-  /** The port that is meant when none is given. */
+  /** The port used when an address does not specify one. */
   public static final int DEFAULT_PORT = 7070;
 
   private static final int PORT_MAX = 65_535;
   private static final Pattern HOST = Pattern.compile("[\\w.:%-]+");
 
+  /**
+   * Validates the address.
+   *
+   * @throws IllegalArgumentException if the host is blank or the port is not between 1 and 65535
+   */
   public ServerAddress {
     if (host.isBlank()) {
       throw new IllegalArgumentException("server: the host is empty");
@@ -21,7 +26,11 @@ public record ServerAddress(String host, int port) {
     }
   }
 
-  /** Reads {@code host}, {@code host:port}, {@code [v6]} or {@code [v6]:port}. */
+  /**
+   * Parses {@code host}, {@code host:port}, {@code [ipv6]} or {@code [ipv6]:port}.
+   *
+   * @throws IllegalArgumentException if the address is malformed
+   */
   public static ServerAddress parse(String text) {
     String trimmed = text.strip();
     int hostEnd = trimmed.startsWith("[") ? trimmed.indexOf(']') + 1 : trimmed.indexOf(':');
@@ -38,7 +47,11 @@ public record ServerAddress(String host, int port) {
         host(text, trimmed.substring(0, hostEnd)), port(text, trimmed.substring(hostEnd + 1)));
   }
 
-  /** Reads addresses with commas between them; at least one. */
+  /**
+   * Parses a comma-separated list of one or more addresses.
+   *
+   * @throws IllegalArgumentException if an address is empty or malformed
+   */
   public static List<ServerAddress> parseAll(String text) {
     List<ServerAddress> addresses = new ArrayList<>();
     for (String part : text.split(",", -1)) {
@@ -64,6 +77,7 @@ public record ServerAddress(String host, int port) {
     }
   }
 
+  /** Returns the address in a form that {@link #parse} accepts. */
   @Override
   public String toString() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

@@ -7,13 +7,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a member of a consumer group wants to read. Topics that appear later are read without a
- * restart.
+ * The topics that a member of a consumer group reads. Matching topics that are created later are
+ * picked up automatically.
  *
- * @param topics names; they need not exist yet
- * @param pattern and every topic whose whole name this RE2 expression matches; empty: none
+ * @param topics topic names; the topics need not exist yet
+ * @param pattern an RE2 expression that adds every topic whose entire name matches; empty if none
  */
 public record Subscription(SortedSet<String> topics, String pattern) {
+  /**
+   * Validates the subscription.
+   *
+   * @throws IllegalArgumentException if there is neither a topic nor a pattern, or a name is empty
+   */
   public Subscription {
     topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
     if (topics.isEmpty() && pattern.isEmpty()) {
@@ -26,17 +31,20 @@ public record Subscription(SortedSet<String> topics, String pattern) {
     }
   }
 
-  /** These topics. */
+  /** Creates a subscription to the named topics. */
   public static Subscription to(String... topics) {
     return to(List.of(topics));
   }
 
-  /** These topics. */
+  /** Creates a subscription to the named topics. */
   public static Subscription to(Collection<String> topics) {
     return new Subscription(new TreeSet<>(topics), "");
   }
 
-  /** Every topic whose whole name the RE2 expression matches, such as {@code orders-.*}. */
+  /**
+   * Creates a subscription to every topic whose entire name matches an RE2 expression, such as
+   * {@code orders-.*}.
+   */
   public static Subscription toPattern(String pattern) {
     return new Subscription(new TreeSet<>(), pattern);
   }

@@ -1,8 +1,11 @@
 package dev.funes.client;
 
 /**
- * A topic as the cluster knows it.
+ * The metadata of a topic.
  *
- * @param topicId never used again, so a re-created topic is not its deleted namesake
+ * @param name the topic's name
+ * @param topicId an id that is never reused, so a re-created topic has a different one
+ * @param partitionCount the number of partitions
+ * @param settings the topic's settings, with no null components
  */
 public record TopicInfo(String name, long topicId, int partitionCount, TopicSettings settings) {}

@@ -2,11 +2,16 @@ package dev.funes.client;
 
 import java.util.Comparator;
 
-/** One partition of a topic; ordered by topic, then by number. */
+/** Identifies a partition of a topic. Instances sort by topic name and then by partition number. */
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
   private static final Comparator<TopicPartition> ORDER =
       Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
+  /**
+   * Validates the partition number.
+   *
+   * @throws IllegalArgumentException if it is negative
+   */
   public TopicPartition {
     if (partition < 0) {
       throw new IllegalArgumentException("partition: " + partition + " is negative");
@@ -18,7 +23,7 @@ public record TopicPartition(String topic, int partition) implements Comparable<
     return ORDER.compare(this, other);
   }
 
-  /** As in messages: {@code orders-3}. */
+  /** Returns the topic and the partition number, such as {@code orders-3}. */
   @Override
   public String toString() {
     return topic + "-" + partition;

@@ -3,6 +3,7 @@ package dev.funes.client;
 /**
  * The result of trimming one partition.
  *
+ * @param partition the partition number
  * @param previousStartOffset the log start offset before the trim
  * @param logStartOffset the log start offset after the trim
  * @param endOffset the next offset to be written, at the time of the trim
@@ -10,7 +11,7 @@ package dev.funes.client;
 public record TrimmedPartition(
     int partition, long previousStartOffset, long logStartOffset, long endOffset) {
 
-  /** The number of records that the trim deletes. */
+  /** Returns the number of records that the trim deletes. */
   public long deletedRecords() {
     return logStartOffset - previousStartOffset;
   }

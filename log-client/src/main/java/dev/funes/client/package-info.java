@@ -1,14 +1,24 @@
 /**
  * The Java client of Funes.
  *
- * <p>{@link dev.funes.client.Producer} writes records, {@link dev.funes.client.Consumer} reads them
- * and stores how far it has come, {@link dev.funes.client.Admin} creates and shows topics, offsets
- * and the cluster. All three are opened from a {@link dev.funes.client.ClientConfig}, find the
- * nodes and the leaders by themselves, and hide a change of leadership or the loss of a node from
- * their caller for as long as their timeouts allow. What fails for good is a {@link
+ * <ul>
+ *   <li>{@link dev.funes.client.Producer} writes records.
+ *   <li>{@link dev.funes.client.Consumer} reads records and commits offsets.
+ *   <li>{@link dev.funes.client.Admin} manages topics, consumer groups and the cluster.
+ *   <li>{@link dev.funes.client.Replay} reads a fixed range in a repeatable order, and {@link
+ *       dev.funes.client.ReplayCopy} copies it to a topic.
+ *   <li>{@link dev.funes.client.Requester} and {@link dev.funes.client.Replier} implement
+ *       request-reply over topics.
+ * </ul>
+ *
+ * <p>Each client is opened with a {@link dev.funes.client.ClientConfig} and must be closed. Clients
+ * discover nodes and partition leaders automatically, and retry through leader changes and node
+ * failures until their timeouts expire. A permanent failure is reported as a {@link
  * dev.funes.client.FunesException} with a stable {@link dev.funes.client.ErrorCode}.
  *
- * <p>No type of gRPC or protobuf appears in the public part of this package.
+ * <p>Parameters and results are non-null unless annotated {@code @Nullable}. The record classes of
+ * this package are immutable, except that byte arrays are not copied. The public API exposes no
+ * gRPC or protobuf types.
  */
 @NullMarked
 package dev.funes.client;
