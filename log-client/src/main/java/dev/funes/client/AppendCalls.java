@@ -75,7 +75,7 @@ final class AppendCalls {
         failure =
             response.hasError()
                 ? Failure.of(response.getError())
-                : Failure.lost("the node gave an answer without an outcome");
+                : Failure.lost("the node sent a response without a result");
       } catch (StatusRuntimeException e) {
         failure = broken(e);
       } catch (FunesException e) { // No producer id: nothing was sent.
@@ -205,7 +205,7 @@ final class AppendCalls {
     sequence.abandon();
     return new FunesException(
         append.maybeWritten ? ErrorCode.UNKNOWN_OUTCOME : last.code(),
-        "not acknowledged by %s within %d ms: %s"
+        "a batch for %s was not acknowledged within %d ms: %s"
             .formatted(append.partition, config.deliveryTimeout().toMillis(), last.message()),
         last.cause());
   }
@@ -214,7 +214,7 @@ final class AppendCalls {
       AtomicAppend append, @Nullable String why, @Nullable Throwable cause) {
     return new FunesException(
         ErrorCode.UNKNOWN_OUTCOME,
-        "it is not known whether the batch is in %s: %s".formatted(append.partition, why),
+        "the batch may or may not have been written to %s: %s".formatted(append.partition, why),
         cause);
   }
 

@@ -59,7 +59,7 @@ final class AtomicAppend {
       long expectedOffset,
       List<ProducerRecord> records) {
     if (records.isEmpty()) {
-      throw invalid("records", "records: there is none to append");
+      throw invalid("records", "records: at least one record is required");
     }
     RecordBatchBuilder builder = new RecordBatchBuilder(config.compression(), BATCH_BYTES_MAX);
     long now = System.currentTimeMillis();
@@ -72,7 +72,7 @@ final class AtomicAppend {
       if (!taken) {
         throw new FunesException(
             ErrorCode.BATCH_TOO_LARGE,
-            "the %d records do not fit into one batch of %d bytes; %d of them do"
+            "the %d records exceed the batch limit of %d bytes; only the first %d fit"
                 .formatted(records.size(), BATCH_BYTES_MAX, i),
             "records",
             BATCH_BYTES_MAX,
@@ -98,14 +98,14 @@ final class AtomicAppend {
         || (named != null && named != partition.partition())) {
       throw invalid(
           "records",
-          "record %d is for %s%s, and the batch for %s"
+          "record %d is for %s%s, but the batch is for %s"
               .formatted(index, record.topic(), named == null ? "" : "/" + named, partition));
     }
     long bytes = RecordSize.bytes(record.key(), record.value(), record.headers());
     if (bytes > config.recordBytesMax()) {
       throw new FunesException(
           ErrorCode.RECORD_TOO_LARGE,
-          "a record may have %d bytes (recordBytesMax), record %d has %d"
+          "record size exceeds the limit of %d bytes (recordBytesMax): record %d is %d bytes"
               .formatted(config.recordBytesMax(), index, bytes),
           "record",
           config.recordBytesMax(),

@@ -88,11 +88,11 @@ final class AtomicAppends {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new FunesException(ErrorCode.TIMEOUT, "interrupted while waiting for room", e);
+      throw new FunesException(ErrorCode.TIMEOUT, "interrupted while waiting for buffer space", e);
     }
     throw new FunesException(
         ErrorCode.TIMEOUT,
-        "no room in the buffer of %d bytes within %d ms (maxBlock)"
+        "the buffer of %d bytes (bufferBytes) was still full after %d ms (maxBlock)"
             .formatted(config.bufferBytes(), config.maxBlock().toMillis()));
   }
 
@@ -119,7 +119,7 @@ final class AtomicAppends {
       outcome = () -> append.fail(closed ? closed() : e);
     } catch (RuntimeException e) {
       FunesException failure =
-          new FunesException(ErrorCode.INTERNAL, "the producer has failed: " + e, e);
+          new FunesException(ErrorCode.INTERNAL, "the producer failed unexpectedly: " + e, e);
       outcome = () -> append.fail(failure);
     }
     settle(append, outcome);

@@ -53,7 +53,7 @@ public record ClientConfig(
   public ClientConfig {
     servers = List.copyOf(servers);
     if (servers.isEmpty()) {
-      throw new IllegalArgumentException("servers: none is given");
+      throw new IllegalArgumentException("servers: at least one address is required");
     }
     positive("requestTimeout", requestTimeout);
     positive("deliveryTimeout", deliveryTimeout);

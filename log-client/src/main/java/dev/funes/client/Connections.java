@@ -101,7 +101,7 @@ final class Connections implements AutoCloseable {
       }
     }
     if (best == null) {
-      throw new IllegalStateException("expected a configured server, was none");
+      throw new IllegalStateException("no server is configured");
     }
     return best;
   }

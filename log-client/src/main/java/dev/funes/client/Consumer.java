@@ -84,7 +84,7 @@ public final class Consumer implements AutoCloseable {
     }
     if (!positions.isEmpty()) {
       throw new IllegalStateException(
-          "partitions are assigned: assign() and subscribe() do not go together");
+          "cannot subscribe() while partitions are assigned manually with assign()");
     }
     MemberSession session = new MemberSession(connections, config, options, join, fetcher::wake);
     membership = new Membership(this, session, config, options, listener, positions, fetcher);
@@ -102,7 +102,8 @@ public final class Consumer implements AutoCloseable {
    */
   public void awaitJoined(Duration timeout) {
     if (membership == null) {
-      throw new IllegalStateException("awaitJoined() needs subscribe() first");
+      throw new IllegalStateException(
+          "awaitJoined() requires a subscription; call subscribe() first");
     }
     membership.awaitJoined(timeout);
   }
@@ -168,7 +169,7 @@ public final class Consumer implements AutoCloseable {
   private void requireManual(String what) {
     if (membership != null) {
       throw new IllegalStateException(
-          what + " does not go together with subscribe(); unsubscribe() first");
+          what + " cannot be used while subscribed; call unsubscribe() first");
     }
   }
 
@@ -313,7 +314,8 @@ public final class Consumer implements AutoCloseable {
   public void stopAt(Map<TopicPartition, Long> offsets) {
     for (TopicPartition partition : positions.partitions()) {
       if (!offsets.containsKey(partition)) {
-        throw new IllegalArgumentException("offsets: none is given for " + partition);
+        throw new IllegalArgumentException(
+            "offsets: no offset given for assigned partition " + partition);
       }
     }
     positions.stopAt(offsets);

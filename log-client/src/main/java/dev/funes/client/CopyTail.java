@@ -26,7 +26,7 @@ final class CopyTail {
     ListedOffset listed = admin.listOffsets(Map.of(partition, position)).get(partition);
     if (listed == null) {
       throw new FunesException(
-          ErrorCode.INTERNAL, "the cluster did not tell an offset of " + partition);
+          ErrorCode.INTERNAL, "the cluster returned no offset for " + partition);
     }
     return listed.offset();
   }

@@ -83,7 +83,7 @@ final class FetchStream {
 
   void cancel() {
     try {
-      responses.call().cancel("not read any more", null);
+      responses.call().cancel("the fetch is no longer needed", null);
     } catch (RejectedExecutionException e) {
       // The network threads have ended, and every stream with them.
     }
@@ -105,7 +105,7 @@ final class FetchStream {
     ClientCallStreamObserver<FetchRequest> call() {
       ClientCallStreamObserver<FetchRequest> started = call;
       if (started == null) {
-        throw new IllegalStateException("expected a started call, was none");
+        throw new IllegalStateException("the fetch call has not been started");
       }
       return started;
     }

@@ -210,7 +210,7 @@ final class Fetcher implements FetchStream.Events {
             streams.remove(from).stream().filter(positions::isUnread).toList();
         mayMissStreams = true;
         if (!unread.isEmpty()) {
-          Failure failure = Failure.lost(from.address + " has ended the stream");
+          Failure failure = Failure.lost(from.address + " closed the stream");
           backoff.failed(unread, from.address, failure, System.nanoTime());
         }
         yield List.of();
@@ -274,7 +274,8 @@ final class Fetcher implements FetchStream.Events {
 
   private FunesException unexpected(TopicPartition partition) {
     restart();
-    return new FunesException(ErrorCode.INTERNAL, "unexpected answer to a fetch of " + partition);
+    return new FunesException(
+        ErrorCode.INTERNAL, "unexpected response to a fetch from " + partition);
   }
 
   private List<ConsumedRecord> decode(
@@ -302,7 +303,7 @@ final class Fetcher implements FetchStream.Events {
   private void corruptBatch(FetchStream from, ReadPosition position, InvalidBatchException e) {
     TopicPartition partition = position.partition;
     String message =
-        "a batch of %s at offset %d or after is damaged: %s"
+        "a batch of %s at or after offset %d is corrupt: %s"
             .formatted(partition, position.offset(), e.getMessage());
     restart();
     routes.invalidate(List.of(partition));

@@ -158,7 +158,7 @@ final class GroupCommits {
       if (e.getCause() instanceof FunesException failure && isForGood(failure)) {
         throw failure.rethrowable();
       }
-      LOG.debug("offsets were not stored and will be tried again: {}", e.getMessage());
+      LOG.debug("offset commit failed and will be retried: {}", e.getMessage());
     }
   }
 
@@ -186,7 +186,7 @@ final class GroupCommits {
     try {
       takeResponse();
     } catch (FunesException e) {
-      LOG.warn("offsets could not be stored: {}", e.getMessage());
+      LOG.warn("offset commit failed: {}", e.getMessage());
     }
     if (inFlight != null) {
       return false;
@@ -213,7 +213,7 @@ final class GroupCommits {
         commitAndWait(offsets);
       }
     } catch (FunesException e) {
-      LOG.warn("offsets could not be stored before partitions are given away: {}", e.getMessage());
+      LOG.warn("offset commit failed before releasing partitions: {}", e.getMessage());
     }
   }
 
@@ -232,7 +232,7 @@ final class GroupCommits {
       } catch (ExecutionException e) {
         throw e.getCause() instanceof FunesException failure
             ? failure.rethrowable()
-            : new FunesException(ErrorCode.INTERNAL, "a commit has failed", e.getCause());
+            : new FunesException(ErrorCode.INTERNAL, "offset commit failed", e.getCause());
       } finally {
         inFlight = null;
       }

@@ -19,7 +19,8 @@ record GroupOffsets(Admin admin, ReadPositions positions, @Nullable String group
 
   String groupName() {
     if (group == null) {
-      throw new IllegalStateException("expected a consumer group, was none");
+      throw new IllegalStateException(
+          "this operation requires a consumer group; pass one to Consumer.open()");
     }
     return group;
   }

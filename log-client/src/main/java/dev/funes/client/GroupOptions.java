@@ -49,7 +49,7 @@ public record GroupOptions(
   private static void name(String name, String value) {
     if (value.length() > NAME_CHARACTERS_MAX) {
       throw new IllegalArgumentException(
-          "%s: %d characters are more than %d"
+          "%s: length %d exceeds the limit of %d characters"
               .formatted(name, value.length(), NAME_CHARACTERS_MAX));
     }
   }

@@ -112,7 +112,7 @@ final class MemberCommits {
         id,
         new FunesException(
             ErrorCode.TIMEOUT,
-            "the coordinator did not answer a commit within %d ms".formatted(timeoutMillis)));
+            "the coordinator did not respond to a commit within %d ms".formatted(timeoutMillis)));
   }
 
   private void fail(long id, FunesException failure) {

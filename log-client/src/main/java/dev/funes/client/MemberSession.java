@@ -308,7 +308,7 @@ final class MemberSession implements MemberStream.Events {
       var unused = heartbeats.doubt(joined);
       if (heartbeats.isSilent(joined, heartbeatMillis)) {
         current.cancel();
-        streamFailed(current, Failure.lost(current.address + " is silent"));
+        streamFailed(current, Failure.lost(current.address + " stopped responding"));
       } else {
         heartbeat();
       }
@@ -404,7 +404,7 @@ final class MemberSession implements MemberStream.Events {
         return;
       }
       streamFailed(
-          from, failure != null ? failure : Failure.lost(from.address + " has ended the stream"));
+          from, failure != null ? failure : Failure.lost(from.address + " closed the stream"));
       if (leaving && failed != null) {
         left.countDown();
       }

@@ -51,7 +51,7 @@ final class MemberStream {
   void cancel() {
     if (!cancelled) {
       cancelled = true;
-      call.cancel("not a member any more, or through another stream", null);
+      call.cancel("the member left the group or reconnected", null);
     }
   }
 

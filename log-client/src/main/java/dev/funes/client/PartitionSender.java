@@ -142,7 +142,7 @@ final class PartitionSender {
   /** Takes a new batch and numbers it; returns its builder, for another use. */
   @Nullable RecordBatchBuilder add(ProducerBatch batch) {
     if (identity == null) {
-      throw new IllegalStateException("expected a producer id for " + partition() + ", was none");
+      throw new IllegalStateException("no producer id for " + partition());
     }
     unsettled.add(batch);
     return number(batch, identity);
@@ -297,7 +297,7 @@ final class PartitionSender {
             batch,
             new FunesException(
                 ErrorCode.UNKNOWN_OUTCOME,
-                "a batch before it timed out, and it is not known whether this one was written"));
+                "an earlier batch timed out, and this batch may or may not have been written"));
         continue;
       }
       batch.behindGap = false;
@@ -342,11 +342,11 @@ final class PartitionSender {
             : batch.maybeWritten ? ErrorCode.UNKNOWN_OUTCOME : last.code();
     return new FunesException(
         code,
-        "not acknowledged by %s within %d ms: %s"
+        "a batch for %s was not acknowledged within %d ms: %s"
             .formatted(
                 partition(),
                 deliveryTimeout.toMillis(),
-                last == null ? "nothing could be sent" : last.message()),
+                last == null ? "the batch could not be sent" : last.message()),
         last == null ? null : last.cause());
   }
 }

@@ -187,7 +187,7 @@ final class ProduceStream {
 
     @Override
     public void onCompleted() {
-      events.ended(ProduceStream.this, Failure.lost("the node has closed the stream"));
+      events.ended(ProduceStream.this, Failure.lost("the node closed the stream"));
     }
   }
 }

@@ -273,7 +273,8 @@ public final class Producer implements AutoCloseable {
 
   private void flush(Duration timeout) throws InterruptedException {
     if (sender.isOwnThread()) {
-      throw new IllegalStateException("expected a caller's thread, was the producer's own");
+      throw new IllegalStateException(
+          "flush() and close() cannot be called on the producer's own thread, such as from a callback");
     }
     List<CompletableFuture<?>> settled = new ArrayList<>();
     settled.add(appends.settled());
@@ -285,7 +286,7 @@ public final class Producer implements AutoCloseable {
     } catch (TimeoutException e) {
       // What is left fails when the producer closes.
     } catch (ExecutionException e) {
-      throw new IllegalStateException("expected batches to settle without a failure", e);
+      throw new IllegalStateException("unexpected error while waiting for batches to complete", e);
     }
   }
 

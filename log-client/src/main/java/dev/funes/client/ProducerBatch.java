@@ -114,7 +114,7 @@ final class ProducerBatch {
   /** The numbered batch. */
   ByteBuffer bytes() {
     if (bytes == null) {
-      throw new IllegalStateException("expected a numbered batch, was one that is not built");
+      throw new IllegalStateException("the batch has not been built yet");
     }
     return bytes;
   }
@@ -145,7 +145,7 @@ final class ProducerBatch {
     try {
       callback.done(position, failure);
     } catch (RuntimeException | Error e) {
-      LOG.error("a callback of a record for {} has failed", partition, e);
+      LOG.error("a send callback for {} threw an exception", partition, e);
     }
   }
 

@@ -44,7 +44,8 @@ final class ReadPosition {
   /** The offset of the next record; only when it is resolved. */
   long offset() {
     if (unresolved != null) {
-      throw new IllegalStateException("expected an offset of " + partition + ", was " + unresolved);
+      throw new IllegalStateException(
+          "the position of " + partition + " is unresolved: " + unresolved);
     }
     return offset;
   }

@@ -108,7 +108,7 @@ final class ReadPositions {
     for (ReadPosition position : positions.values()) {
       if (!position.isResolved()) {
         throw new FunesException(
-            ErrorCode.INTERNAL, "the cluster did not tell an offset of " + position.partition);
+            ErrorCode.INTERNAL, "the cluster returned no offset for " + position.partition);
       }
     }
   }

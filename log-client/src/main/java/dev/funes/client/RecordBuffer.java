@@ -110,7 +110,7 @@ final class RecordBuffer {
         ProducerBatch next = open(lane, recordBytes);
         if (!next.append(timestampMillis, key, value, headers, reserved, callback)) {
           throw new IllegalStateException(
-              "expected a batch to hold %d bytes".formatted(recordBytes));
+              "a new batch cannot hold a record of %d bytes".formatted(recordBytes));
         }
         wake = true;
       }
@@ -181,7 +181,7 @@ final class RecordBuffer {
         if (left <= 0) {
           throw new FunesException(
               ErrorCode.TIMEOUT,
-              "no room in the buffer of %d bytes (bufferBytes) within %d ms"
+              "the buffer of %d bytes (bufferBytes) was still full after %d ms"
                   .formatted(config.bufferBytes(), blockMillisMax),
               "bufferBytes",
               config.bufferBytes(),
@@ -190,7 +190,8 @@ final class RecordBuffer {
         left = capacityAvailable.awaitNanos(left);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new FunesException(ErrorCode.TIMEOUT, "interrupted while waiting for room", e);
+        throw new FunesException(
+            ErrorCode.TIMEOUT, "interrupted while waiting for buffer space", e);
       }
     }
     if (closed) {

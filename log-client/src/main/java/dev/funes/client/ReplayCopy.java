@@ -45,7 +45,8 @@ public final class ReplayCopy implements AutoCloseable {
 
   private ReplayCopy(ClientConfig config, String topic, String id) {
     if (!ID.matcher(id).matches()) {
-      throw new IllegalArgumentException("id: '" + id + "' is not 1 to 100 of [a-zA-Z0-9._-]");
+      throw new IllegalArgumentException(
+          "id: '" + id + "' must be 1 to 100 characters from [a-zA-Z0-9._-]");
     }
     this.recordBytesMax = config.recordBytesMax();
     this.producer = Producer.open(config);
@@ -131,7 +132,7 @@ public final class ReplayCopy implements AutoCloseable {
     if (bytes > recordBytesMax) {
       throw new FunesException(
           ErrorCode.RECORD_TOO_LARGE,
-          "the record at offset %d of %s has %d bytes with where it comes from, more than %d"
+          "the record at offset %d of %s is %d bytes with its replay headers, which exceeds the limit of %d bytes (recordBytesMax)"
               .formatted(record.offset(), record.topicPartition(), bytes, recordBytesMax),
           "record",
           recordBytesMax,

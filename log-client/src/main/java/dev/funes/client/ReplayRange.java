@@ -25,10 +25,10 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
    */
   public ReplayRange {
     if (from.offsets().isEmpty()) {
-      throw new IllegalArgumentException("from: has no partition");
+      throw new IllegalArgumentException("from: must contain at least one partition");
     }
     if (!from.offsets().keySet().equals(to.offsets().keySet())) {
-      throw new IllegalArgumentException("to: has other partitions than from");
+      throw new IllegalArgumentException("to: must contain the same partitions as from");
     }
     from.offsets()
         .forEach(
@@ -36,7 +36,8 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
               long end = to.offsets().getOrDefault(partition, 0L);
               if (end < offset) {
                 throw new IllegalArgumentException(
-                    "to: ends %s at %d, before it begins at %d".formatted(partition, end, offset));
+                    "to: the range of %s ends at offset %d, before its start offset %d"
+                        .formatted(partition, end, offset));
               }
             });
   }

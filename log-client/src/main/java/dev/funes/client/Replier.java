@@ -172,7 +172,7 @@ public final class Replier implements AutoCloseable {
   private boolean handle(ConsumedRecord consumed) throws InterruptedException {
     Request request = Request.of(consumed);
     if (request == null) {
-      listener.skipped(consumed, "no header " + RequestHeaders.CORRELATION_ID);
+      listener.skipped(consumed, "missing header " + RequestHeaders.CORRELATION_ID);
       return false;
     }
     byte[] value;
@@ -194,7 +194,7 @@ public final class Replier implements AutoCloseable {
         throw e;
       }
       listener.skipped(
-          consumed, "no reply topic '" + request.replyTopic() + "': " + e.getMessage());
+          consumed, "cannot use reply topic '" + request.replyTopic() + "': " + e.getMessage());
       return false;
     }
     listener.answered(request, failure);

@@ -52,7 +52,7 @@ final class ReplyReader implements AutoCloseable {
     if (waiting.size() >= WAITING_MAX) {
       throw new FunesException(
           ErrorCode.LIMIT_EXCEEDED,
-          "%d requests wait for replies already".formatted(WAITING_MAX),
+          "the limit of %d requests waiting for replies has been reached".formatted(WAITING_MAX),
           "request",
           WAITING_MAX,
           null);

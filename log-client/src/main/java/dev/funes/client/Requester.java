@@ -251,9 +251,9 @@ public final class Requester implements AutoCloseable {
               ? "the request is stored at %s/%d@%d"
                   .formatted(position.topic(), position.partition(), position.offset())
               : sent
-                  ? "it is not known whether the request is stored in " + topic
-                  : "where the request is stored is not known here";
-      return "no reply to %s within %d ms; %s, and a reply that comes later is kept"
+                  ? "the request may or may not have been written to " + topic
+                  : "the position of the request is unknown";
+      return "no reply to %s within %d ms; %s, and a late reply can still be retrieved"
           .formatted(correlationId, timeout.toMillis(), known);
     }
   }

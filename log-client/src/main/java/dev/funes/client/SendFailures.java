@@ -42,12 +42,12 @@ final class SendFailures {
       return;
     }
     if (ids.silentNanos(now) >= UNRESPONSIVE_NANOS) {
-      current = timeout("the cluster has given no producer id");
+      current = timeout("no producer id received from the cluster");
     }
     for (ProduceStream stream : streams.open()) {
       Long oldest = stream.oldestSentNanos();
       if (oldest != null && now - oldest >= UNRESPONSIVE_NANOS) {
-        current = timeout(stream.address + " has not answered");
+        current = timeout(stream.address + " has not responded");
       }
     }
   }

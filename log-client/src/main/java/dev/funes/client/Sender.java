@@ -136,8 +136,8 @@ final class Sender implements ProduceStream.Events {
         }
       }
     } catch (RuntimeException | Error e) {
-      LoggerFactory.getLogger(Sender.class).error("the producer has failed", e);
-      reason = new FunesException(ErrorCode.INTERNAL, "the producer has failed: " + e, e);
+      LoggerFactory.getLogger(Sender.class).error("the producer failed unexpectedly", e);
+      reason = new FunesException(ErrorCode.INTERNAL, "the producer failed unexpectedly: " + e, e);
     } finally {
       streams.cancelAll("the producer was closed");
       for (ProducerBatch batch : buffer.close()) {
@@ -203,7 +203,7 @@ final class Sender implements ProduceStream.Events {
     FunesException cause = failures.last();
     return new FunesException(
         cause == null ? ErrorCode.TIMEOUT : cause.code(),
-        "not sent to %s within %d ms%s"
+        "a batch for %s could not be sent within %d ms%s"
             .formatted(
                 batch.partition,
                 config.deliveryTimeout().toMillis(),
@@ -297,7 +297,7 @@ final class Sender implements ProduceStream.Events {
       case OUTCOME_NOT_SET ->
           partition.failed(
               request.batch(),
-              Failure.lost("the node gave an answer without an outcome"),
+              Failure.lost("the node sent a response without a result"),
               nanoClock.getAsLong());
     }
   }
@@ -337,11 +337,11 @@ final class Sender implements ProduceStream.Events {
     for (ProduceStream stream : streams.open()) {
       Long oldest = stream.oldestSentNanos();
       if (oldest != null && now - oldest >= timeout) {
-        stream.cancel("no answer in time");
+        stream.cancel("no response in time");
         end(
             stream,
             Failure.lost(
-                "%s did not answer within %d ms"
+                "%s did not respond within %d ms"
                     .formatted(stream.address, config.requestTimeout().toMillis())));
       }
     }

@@ -22,11 +22,11 @@ public record Subscription(SortedSet<String> topics, String pattern) {
   public Subscription {
     topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
     if (topics.isEmpty() && pattern.isEmpty()) {
-      throw new IllegalArgumentException("subscription: neither a topic nor a pattern is given");
+      throw new IllegalArgumentException("subscription: a topic or a pattern is required");
     }
     for (String topic : topics) {
       if (topic.isEmpty()) {
-        throw new IllegalArgumentException("topics: a name is empty");
+        throw new IllegalArgumentException("topics: a topic name must not be empty");
       }
     }
   }

@@ -120,7 +120,8 @@ final class TopicLookup {
     } catch (TimeoutException e) {
       throw new FunesException(
           ErrorCode.TIMEOUT,
-          "no node has told the partitions of %s within %d ms".formatted(topic, most.toMillis()),
+          "no node returned the partitions of topic %s within %d ms"
+              .formatted(topic, most.toMillis()),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

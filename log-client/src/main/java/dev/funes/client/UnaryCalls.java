@@ -53,7 +53,7 @@ final class UnaryCalls {
 
     FunesException exception() {
       if (failure == null) {
-        throw new IllegalStateException("expected a failure, was a value");
+        throw new IllegalStateException("the call did not fail");
       }
       return failure.exception();
     }
@@ -149,7 +149,7 @@ final class UnaryCalls {
       if (maybeDone && !repeatable) {
         throw new FunesException(
             ErrorCode.UNKNOWN_OUTCOME,
-            "it is not known whether the request was carried out: " + failure.message(),
+            "the request may or may not have been applied: " + failure.message(),
             failure.cause());
       }
       pause(started, failures, tried, reached, failure);
@@ -220,7 +220,7 @@ final class UnaryCalls {
   private FunesException timedOut(Failure last) {
     return new FunesException(
         last.code() == ErrorCode.UNREACHABLE ? ErrorCode.TIMEOUT : last.code(),
-        "gave up after %d ms: %s".formatted(timeout.toMillis(), last.message()),
+        "timed out after %d ms: %s".formatted(timeout.toMillis(), last.message()),
         last.cause());
   }
 

@@ -279,7 +279,10 @@ class AtomicAppendsTest {
             .toList();
     try (Producer producer = producer()) {
       assertFails(producer.appendAt(ORDERS, -1, records("a")), ErrorCode.INVALID_ARGUMENT, "-1");
-      assertFails(producer.appendAtomically(ORDERS, List.of()), ErrorCode.INVALID_ARGUMENT, "none");
+      assertFails(
+          producer.appendAtomically(ORDERS, List.of()),
+          ErrorCode.INVALID_ARGUMENT,
+          "at least one record");
       assertFails(
           producer.appendAtomically(new TopicPartition("orders", 9), records("a")),
           ErrorCode.UNKNOWN_PARTITION,
@@ -304,7 +307,9 @@ class AtomicAppendsTest {
           ErrorCode.RECORD_TOO_LARGE,
           "1048576");
       assertFails(
-          producer.appendAtomically(ORDERS, six), ErrorCode.BATCH_TOO_LARGE, "4194304 bytes; 4");
+          producer.appendAtomically(ORDERS, six),
+          ErrorCode.BATCH_TOO_LARGE,
+          "4194304 bytes; only the first 4 fit");
     }
     assertThat(values(0)).isEmpty();
     assertThat(cluster.nodes).allMatch(node -> node.produceRequests.get() == 0);

@@ -24,7 +24,7 @@ class GroupOptionsTest {
         .withMessageContaining("commitInterval");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> GroupOptions.builder().instanceId("x".repeat(250)).build())
-        .withMessage("instanceId: 250 characters are more than 249");
+        .withMessage("instanceId: length 250 exceeds the limit of 249 characters");
     assertThatIllegalArgumentException().isThrownBy(() -> Subscription.to());
   }
 }

@@ -371,7 +371,8 @@ class ProducerTest {
           producer.send(ProducerRecord.of("orders", null, bytes("a")));
 
       await().until(() -> producer.trouble().isPresent());
-      assertThat(producer.trouble().orElseThrow()).hasMessageContaining("has not answered for 2 s");
+      assertThat(producer.trouble().orElseThrow())
+          .hasMessageContaining("has not responded for 2 s");
       assertThat(waiting).isNotDone();
       producer.close(Duration.ZERO);
     }
@@ -386,7 +387,7 @@ class ProducerTest {
     try (Producer producer = Producer.open(config)) {
       var _ = producer.send(ProducerRecord.of("orders", null, bytes("a")));
 
-      for (String trouble : List.of("no producer id", "has not answered")) {
+      for (String trouble : List.of("no producer id", "has not responded")) {
         await()
             .untilAsserted(
                 () ->

@@ -174,7 +174,7 @@ class ReplayCopyTest {
             FunesException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_TOPIC));
     assertThatThrownBy(() -> ReplayCopy.open(config(), "nowhere", "an id"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("id: 'an id' is not 1 to 100 of [a-zA-Z0-9._-]");
+        .hasMessage("id: 'an id' must be 1 to 100 characters from [a-zA-Z0-9._-]");
     create("large", 1);
     create("large-copy", 1);
     try (Producer producer = Producer.open(config())) {

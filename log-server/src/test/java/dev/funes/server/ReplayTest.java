@@ -174,8 +174,10 @@ class ReplayTest {
     Cut one = Cut.of(Map.of(partition, 1L));
     Cut two = Cut.of(Map.of(partition, 2L));
     Cut other = Cut.of(Map.of(new TopicPartition("t", 1), 2L));
-    assertThatThrownBy(() -> ReplayRange.between(two, one)).hasMessageContaining("t-0 at 1");
-    assertThatThrownBy(() -> ReplayRange.between(one, other)).hasMessageContaining("to: has other");
+    assertThatThrownBy(() -> ReplayRange.between(two, one))
+        .hasMessageContaining("t-0 ends at offset 1");
+    assertThatThrownBy(() -> ReplayRange.between(one, other))
+        .hasMessageContaining("to: must contain the same partitions");
     assertThatThrownBy(() -> Cut.of(Map.of(partition, -1L))).hasMessageContaining("negative");
     assertThatThrownBy(() -> one.offset(new TopicPartition("t", 9))).hasMessageContaining("t-9");
   }

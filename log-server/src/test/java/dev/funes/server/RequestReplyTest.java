@@ -269,7 +269,7 @@ class RequestReplyTest {
     assertThat(timeout)
         .hasMessageContaining("no reply to " + id + " within 3000 ms")
         .hasMessageContaining("is stored at " + topic + "/" + stored.partition() + "@0")
-        .hasMessageContaining("kept");
+        .hasMessageContaining("a late reply can still be retrieved");
 
     try (Requester later = Requester.open(config)) {
       CompletableFuture<Reply> waiting = later.await(topic, id, LONG);
@@ -368,7 +368,7 @@ class RequestReplyTest {
     }
     assertThat(replier.skipped)
         .anyMatch(line -> line.contains(RequestHeaders.CORRELATION_ID))
-        .anyMatch(line -> line.contains("no reply topic '../etc'"));
+        .anyMatch(line -> line.contains("cannot use reply topic '../etc'"));
   }
 
   @Test
