@@ -48,8 +48,8 @@ final class ClientExamples {
         ProducerRecord record =
             new ProducerRecord(
                 "orders",
-                null, // let the key choose the partition
-                null, // no key: the producer chooses
+                null, // no explicit partition
+                null, // no key
                 line.getBytes(UTF_8),
                 List.of(new Header("source", "import".getBytes(UTF_8))),
                 ProducerRecord.NOW);
@@ -61,23 +61,23 @@ final class ClientExamples {
               }
             });
       }
-      producer.flush(); // everything has been acknowledged or has failed
+      producer.flush(); // waits until every record is acknowledged or has failed
     }
   }
 
   static void appendTogether(Producer producer, Consumer consumer) {
     TopicPartition ledger = new TopicPartition("ledger", 0);
-    long end = consumer.position(ledger); // it has read everything up to here
+    long end = consumer.position(ledger); // the end offset as this consumer saw it
     List<ProducerRecord> transfer =
         List.of(
             ProducerRecord.of("ledger", "anna".getBytes(UTF_8), "-10".getBytes(UTF_8)),
             ProducerRecord.of("ledger", "bert".getBytes(UTF_8), "10".getBytes(UTF_8)));
     try {
-      producer.appendAt(ledger, end, transfer).join(); // both or none, and only there
+      producer.appendAt(ledger, end, transfer).join(); // both records or neither
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException conflict
           && conflict.code() == ErrorCode.OFFSET_CONFLICT) {
-        catchUp(ledger, conflict.limit()); // somebody was quicker: it ends there now
+        catchUp(ledger, conflict.limit()); // another writer appended first
       } else {
         throw e;
       }
@@ -95,18 +95,18 @@ final class ClientExamples {
         for (ConsumedRecord consumed : consumer.poll(Duration.ofSeconds(1))) {
           ship(consumed);
         }
-      } // each poll says that the work on the one before is done, and it is committed
+      }
     }
   }
 
   static void consume(ClientConfig config, int rounds) {
     try (Consumer consumer = Consumer.open(config, "shipping")) {
-      consumer.assign(consumer.partitions("orders")); // from the stored offsets on
+      consumer.assign(consumer.partitions("orders")); // starts at the committed offsets
       for (int round = 0; round < rounds; round++) {
         for (ConsumedRecord consumed : consumer.poll(Duration.ofSeconds(1))) {
           ship(consumed);
         }
-        consumer.commit(); // after the work: a crash repeats records, and loses none
+        consumer.commit(); // after processing, so a crash loses no records
       }
     }
   }
@@ -123,7 +123,7 @@ final class ClientExamples {
               }
             });
     reader.start();
-    Runtime.getRuntime().addShutdownHook(new Thread(consumer::wakeup)); // listen returns
+    Runtime.getRuntime().addShutdownHook(new Thread(consumer::wakeup)); // ends listen()
   }
 
   static long replay(ClientConfig config, long sinceMillis) {
@@ -144,7 +144,7 @@ final class ClientExamples {
     try {
       consumer.poll(Duration.ofSeconds(1)).forEach(ClientExamples::ship);
     } catch (OffsetOutOfRangeException e) {
-      consumer.seek(e.partition(), e.logStartOffset()); // retention was quicker than we were
+      consumer.seek(e.partition(), e.logStartOffset()); // skip the deleted records
     }
   }
 
@@ -156,8 +156,8 @@ final class ClientExamples {
       TopicPartition first = new TopicPartition("orders", 0);
       SortedMap<TopicPartition, ListedOffset> ends =
           admin.listOffsets(Map.of(first, new LogPosition.End()));
-      for (CommittedOffset stored : admin.committedOffsets("shipping")) {
-        System.out.println(stored.partition() + " is read up to " + stored.offset());
+      for (CommittedOffset committed : admin.committedOffsets("shipping")) {
+        System.out.println(committed.partition() + " is committed at " + committed.offset());
       }
       System.out.println(ends);
     }
@@ -168,10 +168,10 @@ final class ClientExamples {
       ResetTo to = new ResetTo.Timestamp(sinceMillis);
       List<ResetTopic> orders = List.of(ResetTopic.all("orders"));
       for (ResetOffset reset : admin.resetOffsets("shipping", orders, to, true).offsets()) {
-        System.out.println(reset.partition() + ": " + reset.readAgain() + " again");
+        System.out.println(reset.partition() + ": " + reset.readAgain() + " records to reread");
       }
-      admin.resetOffsets("shipping", orders, to, false); // not a dry run this time
-      admin.undoReset("shipping", false); // and back to exactly where it was
+      admin.resetOffsets("shipping", orders, to, false); // apply the reset
+      admin.undoReset("shipping", false); // restore the previous offsets
     }
   }
 
