@@ -7,7 +7,9 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ClusterDescription;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.server.FunesNode;
 import dev.funes.server.testing.FunesCluster;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -29,7 +31,9 @@ class StalledReplicaTest {
   @Test
   void clusterIsUnhealthyUntilTheReplicaAdvances() throws Exception {
     Cli cli = new Cli(CLUSTER.address(1));
-    await().atMost(PATIENCE).until(() -> CLUSTER.node(1).replica().metadata().leads());
+    await()
+        .atMost(PATIENCE)
+        .until(() -> CLUSTER.nodes().stream().allMatch(StalledReplicaTest::isSettled));
     cli.run("cluster", "status", "--wait-healthy").succeeded();
     Lock intake = metadataIntake(3);
     intake.lock();
@@ -40,15 +44,7 @@ class StalledReplicaTest {
       assertThat(cli.run("cluster", "status", "--wait-healthy", "--timeout", "1s").exitCode())
           .isEqualTo(ExitCode.UNHEALTHY);
 
-      ClusterDescription cluster =
-          await()
-              .atMost(PATIENCE)
-              .until(admin::describeCluster, seen -> seen.problems().toString().contains(PROBLEM));
-      assertThat(cluster.healthy()).isFalse();
-      assertThat(cluster.isCaughtUp()).isFalse();
-      assertThat(cluster.problems()).hasSize(1);
-      assertThat(cluster.raftGroups().getFirst().replicas())
-          .allSatisfy(replica -> assertThat(replica.lagEntries()).isLessThan(5));
+      await().atMost(PATIENCE).untilAsserted(() -> assertOnlyTheStall(admin.describeCluster()));
       var status = cli.run("cluster", "status");
       assertThat(status.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
       assertThat(status.text()).contains("NOT HEALTHY", PROBLEM);
@@ -59,6 +55,26 @@ class StalledReplicaTest {
     }
 
     cli.run("cluster", "status", "--wait-healthy").succeeded();
+  }
+
+  private static void assertOnlyTheStall(ClusterDescription cluster) {
+    assertThat(cluster.problems()).singleElement().asString().contains(PROBLEM);
+    assertThat(cluster.healthy()).isFalse();
+    assertThat(cluster.isCaughtUp()).isFalse();
+    assertThat(cluster.raftGroups().getFirst().replicas())
+        .allSatisfy(replica -> assertThat(replica.lagEntries()).isLessThan(5));
+  }
+
+  /**
+   * A healthy cluster may still be settling. A node repeats its registration, one metadata entry at
+   * a time, until it has applied it, and leadership moves to the preferred leaders.
+   */
+  private static boolean isSettled(FunesNode node) {
+    Placement placement = node.config().placement();
+    return node.replica().view().members().dataIds().size() == placement.nodes().size()
+        && placement.raftGroups().stream()
+            .filter(group -> placement.preferredLeader(group).equals(node.config().self()))
+            .allMatch(group -> node.replica().status(group).leaderReady());
   }
 
   /** While this lock is held, the replica responds to heartbeats and accepts no entries. */

@@ -44,7 +44,9 @@ class CheckpointInstallTest {
 
   @BeforeEach
   void start() throws Exception {
-    cluster = TestCluster.start(directory, 3);
+    // The leader must keep its leadership while followers are blocked or being stopped.
+    cluster =
+        TestCluster.start(directory, 3, 1, settings -> settings.withElectionMillis(1_500, 3_000));
     leader = cluster.awaitLeader(GROUP);
     cluster.commit(GROUP, leader, "first");
     for (NodeId node : cluster.up()) {

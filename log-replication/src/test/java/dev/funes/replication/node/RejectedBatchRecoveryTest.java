@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +41,7 @@ class RejectedBatchRecoveryTest {
       NodeId c = others.getLast();
       trio.stop(c);
       Path group = Path.of("groups", trio.raftGroupOf(topic, 0).toString());
-      Path before = copy(trio.data(a).resolve("raft"), directory.resolve("before"));
+      Map<Path, byte[]> marks = appliedMarks(trio.data(a).resolve("raft"));
 
       assertThat(trio.append(topic, 0, batch(0, "once"))).isEqualTo(new Appended(0, true));
       trio.append(topic, 0, batch(1, "in the place of the duplicate"));
@@ -51,7 +53,9 @@ class RejectedBatchRecoveryTest {
       trio.stop(a);
       Disk.deleteTree(trio.data(a).resolve(group));
       Files.move(image, trio.data(a).resolve(group));
-      restoreAppliedMarks(before, trio.data(a).resolve("raft"));
+      for (Map.Entry<Path, byte[]> mark : marks.entrySet()) {
+        Files.write(mark.getKey(), mark.getValue());
+      }
 
       trio.start(a);
       trio.start(c); // Its Raft log is shorter, so only A can be elected.
@@ -85,13 +89,15 @@ class RejectedBatchRecoveryTest {
     return to;
   }
 
-  private static void restoreAppliedMarks(Path from, Path to) throws IOException {
-    try (Stream<Path> tree = Files.walk(from)) {
-      List<Path> marks = tree.filter(each -> each.endsWith("applied")).toList();
-      assertThat(marks).isNotEmpty();
-      for (Path mark : marks) {
-        Files.write(to.resolve(from.relativize(mark)), Files.readAllBytes(mark));
+  /** Reads no other file: temporary ones come and go while the node takes part in an election. */
+  private static Map<Path, byte[]> appliedMarks(Path raft) throws IOException {
+    Map<Path, byte[]> marks = new HashMap<>();
+    try (Stream<Path> groups = Files.list(raft)) {
+      for (Path mark : groups.map(each -> each.resolve("applied")).filter(Files::exists).toList()) {
+        marks.put(mark, Files.readAllBytes(mark));
       }
     }
+    assertThat(marks).isNotEmpty();
+    return marks;
   }
 }

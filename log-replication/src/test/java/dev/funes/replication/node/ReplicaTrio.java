@@ -54,6 +54,7 @@ public final class ReplicaTrio implements AutoCloseable {
   private final Placement placement;
   private final Path directory;
   private final ReplicaLimits limits;
+  private final int electionMillisMin;
   public final List<String> fatal = new CopyOnWriteArrayList<>();
   private final Map<NodeId, Replica> replicas = new ConcurrentSkipListMap<>();
 
@@ -63,6 +64,13 @@ public final class ReplicaTrio implements AutoCloseable {
   final LocalCheckpoints checkpoints = new LocalCheckpoints(replicas::get);
 
   public ReplicaTrio(Path directory, ReplicaLimits limits) throws IOException {
+    this(directory, limits, 600);
+  }
+
+  /** The election timeout is between {@code electionMillisMin} and twice that. */
+  public ReplicaTrio(Path directory, ReplicaLimits limits, int electionMillisMin)
+      throws IOException {
+    this.electionMillisMin = electionMillisMin;
     this.directory = directory;
     this.limits = limits.withDirectAppends(1); // Of the same ways as the large ones.
     List<Integer> ports = FreePorts.pick(2 * NODES_MAX);
@@ -88,7 +96,7 @@ public final class ReplicaTrio implements AutoCloseable {
     Path data = data(id);
     RaftSettings settings =
         RaftSettings.in(data.resolve("raft"))
-            .withElectionMillis(600, 1_200)
+            .withElectionMillis(electionMillisMin, 2 * electionMillisMin)
             .withSegmentBytes(RaftSettings.SEGMENT_BYTES_MIN)
             .withCheckpointMillis(500);
     try {

@@ -34,7 +34,8 @@ class StallRecoveryTest {
 
   @BeforeEach
   void start() throws IOException {
-    trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS);
+    // An election would remove the injected fault, so a short pause of the JVM must not cause one.
+    trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 1_500);
     topic = trio.createTopic("events", 1, TestCommands.SMALL);
     group = trio.raftGroupOf(topic, 0);
     leader = trio.replica(trio.ids().getFirst()).placement().preferredLeader(group);
