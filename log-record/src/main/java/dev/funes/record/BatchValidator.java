@@ -3,11 +3,11 @@ package dev.funes.record;
 import java.nio.ByteBuffer;
 
 /**
- * What a node checks before it proposes a batch: the header, the checksum, and every record, so
- * that nothing malformed and nothing above the limits can enter a log. Records are walked, not
- * decoded; a compressed batch is decompressed in a small window and never held whole.
+ * Validates a batch before a node proposes it to Raft, so that no malformed or oversized batch
+ * enters a log. It checks the header, the checksum and every record. Records are scanned without
+ * being decoded, and compressed batches are decompressed as a stream.
  *
- * <p>Thread-safe: it holds nothing but the limits.
+ * <p>Thread-safe.
  */
 public final class BatchValidator {
   private static final int KNOWN_ATTRIBUTES = BatchLayout.CODEC_MASK;
@@ -15,24 +15,24 @@ public final class BatchValidator {
   private final int recordBytesMax;
   private final int batchBytesMax;
 
-  /** Whether a batch may enter a log. */
+  /** The result of validating a batch. */
   public sealed interface Validation {
-    /** It may. The view is on the buffer that was validated. */
+    /** The batch is valid. The view shares the buffer that was validated. */
     record Valid(RecordBatch batch) implements Validation {}
 
     /**
-     * It may not.
+     * The batch is rejected.
      *
-     * @param field what is wrong, as in {@link InvalidBatchException#field()}
-     * @param message one line for a person
-     * @param limit the limit in bytes that was passed; 0 when it is not about a limit
+     * @param field the invalid field, as in {@link InvalidBatchException#field()}
+     * @param message a one-line description of the problem
+     * @param limit the exceeded size limit in bytes, or 0 if the reason is not a size limit
      */
     record Invalid(Reason reason, String field, String message, long limit) implements Validation {}
   }
 
-  /** Why a batch is refused. */
+  /** The reason why a batch is rejected. */
   public enum Reason {
-    /** The bytes are not one whole, consistent batch. */
+    /** The bytes are not exactly one complete, consistent batch. */
     CORRUPT,
     BATCH_TOO_LARGE,
     RECORD_TOO_LARGE,
@@ -41,11 +41,14 @@ public final class BatchValidator {
   }
 
   /**
-   * @param recordBytesMax the greatest size of one record as it is stored uncompressed, without its
-   *     length field; above 0
-   * @param batchBytesMax the greatest size of a batch as it is sent, header included; above {@link
-   *     RecordBatch#HEADER_BYTES}, up to {@link RecordBatch#UNCOMPRESSED_BYTES_MAX}
-   * @throws IllegalArgumentException when a limit is out of its range
+   * Creates a validator with the given size limits.
+   *
+   * @param recordBytesMax the maximum uncompressed size of a record, excluding its length field;
+   *     must be positive
+   * @param batchBytesMax the maximum size of a batch as sent, including the header; must be greater
+   *     than {@link RecordBatch#HEADER_BYTES} and at most {@link
+   *     RecordBatch#UNCOMPRESSED_BYTES_MAX}
+   * @throws IllegalArgumentException if a limit is out of range
    */
   public BatchValidator(int recordBytesMax, int batchBytesMax) {
     if (recordBytesMax < 1) {
@@ -66,14 +69,14 @@ public final class BatchValidator {
   }
 
   /**
-   * Validates the one batch that fills the buffer from its position to its limit; moves neither.
+   * Validates the single batch between the buffer's position and limit. The buffer is not modified.
    */
   public Validation validate(ByteBuffer batch) {
     if (batch.remaining() > batchBytesMax) {
       return new Validation.Invalid(
           Reason.BATCH_TOO_LARGE,
           "batch.length",
-          "a batch may have " + batchBytesMax + " bytes, this one has " + batch.remaining(),
+          "the batch has " + batch.remaining() + " bytes; the limit is " + batchBytesMax,
           batchBytesMax);
     }
     try {
@@ -95,24 +98,23 @@ public final class BatchValidator {
       return unsupported("batch.magic", "expected 2, was " + batch.magic());
     }
     if (!batch.crcMatches()) {
-      return corrupt("batch.crc", "the checksum does not match the bytes");
+      return corrupt("batch.crc", "the checksum does not match the batch contents");
     }
     if ((batch.attributes() & BatchLayout.CODEC_MASK) > Compression.ZSTD.id()) {
       return unsupported(
           "batch.attributes", "unknown codec " + (batch.attributes() & BatchLayout.CODEC_MASK));
     }
     if (batch.isControl() || batch.isTransactional()) {
-      return unsupported(
-          "batch.attributes", "control and transactional batches are not taken from clients");
+      return unsupported("batch.attributes", "control and transactional batches are not supported");
     }
     if ((batch.attributes() & ~KNOWN_ATTRIBUTES) != 0) {
       return unsupported(
-          "batch.attributes", "expected a codec and create time only, was " + batch.attributes());
+          "batch.attributes", "only the codec bits may be set, was " + batch.attributes());
     }
     if (batch.recordCount() < 1 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
       return corrupt(
           "batch.recordCount",
-          "expected at least 1 and last offset delta + 1, was "
+          "must be at least 1 and equal to the last offset delta + 1, was "
               + batch.recordCount()
               + " with last offset delta "
               + batch.lastOffsetDelta());
@@ -135,7 +137,7 @@ public final class BatchValidator {
       return new Validation.Invalid(
           Reason.RECORD_TOO_LARGE,
           "record.length",
-          "a record may have " + recordBytesMax + " bytes, this batch has one of " + tooLarge,
+          "a record has " + tooLarge + " bytes; the limit is " + recordBytesMax,
           recordBytesMax);
     }
     return new Validation.Valid(batch);

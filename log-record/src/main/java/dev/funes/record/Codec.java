@@ -39,7 +39,7 @@ final class Codec {
     try (OutputStream out = compressing(compression, target)) {
       out.write(source, offset, length);
     } catch (IOException e) {
-      throw new UncheckedIOException("expected no I/O in memory", e);
+      throw new UncheckedIOException("in-memory compression failed", e);
     }
   }
 

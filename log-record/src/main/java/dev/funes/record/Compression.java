@@ -2,11 +2,11 @@ package dev.funes.record;
 
 import java.util.Locale;
 
-/** How the records of a batch are compressed. Ids are those in the batch attributes. */
+/** The compression codec of a record batch. */
 public enum Compression {
   NONE(0),
   GZIP(1),
-  /** Snappy blocks in the framing of snappy-java; a bare Snappy block is read too. */
+  /** Snappy with snappy-java's stream framing. Readers also accept a single unframed block. */
   SNAPPY(2),
   /** The LZ4 frame format. */
   LZ4(3),
@@ -21,15 +21,15 @@ public enum Compression {
     this.id = id;
   }
 
-  /** The codec number in the batch attributes, 0 to 4. */
+  /** Returns the codec id that is stored in the batch attributes, from 0 to 4. */
   public int id() {
     return id;
   }
 
   /**
-   * The codec of a number.
+   * Returns the codec with the given id.
    *
-   * @throws IllegalArgumentException when no codec has the number
+   * @throws IllegalArgumentException if the id is unknown
    */
   public static Compression ofId(int id) {
     if (id < 0 || id >= BY_ID.length) {
@@ -40,10 +40,10 @@ public enum Compression {
   }
 
   /**
-   * The codec of a name as the command line and the settings spell it: {@code none}, {@code gzip},
-   * {@code snappy}, {@code lz4} or {@code zstd}.
+   * Returns the codec with the given name: {@code none}, {@code gzip}, {@code snappy}, {@code lz4}
+   * or {@code zstd}.
    *
-   * @throws IllegalArgumentException when no codec has the name
+   * @throws IllegalArgumentException if the name is unknown
    */
   public static Compression ofName(String lowerCaseName) {
     for (Compression compression : BY_ID) {
@@ -55,7 +55,7 @@ public enum Compression {
         "expected one of none, gzip, snappy, lz4, zstd, was \"" + lowerCaseName + "\"");
   }
 
-  /** The name that {@link #ofName} takes. */
+  /** Returns the name that {@link #ofName} accepts. */
   public String lowerCaseName() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name and a value that travel with a record. Names may repeat; their order is kept.
+ * A record header: a name and a nullable value. A record may have several headers with the same
+ * name, and their order is preserved.
  *
- * <p>The value is not copied: whoever holds a header must not change the array. Equality is by
- * content.
+ * <p>The value array is not copied and must not be modified. Headers are compared by content.
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes without a copy; equality is written out below
 public record Header(String name, byte @Nullable [] value) {

@@ -1,6 +1,6 @@
 package dev.funes.record;
 
-/** Bytes that should be a record batch are not one, or are damaged. */
+/** Thrown when a record batch is malformed or corrupt. */
 public final class InvalidBatchException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -17,8 +17,8 @@ public final class InvalidBatchException extends IllegalArgumentException {
   }
 
   /**
-   * What is wrong, by name: {@code batch.length}, {@code batch.crc}, {@code record.length} and so
-   * on.
+   * Returns the name of the invalid field, such as {@code batch.length}, {@code batch.crc} or
+   * {@code record.length}.
    */
   public String field() {
     return field;

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One record as it is read from a log.
+ * A record read from a partition.
  *
- * <p>Key and value are not copied: whoever holds a record must not change the arrays. Equality is
- * by content.
+ * <p>The key and value arrays are not copied and must not be modified. Records are compared by
+ * content.
  *
- * @param offset the position in the partition, from 0
- * @param timestampMillis milliseconds since 1970 in UTC, or -1 when the producer gave none
+ * @param offset the record's offset in the partition
+ * @param timestampMillis milliseconds since the Unix epoch, or -1 if the record has no timestamp
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes without a copy; equality is written out below
 public record LogRecord(

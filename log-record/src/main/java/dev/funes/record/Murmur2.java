@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * MurmurHash2 with the seed that Kafka's producers use, so that a key lands in the partition Kafka
- * gives it.
+ * MurmurHash2 with the seed of Kafka's Java producer, so that a key maps to the same partition as
+ * in Kafka.
  */
 public final class Murmur2 {
   private static final VarHandle INT =
@@ -16,7 +16,7 @@ public final class Murmur2 {
 
   private Murmur2() {}
 
-  /** The hash of the bytes; any int. */
+  /** Returns the 32-bit hash of the data, which may be negative. */
   public static int hash(byte[] data) {
     int hash = SEED ^ data.length;
     int wholeWordBytes = data.length & ~3;
@@ -37,9 +37,9 @@ public final class Murmur2 {
   }
 
   /**
-   * The partition of a key, from 0 to {@code partitionCount - 1}.
+   * Returns the partition for a key, from 0 to {@code partitionCount - 1}.
    *
-   * @throws IllegalArgumentException when there is no partition
+   * @throws IllegalArgumentException if {@code partitionCount} is less than 1
    */
   public static int partition(byte[] key, int partitionCount) {
     if (partitionCount < 1) {

@@ -9,18 +9,20 @@ import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
 /**
- * A view of one batch inside a buffer. Every read is absolute, nothing is copied, and nothing is
- * checked but that the whole batch lies in the buffer: {@link BatchValidator} checks the rest.
+ * A zero-copy view of one record batch in a buffer. Creating a view checks only the batch length;
+ * use {@link BatchValidator} to validate the contents. All reads are absolute, so the buffer's
+ * position never changes.
  *
- * <p>Any number of threads may read one view, as long as nobody writes to the bytes.
+ * <p>Thread-safe as long as the underlying bytes are not modified.
  */
 public final class RecordBatch {
+  /** The size of the batch header in bytes. */
   public static final int HEADER_BYTES = BatchLayout.RECORDS;
 
   /**
-   * The most that the records of one batch may take uncompressed, so that a few compressed bytes
-   * cannot fill the memory of a node or of a consumer. Nodes refuse batches past it: what is in a
-   * log can be read.
+   * The maximum uncompressed size of all records in a batch. It keeps a small compressed batch from
+   * exhausting the memory of a node or consumer. Nodes reject larger batches, so every stored batch
+   * can be read within this limit.
    */
   public static final int UNCOMPRESSED_BYTES_MAX = 16 * 1024 * 1024;
 
@@ -35,10 +37,10 @@ public final class RecordBatch {
   }
 
   /**
-   * The batch that starts at an absolute position.
+   * Returns a view of the batch that starts at the given absolute position.
    *
-   * @throws InvalidBatchException when the batch does not wholly lie between the position and the
-   *     limit
+   * @throws InvalidBatchException if the length field is invalid or the batch extends past the
+   *     buffer's limit
    */
   public static RecordBatch at(ByteBuffer buffer, int position) {
     int sizeBytes = sizeBytesAt(buffer, position);
@@ -46,18 +48,18 @@ public final class RecordBatch {
     if (sizeBytes > present) {
       throw new InvalidBatchException(
           "batch.length",
-          "expected a batch of " + sizeBytes + " bytes, only " + present + " there");
+          "expected a batch of " + sizeBytes + " bytes, but only " + present + " remain");
     }
     return new RecordBatch(buffer.slice(position, sizeBytes));
   }
 
   /**
-   * The header alone of the batch that starts at an absolute position, where the rest need not be:
-   * {@link #bytes()} ends behind it, and what asks for records or their checksum must not be
-   * called.
+   * Returns a view of only the header of the batch at the given absolute position. The buffer does
+   * not need to contain the records. {@link #bytes()} returns just the header, and methods that
+   * read the records or verify the checksum must not be called.
    *
-   * @throws InvalidBatchException when the header does not wholly lie between the position and the
-   *     limit, or says an impossible size
+   * @throws InvalidBatchException if the length field is invalid or the header extends past the
+   *     buffer's limit
    */
   public static RecordBatch headerAt(ByteBuffer buffer, int position) {
     sizeBytesAt(buffer, position);
@@ -65,21 +67,21 @@ public final class RecordBatch {
     if (present < HEADER_BYTES) {
       throw new InvalidBatchException(
           "batch.length",
-          "expected a header of " + HEADER_BYTES + " bytes, only " + present + " there");
+          "expected a header of " + HEADER_BYTES + " bytes, but only " + present + " remain");
     }
     return new RecordBatch(buffer.slice(position, HEADER_BYTES));
   }
 
-  /** The {@link #producerId} of the batch whose header starts at an absolute position. */
+  /** Returns the {@link #producerId} of the batch at the given absolute position. */
   public static long producerIdAt(ByteBuffer buffer, int position) {
     return buffer.getLong(position + BatchLayout.PRODUCER_ID);
   }
 
   /**
-   * The size of the batch that starts at an absolute position, header included; at least {@link
-   * #HEADER_BYTES}. Needs the first 12 bytes of the batch only.
+   * Returns the size of the batch at the given absolute position, including the header. The result
+   * is at least {@link #HEADER_BYTES}. Only the first 12 bytes of the batch are needed.
    *
-   * @throws InvalidBatchException when they are not there, or say an impossible size
+   * @throws InvalidBatchException if fewer than 12 bytes remain or the length field is invalid
    */
   public static int sizeBytesAt(ByteBuffer buffer, int position) {
     long present = (long) buffer.limit() - position;
@@ -102,9 +104,9 @@ public final class RecordBatch {
   }
 
   /**
-   * The batches that fill a buffer from its position to its limit, back to back.
+   * Returns views of the consecutive batches between the buffer's position and limit.
    *
-   * @throws InvalidBatchException when the last one is not whole
+   * @throws InvalidBatchException if a length field is invalid or the last batch is incomplete
    */
   public static List<RecordBatch> split(ByteBuffer batches) {
     List<RecordBatch> found = new ArrayList<>();
@@ -118,8 +120,8 @@ public final class RecordBatch {
   }
 
   /**
-   * A copy of the header with the two fields that a node decides and that the checksum does not
-   * cover.
+   * Returns a copy of the header with the given base offset and leader epoch. The node assigns
+   * these two fields, and the checksum does not cover them.
    */
   public ByteBuffer stampedHeader(long baseOffset, int leaderEpoch) {
     return ByteBuffer.allocate(HEADER_BYTES)
@@ -132,12 +134,12 @@ public final class RecordBatch {
     return bytes.getLong(BatchLayout.BASE_OFFSET);
   }
 
-  /** Of the whole batch, header included. */
+  /** Returns the size of the batch in bytes, including the header. */
   public int sizeBytes() {
     return BatchLayout.BYTES_BEFORE_LENGTH_COUNTS + bytes.getInt(BatchLayout.LENGTH);
   }
 
-  /** The Raft term in which the batch was appended; -1 before that. */
+  /** Returns the Raft term in which the batch was appended, or -1 if it has not been appended. */
   public int leaderEpoch() {
     return bytes.getInt(BatchLayout.LEADER_EPOCH);
   }
@@ -155,9 +157,9 @@ public final class RecordBatch {
   }
 
   /**
-   * The codec of the records.
+   * Returns the compression codec of the records.
    *
-   * @throws InvalidBatchException when the attributes name none that exists
+   * @throws InvalidBatchException if the attributes contain an unknown codec id
    */
   public Compression compression() {
     int id = attributes() & BatchLayout.CODEC_MASK;
@@ -176,22 +178,22 @@ public final class RecordBatch {
     return baseOffset() + lastOffsetDelta();
   }
 
-  /** The base offset of the batch that follows. */
+  /** Returns the offset after the last record, which is the base offset of the next batch. */
   public long nextOffset() {
     return lastOffset() + 1;
   }
 
-  /** What the timestamps of the records count from, in milliseconds. */
+  /** Returns the timestamp, in milliseconds, that the records' timestamp deltas are relative to. */
   public long baseTimestamp() {
     return bytes.getLong(BatchLayout.BASE_TIMESTAMP);
   }
 
-  /** The greatest timestamp of the records, in milliseconds. */
+  /** Returns the largest record timestamp, in milliseconds. */
   public long maxTimestamp() {
     return bytes.getLong(BatchLayout.MAX_TIMESTAMP);
   }
 
-  /** Whose batch this is; -1 when the producer wants no protection against duplicates. */
+  /** Returns the producer id, or -1 if the producer is not idempotent. */
   public long producerId() {
     return bytes.getLong(BatchLayout.PRODUCER_ID);
   }
@@ -200,14 +202,14 @@ public final class RecordBatch {
     return bytes.getShort(BatchLayout.PRODUCER_EPOCH);
   }
 
-  /** The number of the first record in the producer's count for the partition; -1 for none. */
+  /** Returns the producer's sequence number of the first record, or -1 if there is none. */
   public int baseSequence() {
     return bytes.getInt(BatchLayout.BASE_SEQUENCE);
   }
 
   /**
-   * The number of the last record in the producer's count, which goes from 2^31 - 1 on to 0; -1 for
-   * none.
+   * Returns the producer's sequence number of the last record, or -1 if there is none. Sequence
+   * numbers wrap from 2^31 - 1 to 0.
    */
   public int lastSequence() {
     int base = baseSequence();
@@ -235,7 +237,7 @@ public final class RecordBatch {
     return (attributes() & BatchLayout.APPEND_TIME_BIT) != 0;
   }
 
-  /** Whether the stored checksum is that of the bytes: reads the whole batch once. */
+  /** Returns true if the stored checksum matches the contents. Reads the entire batch. */
   public boolean crcMatches() {
     CRC32C crc = new CRC32C();
     crc.update(bytes.slice(BatchLayout.CRC_START, bytes.capacity() - BatchLayout.CRC_START));
@@ -243,9 +245,10 @@ public final class RecordBatch {
   }
 
   /**
-   * As {@link #crcMatches()} for a batch that lies in several buffers.
+   * Verifies the checksum of a batch that spans several buffers.
    *
-   * @param pieces exactly the batch, each from position to limit; the first has all of the header
+   * @param pieces buffers whose remaining bytes form exactly one batch; the first must contain the
+   *     complete header
    */
   public static boolean crcMatches(List<ByteBuffer> pieces) {
     ByteBuffer first = pieces.getFirst().slice();
@@ -255,21 +258,20 @@ public final class RecordBatch {
     return (int) crc.getValue() == first.getInt(BatchLayout.CRC);
   }
 
-  /** Exactly this batch, read-only, from position 0. The bytes are shared, not copied. */
+  /** Returns a read-only buffer that contains exactly this batch. The bytes are not copied. */
   public ByteBuffer bytes() {
     return bytes.asReadOnlyBuffer();
   }
 
   /**
-   * A copy of this batch under another producer and number, with its checksum made anew: position 0
-   * to the limit.
+   * Returns a copy of this batch with the given producer fields and a recomputed checksum.
    *
-   * @throws IllegalArgumentException when one of them is negative
+   * @throws IllegalArgumentException if an argument is negative
    */
   public ByteBuffer withProducer(long producerId, short producerEpoch, int baseSequence) {
     if (producerId < 0 || producerEpoch < 0 || baseSequence < 0) {
       throw new IllegalArgumentException(
-          "expected a producer from 0 on, was id %d, epoch %d, sequence %d"
+          "producer id, epoch and sequence must not be negative, was id %d, epoch %d, sequence %d"
               .formatted(producerId, producerEpoch, baseSequence));
     }
     ByteBuffer copy = ByteBuffer.allocate(bytes.capacity());
@@ -289,23 +291,24 @@ public final class RecordBatch {
   }
 
   /**
-   * Checks the checksum and decodes every record, copying keys, values and headers.
+   * Verifies the checksum and decodes all records, copying their keys, values and headers.
    *
-   * @param uncompressedBytesMax how much the records may take, uncompressed; {@link
-   *     #UNCOMPRESSED_BYTES_MAX} is enough for whatever a node took
-   * @throws InvalidBatchException when the batch is damaged or passes the limit
+   * @param uncompressedBytesMax the maximum uncompressed size of the records; {@link
+   *     #UNCOMPRESSED_BYTES_MAX} is enough for any batch that a node has accepted
+   * @throws InvalidBatchException if the batch is corrupt or exceeds the limit
    */
   public List<LogRecord> records(int uncompressedBytesMax) {
     return RecordReader.readAll(this, uncompressedBytesMax);
   }
 
   /**
-   * Checks the checksum and decodes one record after the other, as long as the visitor answers
-   * true: a small batch can hold millions of records, and this holds one of them at a time.
+   * Verifies the checksum and passes each record to the visitor until it returns false. Unlike
+   * {@link #records}, this method decodes one record at a time, which matters because a small
+   * compressed batch can contain millions of records.
    *
-   * @param uncompressedBytesMax as for {@link #records}
-   * @throws InvalidBatchException when the batch is damaged before the visitor ended it, or passes
-   *     the limit
+   * @param uncompressedBytesMax see {@link #records}
+   * @throws InvalidBatchException if the checksum does not match, or if a malformed record or the
+   *     limit is reached before the visitor stops
    */
   public void forEachWhile(int uncompressedBytesMax, Predicate<LogRecord> visitor) {
     RecordReader.readWhile(this, uncompressedBytesMax, visitor);

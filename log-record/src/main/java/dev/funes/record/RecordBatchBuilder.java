@@ -8,14 +8,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records into one growing buffer and seals them as a batch: compressed once, checksummed
- * once.
+ * Builds record batches. Records are encoded into one buffer, which {@link #build()} compresses and
+ * checksums once.
  *
- * <p>A batch that its codec cannot make smaller is stored uncompressed, so a batch is never larger
- * than {@link #estimatedBytes()}; the codec is then left alone for the next batches, up to 31 of
- * them when it goes on like that, for what cannot be compressed seldom comes alone.
+ * <p>If compression does not make a batch smaller, the batch is left uncompressed, so its size
+ * never exceeds {@link #estimatedBytes()}. After a batch of at least 4 KiB compresses poorly, the
+ * builder skips compression for the next batch. Each further poor result lengthens the pause, up to
+ * 31 batches.
  *
- * <p>Not thread-safe. After {@link #build()} it is empty again, without a producer.
+ * <p>Not thread-safe. {@link #build()} resets the records and the producer fields, so a builder can
+ * be reused.
  */
 public final class RecordBatchBuilder {
   private static final int FIRST_CAPACITY_BYTES = 1024;
@@ -44,8 +46,10 @@ public final class RecordBatchBuilder {
   private int baseSequence;
 
   /**
-   * @param batchBytesMax the greatest size of a batch, header included, before compression; more
-   *     than {@link RecordBatch#HEADER_BYTES}
+   * Creates an empty builder.
+   *
+   * @param batchBytesMax the maximum size of a batch before compression, including the header; must
+   *     be greater than {@link RecordBatch#HEADER_BYTES}
    */
   public RecordBatchBuilder(Compression compression, int batchBytesMax) {
     if (batchBytesMax <= RecordBatch.HEADER_BYTES) {
@@ -60,15 +64,15 @@ public final class RecordBatchBuilder {
   }
 
   /**
-   * Names the producer and the number of the first record, so that a batch sent twice is stored
-   * once. May be called at any time before {@link #build()}.
+   * Sets the producer id, the epoch and the sequence number of the first record, which nodes use to
+   * deduplicate a retried batch. May be called at any time before {@link #build()}.
    *
-   * @throws IllegalArgumentException when one of them is negative
+   * @throws IllegalArgumentException if an argument is negative
    */
   public RecordBatchBuilder producer(long producerId, short producerEpoch, int baseSequence) {
     if (producerId < 0 || producerEpoch < 0 || baseSequence < 0) {
       throw new IllegalArgumentException(
-          "expected a producer from 0 on, was id "
+          "producer id, epoch and sequence must not be negative, was id "
               + producerId
               + ", epoch "
               + producerEpoch
@@ -82,16 +86,18 @@ public final class RecordBatchBuilder {
   }
 
   /**
-   * Adds one record, copying it. False, and nothing added, when the batch would pass its greatest
-   * size; an empty batch answers false only for a record that no batch of this size can hold.
+   * Copies a record into the batch.
    *
-   * @param timestampMillis milliseconds since 1970 in UTC, or -1 for none
-   * @throws IllegalArgumentException when the timestamp is below -1
+   * @param timestampMillis milliseconds since the Unix epoch, or -1 for no timestamp
+   * @return false if the record does not fit, in which case the batch is unchanged. If the batch is
+   *     empty, the record is too large for any batch of this builder.
+   * @throws IllegalArgumentException if the timestamp is less than -1
    */
   public boolean append(
       long timestampMillis, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     if (timestampMillis < BatchLayout.NONE) {
-      throw new IllegalArgumentException("expected a timestamp from -1 on, was " + timestampMillis);
+      throw new IllegalArgumentException(
+          "expected a timestamp of -1 or more, was " + timestampMillis);
     }
     long timestampDelta = recordCount == 0 ? 0 : timestampMillis - baseTimestamp;
     byte[][] names = encodedNames(headers);
@@ -121,7 +127,7 @@ public final class RecordBatchBuilder {
     return true;
   }
 
-  /** The greatest size of a batch, header included, before compression. */
+  /** Returns the maximum size of a batch before compression, including the header. */
   public int batchBytesMax() {
     return batchBytesMax;
   }
@@ -130,22 +136,20 @@ public final class RecordBatchBuilder {
     return recordCount;
   }
 
-  /**
-   * The size of the batch if it were built now and not compressed: never less than what is built.
-   */
+  /** Returns the current uncompressed size of the batch, an upper bound on its built size. */
   public int estimatedBytes() {
     return buffer.size();
   }
 
   /**
-   * The whole batch, at base offset 0 and leader epoch -1, from position 0 to the limit. The buffer
-   * is the caller's, and no larger than the batch.
+   * Builds the batch with base offset 0 and leader epoch -1, and resets the builder.
    *
-   * @throws IllegalStateException when no record was added
+   * @return a new buffer that contains exactly the batch
+   * @throws IllegalStateException if no record was appended
    */
   public ByteBuffer build() {
     if (recordCount == 0) {
-      throw new IllegalStateException("expected at least one record in the batch, was none");
+      throw new IllegalStateException("cannot build an empty batch");
     }
     Compression codec = compress() ? compression : Compression.NONE;
     GrowingBuffer whole = codec == Compression.NONE ? buffer : compressed;

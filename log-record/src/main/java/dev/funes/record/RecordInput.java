@@ -67,7 +67,7 @@ final class RecordInput implements AutoCloseable {
     }
     byte last = read();
     if ((last & 0xf0) != 0) {
-      throw new InvalidBatchException("batch.records", "a 32-bit number with more than 32 bits");
+      throw new InvalidBatchException("batch.records", "a varint exceeds 32 bits");
     }
     value |= last << 28;
     return (value >>> 1) ^ -(value & 1);
@@ -84,7 +84,7 @@ final class RecordInput implements AutoCloseable {
     }
     byte last = read();
     if ((last & 0xfe) != 0) {
-      throw new InvalidBatchException("batch.records", "a 64-bit number with more than 64 bits");
+      throw new InvalidBatchException("batch.records", "a varlong exceeds 64 bits");
     }
     value |= (long) last << 63;
     return (value >>> 1) ^ -(value & 1);
@@ -95,7 +95,7 @@ final class RecordInput implements AutoCloseable {
     long room = bytesMax - consumedBytes();
     if (length > room) {
       throw new InvalidBatchException(
-          field, "expected at most " + room + " bytes more, was " + length);
+          field, "expected at most " + room + " more bytes, was " + length);
     }
   }
 
@@ -123,7 +123,7 @@ final class RecordInput implements AutoCloseable {
 
   void expectEnd() {
     if (position < limit || refill()) {
-      throw new InvalidBatchException("batch.records", "there are bytes after the last record");
+      throw new InvalidBatchException("batch.records", "unexpected bytes after the last record");
     }
   }
 
@@ -150,12 +150,12 @@ final class RecordInput implements AutoCloseable {
   private static void checkLimit(long bytes, int bytesMax) {
     if (bytes > bytesMax) {
       throw new InvalidBatchException(
-          "batch.records", "expected at most " + bytesMax + " bytes uncompressed, was more");
+          "batch.records", "the uncompressed size exceeds the limit of " + bytesMax + " bytes");
     }
   }
 
   private static InvalidBatchException truncated() {
-    return new InvalidBatchException("batch.records", "the records end in the middle of one");
+    return new InvalidBatchException("batch.records", "the last record is truncated");
   }
 
   private static InvalidBatchException damaged(Throwable cause) {

@@ -43,7 +43,8 @@ final class RecordReader {
       throw new InvalidBatchException("batch.magic", "expected 2, was " + batch.magic());
     }
     if (!batch.crcMatches()) {
-      throw new InvalidBatchException("batch.crc", "the checksum does not match the bytes");
+      throw new InvalidBatchException(
+          "batch.crc", "the checksum does not match the batch contents");
     }
     int count = checkedCount(batch, uncompressedBytesMax);
     try (RecordInput in = RecordInput.open(batch, uncompressedBytesMax)) {
@@ -84,7 +85,7 @@ final class RecordReader {
     if (maxTimestamp != batch.maxTimestamp()) {
       throw new InvalidBatchException(
           "batch.maxTimestamp",
-          "expected the greatest of the records, "
+          "expected the largest record timestamp, "
               + maxTimestamp
               + ", was "
               + batch.maxTimestamp());
@@ -199,7 +200,9 @@ final class RecordReader {
     if (in.consumedBytes() != end) {
       throw new InvalidBatchException(
           "record.length",
-          "the fields end " + (in.consumedBytes() - end) + " bytes after the record does");
+          "the size of the fields differs from the record length by "
+              + (in.consumedBytes() - end)
+              + " bytes");
     }
   }
 }

@@ -82,7 +82,7 @@ final class SnappyInput extends InputStream {
   private int frameSize() throws IOException {
     int size = source.remaining() < Integer.BYTES ? -1 : source.getInt();
     if (size < 0 || size > source.remaining()) {
-      throw new IOException("the size of a block passes the end: " + size);
+      throw new IOException("invalid Snappy block size: " + size);
     }
     return size;
   }

@@ -1,16 +1,8 @@
 /**
- * The record batch: the unit that is produced, replicated, stored and fetched, the same bytes
- * everywhere.
- *
- * <p>The layout is Kafka's public record batch version 2: a header of 61 bytes, a CRC-32C over
- * everything after the checksum itself, then the records, as one compressed block if a codec is
- * named. A node writes only the base offset and the leader epoch, the two fields outside the
- * checksum.
- *
- * <p>{@link dev.funes.record.RecordBatchBuilder} writes batches, {@link
- * dev.funes.record.RecordBatch} reads them in place, {@link dev.funes.record.BatchValidator} is
- * what a node asks before a batch may enter a log. Nothing here knows of files, of Raft or of the
- * network.
+ * Kafka's record batch format, version 2, which Funes uses on the wire and on disk. {@link
+ * dev.funes.record.RecordBatchBuilder} writes batches, {@link dev.funes.record.RecordBatch} reads
+ * them in place, and {@link dev.funes.record.BatchValidator} checks them before they enter a log.
+ * This package does no file or network I/O.
  */
 @NullMarked
 package dev.funes.record;
