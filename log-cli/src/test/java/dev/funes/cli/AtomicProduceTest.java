@@ -75,27 +75,31 @@ class AtomicProduceTest {
     assertThat(consume(2)).containsExactly("1", "2");
     produce("{\"partition\":2}\n{\"partition\":1}", "--atomic", "-f", "json")
         .failedWith(
-            ExitCode.USAGE, "line 2: it is for partition 1 and line 1 for partition 2, and one");
+            ExitCode.USAGE,
+            "line 2: the record is for partition 1, but line 1 is for partition 2; an");
   }
 
   @Test
   void refusesWhatIsNoOneBatchAndWritesNothing() {
     String fields = "x".repeat(1_000_000) + "\n";
     produce("anna:1\nbert:2\n", "-K", ":", "--atomic")
-        .failedWith(ExitCode.USAGE, "has 3: give -p, or the same key everywhere");
-    produce("1\n2\n", "--atomic").failedWith(ExitCode.USAGE, "give -p, or the same key");
+        .failedWith(ExitCode.USAGE, "has 3: use -p, or give all records the same key");
+    produce("1\n2\n", "--atomic")
+        .failedWith(ExitCode.USAGE, "use -p, or give all records the same key");
     produce("", "--atomic", "-p", "0").failedWith(ExitCode.USAGE, "the input is empty");
-    produce("1\n", "--expect-offset", "0").failedWith(ExitCode.USAGE, "--expect-offset needs -p");
-    produce("1\n", "--expect-offset", "-1", "-p", "0").failedWith(ExitCode.USAGE, "below 0: -1");
+    produce("1\n", "--expect-offset", "0")
+        .failedWith(ExitCode.USAGE, "--expect-offset requires -p");
+    produce("1\n", "--expect-offset", "-1", "-p", "0")
+        .failedWith(ExitCode.USAGE, "at least 0, was -1");
     produce("1\n", "--expect-offset", "x", "-p", "0").failedWith(ExitCode.USAGE, "--expect-offset");
     produce("1\n", "--report", "xml").failedWith(ExitCode.USAGE, "--report");
     produce("1\n", "--atomic", "-p", "3")
         .failedWith(ExitCode.NOT_FOUND, "partition 3 does not exist");
     produce("{}\nnonsense", "--atomic", "-p", "0", "-f", "json")
-        .failedWith(ExitCode.USAGE, "line 2: not JSON");
+        .failedWith(ExitCode.USAGE, "line 2: invalid JSON");
     produce(fields.repeat(5), "--atomic", "-p", "0")
         .failedWith(
-            ExitCode.FAILED, "line 5: the input does not fit into one batch of 4194304 bytes");
+            ExitCode.FAILED, "line 5: the input exceeds the batch size limit of 4194304 bytes");
     for (int partition = 0; partition < 3; partition++) {
       assertThat(consume(partition)).isEmpty();
     }

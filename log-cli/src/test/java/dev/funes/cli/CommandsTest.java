@@ -170,7 +170,8 @@ class CommandsTest {
     assertThat(consume("-o", "@-1h")).isEmpty();
     assertThat(consume("-n", "2")).containsExactly("v0", "v1");
     assertThat(consume("-n", "0")).isEmpty();
-    cli.run("consume", topic, "-e", "-o", "4").failedWith(ExitCode.NOT_FOUND, "goes from 0 to 3");
+    cli.run("consume", topic, "-e", "-o", "4")
+        .failedWith(ExitCode.NOT_FOUND, "starts at 0 and ends at 3");
   }
 
   @Test
@@ -234,7 +235,7 @@ class CommandsTest {
     cli.runWithInput(json.getBytes(UTF_8), "produce", topic, "-f", "json")
         .failedWith(ExitCode.USAGE, "line 2: \"value\" must be a string");
     cli.runWithInput(tooFar.getBytes(UTF_8), "produce", topic, "-f", "json")
-        .failedWith(ExitCode.USAGE, "line 2: no partition 1");
+        .failedWith(ExitCode.USAGE, "line 2: partition 1 does not exist");
 
     assertThat(consume()).containsExactly("good", "good");
   }

@@ -228,10 +228,10 @@ class GroupCommandsTest {
 
   @Test
   void saysWhatIsWrong() {
-    cli.run("consume").failedWith(ExitCode.USAGE, "which topic?");
-    cli.run("consume", topic, "--zone", "a").failedWith(ExitCode.USAGE, "need -g");
+    cli.run("consume").failedWith(ExitCode.USAGE, "missing topic");
+    cli.run("consume", topic, "--zone", "a").failedWith(ExitCode.USAGE, "require -g");
     cli.run("consume", topic, "-g", group, "-p", "0", "--instance-id", "a")
-        .failedWith(ExitCode.USAGE, "go without -p");
+        .failedWith(ExitCode.USAGE, "cannot be used with -p");
     cli.run("consume", topic, "-g", group, "--assignor", "fair")
         .failedWith(ExitCode.USAGE, "--assignor");
     cli.run("consume", "--pattern", "a(").failedWith(ExitCode.USAGE, "--pattern: ");

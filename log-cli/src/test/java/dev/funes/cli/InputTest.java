@@ -148,7 +148,7 @@ class InputTest {
     produce("", "--whole", "--file", file.toString(), "-k", "letter").succeeded();
     produce("", "--whole").succeeded();
     produce(new byte[LineSource.LINE_BYTES_MAX + 1], "--whole")
-        .failedWith(ExitCode.USAGE, "which is the limit; 0 records were written");
+        .failedWith(ExitCode.USAGE, "exceeds the limit of 4194304 bytes; 0 records were written");
 
     assertThat(stored("%k=%v|").text()).isEqualTo("letter=one\ntwo\n|=|");
   }
@@ -180,17 +180,17 @@ class InputTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "hello | not JSON: text must be in double quotes",
-        "{'value':1} | not JSON: expected a field name in double quotes",
-        "{\"value\":\"a\" | not JSON: it ends in the middle",
-        "{\"value\":\"a\"] | not JSON: a closing bracket does not match",
-        "{\"value\":\"a\" \"key\":\"b\"} | not JSON: expected a comma or a closing bracket",
-        "{\"value\":\"C:\\dir\"} | not JSON: a string has an invalid escape; write a backslash as \\\\",
-        "{\"value\":\"grüß\"} | not JSON: a character is misplaced or the input is not UTF-8",
-        "{\"timestamp\":NaN} | not JSON: NaN and Infinity are not JSON numbers",
-        "// note | not JSON: comments are not allowed",
+        "hello | invalid JSON: text must be in double quotes",
+        "{'value':1} | invalid JSON: expected a field name in double quotes",
+        "{\"value\":\"a\" | invalid JSON: unexpected end of input",
+        "{\"value\":\"a\"] | invalid JSON: a closing bracket does not match",
+        "{\"value\":\"a\" \"key\":\"b\"} | invalid JSON: expected a comma or a closing bracket",
+        "{\"value\":\"C:\\dir\"} | invalid JSON: a string has an invalid escape; write a backslash as \\\\",
+        "{\"value\":\"grüß\"} | invalid JSON: a character is misplaced or the input is not UTF-8",
+        "{\"timestamp\":NaN} | invalid JSON: NaN and Infinity are not JSON numbers",
+        "// note | invalid JSON: comments are not allowed",
         "{\"value_base64\":\"a=b\"} | \"value_base64\" must be base64",
-        "{\"value\":\"\\ud83d\"} | \"value\" has the unpaired surrogate U+D83D, which UTF-8 cannot hold",
+        "{\"value\":\"\\ud83d\"} | \"value\" has the unpaired surrogate U+D83D, which cannot be encoded as UTF-8",
       })
   void aBadLineIsExplainedWithTheCountOfWrittenRecords(String line, String problem) {
     Cli.Result result = produce(("{}\n{}\n" + line + "\n").getBytes(ISO_8859_1), "-f", "json");

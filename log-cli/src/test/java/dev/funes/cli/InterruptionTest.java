@@ -103,7 +103,7 @@ class InterruptionTest {
 
     assertThat(Files.readString(err()))
         .contains("interrupted: 3 records")
-        .contains("to go on: funes consume read -g readers");
+        .contains("to resume: funes consume read -g readers");
     cli().run("produce", "read", "d").succeeded();
     assertThat(cli().run("consume", "read", "-g", "readers", "-e").succeeded().lines())
         .containsExactly("d");
@@ -129,7 +129,7 @@ class InterruptionTest {
 
     end(perf);
 
-    assertThat(Files.readString(err())).contains("interrupted: what was measured so far");
+    assertThat(Files.readString(err())).contains("interrupted: the results are partial");
     assertThat(Files.readString(out()))
         .startsWith("{\"scenario\":\"produce\"")
         .doesNotContain("\"records\":0,")

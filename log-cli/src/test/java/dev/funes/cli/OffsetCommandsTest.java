@@ -138,8 +138,8 @@ class OffsetCommandsTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{\"topic\":\"orders\" | line 2 of standard input: not JSON",
-        "nonsense | line 2 of standard input: not JSON",
+        "{\"topic\":\"orders\" | line 2 of standard input: invalid JSON",
+        "nonsense | line 2 of standard input: invalid JSON",
         "[] | line 2 of standard input: expected a JSON object",
         "{\"partition\":0,\"offset\":1} | line 2 of standard input: \"topic\" is missing",
         "{\"topic\":\"orders\",\"offset\":1} | \"partition\" is missing",

@@ -194,7 +194,7 @@ class PerfCommandsTest {
   void aSummaryIsForPeople() {
     assertThat(perf("produce", topic, "--records", "20", "--plot", "-").succeeded().text())
         .contains("produce " + topic + ": 20 records, 20.0 KiB in ")
-        .contains("records/s", "p99.9 ", "longest gap", "CPU of the client")
+        .contains("records/s", "p99.9 ", "longest gap", "client CPU")
         .contains("latency in ms by percentile");
   }
 
@@ -203,7 +203,7 @@ class PerfCommandsTest {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "-f", "json");
 
-    result.failedWith(ExitCode.FAILED, "3 records failed, the first: a record may have");
+    result.failedWith(ExitCode.FAILED, "3 records failed; first error: a record may have");
     assertThat(json(result).get("failed").asLong()).isEqualTo(3);
     assertThat(json(result).get("records").asLong()).isZero();
     perf("e2e", topic, "--records", "1", "--record-size", "1MiB")
@@ -215,7 +215,7 @@ class PerfCommandsTest {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "--warm-up", "100ms");
 
-    result.failedWith(ExitCode.FAILED, "failed, the first: a record may have");
+    result.failedWith(ExitCode.FAILED, "failed; first error: a record may have");
     assertThat(result.out()).isEmpty();
   }
 
@@ -347,6 +347,7 @@ class PerfCommandsTest {
         .contains("compared with " + earlier)
         .containsPattern("bytes +40,960 +40,960 +1.000");
     perf("topics", "--compare", earlier)
-        .failedWith(ExitCode.USAGE, "is of perf produce, and this is perf topics");
+        .failedWith(
+            ExitCode.USAGE, "is a result of perf produce; expected a result of perf topics");
   }
 }

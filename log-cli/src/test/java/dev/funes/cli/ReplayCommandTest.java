@@ -175,12 +175,12 @@ class ReplayCommandTest {
 
     assertThat(result.exitCode()).isEqualTo(1);
     assertThat(result.err())
-        .contains("the command ended with exit code 1 for the record at offset 0 of failing/");
+        .contains("the command exited with code 1 for the record at offset 0 of failing/");
     String cut =
         result
             .err()
             .lines()
-            .filter(line -> line.startsWith("to go on: "))
+            .filter(line -> line.startsWith("to resume: "))
             .findFirst()
             .orElseThrow()
             .replaceAll(".*--from ", "");
@@ -195,8 +195,8 @@ class ReplayCommandTest {
     Cli.Result first = cli().run("replay", "source", "--into", "target").succeeded();
     Cli.Result second = cli().run("replay", "source", "--into", "target").succeeded();
 
-    assertThat(first.err()).contains("3 records copied into target, 0 were there; id ");
-    assertThat(second.err()).contains("0 records copied into target, 3 were there; id ");
+    assertThat(first.err()).contains("3 records copied into target, 0 already present; id ");
+    assertThat(second.err()).contains("0 records copied into target, 3 already present; id ");
     assertThat(replayed("replay", "target")).containsExactly("one", "two", "three");
     assertThat(
             replayed("replay", "target", "--filter", "headers[\"funes-source-topic\"] == 'source'"))
@@ -246,7 +246,7 @@ class ReplayCommandTest {
     Cli.Result result =
         cli().run("replay", "shipped", "--from", "@3000", "--group", "shippers", "--yes");
 
-    assertThat(result.succeeded().err()).contains("'shippers' has read 2 records again");
+    assertThat(result.succeeded().err()).contains("'shippers' has replayed 2 records");
     assertThat(read).hasSize(6);
     assertThat(read.stream().skip(4)).containsExactlyInAnyOrder("three", "four");
     ended.set(true);
@@ -273,18 +273,18 @@ class ReplayCommandTest {
   void eachMistakeIsOneLine() {
     create("mistaken", "1000 a one");
     failed(2, "filter 1:5: unexpected '='", "--filter", "key = 'a'");
-    failed(2, "--until 1:1: there is no 'keyy'", "--until", "keyy == 'a'");
+    failed(2, "--until 1:1: unknown name 'keyy'", "--until", "keyy == 'a'");
     failed(2, "'fast' is not a speed", "--speed", "fast");
     failed(2, "'0x' is not a speed", "--speed", "0x");
     failed(2, "--from: 'noon' is not a position", "--from", "noon");
     failed(2, "--from: 'mistaken/x=1' is not TOPIC/PARTITION=OFFSET", "--from", "mistaken/x=1");
-    failed(2, "'other' is not among the topics", "--from", "other/0=1");
+    failed(2, "'other' is not one of the replayed topics", "--from", "other/0=1");
     failed(3, "no partition 9: 'mistaken' has 0 to 2", "--from", "mistaken/9=1");
     failed(3, "topic 'nowhere' does not exist", "--into", "nowhere");
-    failed(2, "'mistaken' is one of the topics", "--into", "mistaken");
-    failed(2, "--from @-1h means something else a moment later", "--from", "@-1h", "--into", "x");
-    failed(2, "--id is for --into", "--id", "x");
-    failed(2, "--group: its members read all", "--group", "g", "--step");
+    failed(2, "'mistaken' is one of the replayed topics", "--into", "mistaken");
+    failed(2, "--from @-1h is a relative position", "--from", "@-1h", "--into", "x");
+    failed(2, "--id requires --into", "--id", "x");
+    failed(2, "--group cannot be used with --step", "--group", "g", "--step");
     failed(3, "nobody", "--group", "nobody", "--yes");
     cli().run("replay", "nowhere").failedWith(3, "topic 'nowhere' does not exist");
     cli()

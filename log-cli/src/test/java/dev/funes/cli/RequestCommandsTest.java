@@ -87,14 +87,14 @@ class RequestCommandsTest {
             "2s");
 
     cli.run("request", topic, "say\n")
-        .failedWith(ExitCode.FAILED, "the replier could not answer: no such item");
+        .failedWith(ExitCode.FAILED, "the replier returned an error: no such item");
     cli.run("request", topic, "nothing\n")
-        .failedWith(ExitCode.FAILED, "could not answer: the command ended with exit code 3");
+        .failedWith(ExitCode.FAILED, "returned an error: the command exited with code 3");
     cli.run("request", topic, "slow\n")
-        .failedWith(ExitCode.FAILED, "could not answer: the command took longer than 2000 ms");
+        .failedWith(ExitCode.FAILED, "returned an error: the command took longer than 2000 ms");
 
     Cli.Result ended = replier.get(60, TimeUnit.SECONDS).succeeded();
-    assertThat(ended.err()).contains("was answered with an error: no such item");
+    assertThat(ended.err()).contains("received an error reply: no such item");
   }
 
   @Test
@@ -102,7 +102,7 @@ class RequestCommandsTest {
     Cli.Result timeout = cli.run("request", topic, "hello", "--timeout", "2s");
     timeout.failedWith(
         ExitCode.NO_REPLY, "within 2000 ms; the request is stored at " + topic + "/");
-    assertThat(timeout.err()).contains("@0").contains("has not read this partition");
+    assertThat(timeout.err()).contains("@0").contains("has no committed offset for this partition");
     Matcher id = ID.matcher(timeout.err());
     assertThat(id.find()).isTrue();
 

@@ -18,7 +18,7 @@ final class Budget {
   void charge(long cost) {
     left -= cost;
     if (left < 0) {
-      throw new FilterCostException("the expression costs too much");
+      throw new FilterCostException("the expression exceeds the cost limit");
     }
   }
 

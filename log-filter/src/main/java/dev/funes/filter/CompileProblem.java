@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * that no rule knows is replaced, never passed on.
  */
 final class CompileProblem {
-  static final String UNSUPPORTED = "this is not valid in a filter";
+  static final String UNSUPPORTED = "this syntax is not supported in a filter";
 
-  private static final String ENDS_EARLY = "the expression ends too early";
+  private static final String ENDS_EARLY = "unexpected end of expression";
   private static final String VARIABLES =
       "topic, partition, offset, timestamp, key, key_bytes, value, value_bytes, headers, json";
 
@@ -38,7 +38,7 @@ final class CompileProblem {
           new Rule("undeclared reference to '(.*)' \\(in container", m -> undeclared(m.group(1))),
           new Rule(
               "found no matching overload for '(.*)' applied to '(.*?)'",
-              m -> operator(m.group(1)) + " does not take " + types(m.group(2))),
+              m -> operator(m.group(1)) + " cannot be applied to " + types(m.group(2))),
           new Rule(
               "type '(.*)' does not support field selection",
               m -> "a " + types(m.group(1)) + " has no fields"),
@@ -48,7 +48,7 @@ final class CompileProblem {
           new Rule(
               "expected type '(.*)' but found '(.*)'",
               m -> "expected " + types(m.group(1)) + ", not " + types(m.group(2))),
-          new Rule("invalid argument to has", _ -> "has takes a field, as in has(json.name)"),
+          new Rule("invalid argument to has", _ -> "has requires a field, as in has(json.name)"),
           new Rule(
               ".*argument must be a simple name", _ -> "expected a name for the loop variable"),
           new Rule("reserved identifier: (.*)", m -> "'" + m.group(1) + "' is a reserved word"),
@@ -60,7 +60,7 @@ final class CompileProblem {
                       + " levels"),
           new Rule(
               ".*node.*limit",
-              _ -> "the expression has more parts than the limit of " + Language.NODES_MAX),
+              _ -> "the expression has more syntax nodes than the limit of " + Language.NODES_MAX),
           new Rule(
               ".*(?:(?:int|integer|double) literal|for input string|too large)",
               _ -> "the number is out of range"),
@@ -96,8 +96,8 @@ final class CompileProblem {
 
   private static String undeclared(String name) {
     return switch (name) {
-      case "map", "filter" -> "there is no '" + name + "' in a filter; use exists or all";
-      default -> "there is no '" + name + "'; the variables are " + VARIABLES;
+      case "map", "filter" -> "'" + name + "' is not supported in a filter; use exists or all";
+      default -> "unknown name '" + name + "'; the variables are " + VARIABLES;
     };
   }
 

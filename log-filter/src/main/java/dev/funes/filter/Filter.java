@@ -54,7 +54,8 @@ public final class Filter {
       throw new InvalidFilterException(
           1,
           1,
-          "the expression has %d characters, more than %d".formatted(length, EXPRESSION_CHARS_MAX));
+          "the expression has %d characters; the limit is %d"
+              .formatted(length, EXPRESSION_CHARS_MAX));
     }
     LargeLiterals source = LargeLiterals.of(expression);
     CelAbstractSyntaxTree ast = Compilation.compile(source);
@@ -116,14 +117,14 @@ public final class Filter {
       matched = Boolean.TRUE.equals(result);
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
-        throw tooMuch(topic, partition, record, Language.ITERATIONS_MAX + " steps of its loops");
+        throw tooMuch(topic, partition, record, Language.ITERATIONS_MAX + " loop iterations");
       }
       matched = false;
     } catch (FilterCostException e) {
       matched = false; // said below
     }
     if (budget.isUsedUp()) {
-      throw tooMuch(topic, partition, record, (Budget.COST_MAX >> 20) + " MiB looked at");
+      throw tooMuch(topic, partition, record, (Budget.COST_MAX >> 20) + " MiB of data processed");
     }
     return matched;
   }
@@ -131,7 +132,7 @@ public final class Filter {
   private static FilterCostException tooMuch(
       String topic, int partition, LogRecord record, String limit) {
     return new FilterCostException(
-        "the filter takes more than %s for the record at offset %d of %s-%d"
+        "the filter exceeds the limit of %s for the record at offset %d of %s-%d"
             .formatted(limit, record.offset(), topic, partition));
   }
 }

@@ -39,7 +39,7 @@ final class Rules {
       throw new InvalidFilterException(
           1,
           1,
-          "the expression gives %s, expected true or false"
+          "the expression must evaluate to true or false, but its type is %s"
               .formatted(CompileProblem.types(type.name())));
     }
     Rules rules = new Rules(ast);
@@ -77,7 +77,7 @@ final class Rules {
                             visit(entry.value());
                           }));
       case COMPREHENSION -> loop(expr.comprehension());
-      case STRUCT -> throw at(expr, "messages cannot be made in a filter");
+      case STRUCT -> throw at(expr, "message literals are not supported in a filter");
       case CONSTANT, NOT_SET -> {}
     }
   }
@@ -86,7 +86,7 @@ final class Rules {
     String name = expr.ident().name();
     wantsAllJson |= isJson(expr);
     if (inLiteral && loopVariables.contains(name)) {
-      throw at(expr, "'" + name + "' cannot stand in a list or map");
+      throw at(expr, "the loop variable '" + name + "' cannot be used in a list or map literal");
     }
   }
 

@@ -84,7 +84,7 @@ final class TextFunctions {
       pattern = Pattern.compile(regex);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException(
-          "the regular expression is wrong: " + e.getDescription() + " in " + e.getPattern(), e);
+          "invalid regular expression: " + e.getDescription() + " in " + e.getPattern(), e);
     }
     if (pattern.programSize() > PATTERN_SIZE_MAX) {
       throw tooLarge(pattern.programSize());
@@ -94,7 +94,7 @@ final class TextFunctions {
 
   private static IllegalArgumentException tooLarge(long size) {
     return new IllegalArgumentException(
-        "the regular expression takes %d instructions, more than %d"
+        "the regular expression compiles to %d instructions; the limit is %d"
             .formatted(size, PATTERN_SIZE_MAX));
   }
 }

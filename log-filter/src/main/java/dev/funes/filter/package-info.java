@@ -1,6 +1,6 @@
 /**
- * Expressions over records, in the Common Expression Language. The only package that knows its
- * implementation.
+ * Record filters, written in the Common Expression Language (CEL). Each filter is compiled once and
+ * evaluated per record within fixed cost limits. Only this package depends on the CEL library.
  */
 @NullMarked
 package dev.funes.filter;

@@ -17,42 +17,42 @@ class FilterLimitsTest {
       quoteCharacter = '`',
       value = {
         "`` | 1:1: the expression is empty",
-        "key == | 1:7: the expression ends too early",
-        "((key | 1:6: the expression ends too early",
+        "key == | 1:7: unexpected end of expression",
+        "((key | 1:6: unexpected end of expression",
         "key = 'a' | 1:5: unexpected '='; to compare, use '=='",
         "key == 'a | 1:8: unexpected ''a'",
         "key == 'a' key | 1:12: unexpected key",
-        "keyy == 'a' | 1:1: there is no 'keyy'; the variables are topic, partition, offset,"
+        "keyy == 'a' | 1:1: unknown name 'keyy'; the variables are topic, partition, offset,"
             + " timestamp, key, key_bytes, value, value_bytes, headers, json",
-        "key == 3 | 1:5: '==' does not take (string, number)",
-        "key + 'a' == 'ba' | 1:5: '+' does not take (string, string)",
-        "[key] + [key] == [] | 1:7: '+' does not take (list(string), list(string))",
-        "offset + 1 | 1:1: the expression gives number, expected true or false",
-        "key | 1:1: the expression gives string, expected true or false",
-        "json.l.map(x, x) == [] | 1:11: there is no 'map' in a filter; use exists or all",
-        "json.l.filter(x, x) == [] | 1:14: there is no 'filter' in a filter; use exists or all",
-        "key.matches('(') | 1:13: the regular expression is wrong: missing closing ) in (",
-        "key.matches('(a{100}){100}') | 1:13: the regular expression takes 10000"
-            + " instructions, more than 1000",
-        "key.matches('((a{999}){999}){999}') | 1:13: the regular expression takes 997002999"
-            + " instructions, more than 1000",
-        "key.matches(json.city + 1) | 1:12: matches does not take string.(number)",
-        "key == 3.5 | 1:5: '==' does not take (string, number)",
-        "json.price * 2 | 1:1: the expression gives number, expected true or false",
-        "timestamp > 5 | 1:11: '>' does not take (timestamp, number)",
+        "key == 3 | 1:5: '==' cannot be applied to (string, number)",
+        "key + 'a' == 'ba' | 1:5: '+' cannot be applied to (string, string)",
+        "[key] + [key] == [] | 1:7: '+' cannot be applied to (list(string), list(string))",
+        "offset + 1 | 1:1: the expression must evaluate to true or false, but its type is number",
+        "key | 1:1: the expression must evaluate to true or false, but its type is string",
+        "json.l.map(x, x) == [] | 1:11: 'map' is not supported in a filter; use exists or all",
+        "json.l.filter(x, x) == [] | 1:14: 'filter' is not supported in a filter; use exists or all",
+        "key.matches('(') | 1:13: invalid regular expression: missing closing ) in (",
+        "key.matches('(a{100}){100}') | 1:13: the regular expression compiles to 10000"
+            + " instructions; the limit is 1000",
+        "key.matches('((a{999}){999}){999}') | 1:13: the regular expression compiles to 997002999"
+            + " instructions; the limit is 1000",
+        "key.matches(json.city + 1) | 1:12: matches cannot be applied to string.(number)",
+        "key == 3.5 | 1:5: '==' cannot be applied to (string, number)",
+        "json.price * 2 | 1:1: the expression must evaluate to true or false, but its type is number",
+        "timestamp > 5 | 1:11: '>' cannot be applied to (timestamp, number)",
         "offset 18446744073709551616 | 1:8: unexpected 18446744073709551616",
         "offset == 0xFFFFFFFFFFFFFFFFFF | 1:11: the number is out of range",
         "true & true | 1:6: unexpected '&'; to combine conditions, use '&&'",
-        "size(key | 1:9: the expression ends too early",
+        "size(key | 1:9: unexpected end of expression",
         "key.name == 1 | 1:4: a string has no fields",
         "key.exists(x, true) | 1:1: exists and all need a list or a map, not a string",
-        "has(key) | 1:4: has takes a field, as in has(json.name)",
+        "has(key) | 1:4: has requires a field, as in has(json.name)",
         "json.all(1, true) | 1:10: expected a name for the loop variable",
         "if == 1 | 1:1: 'if' is a reserved word",
         "key.matches('\\d') | 1:13: the string is not closed or has an invalid escape; write a backslash as \\\\",
-        "json.?a == 1 | 1:5: this is not valid in a filter",
-        "json.l.exists(x, [[x, x]].exists(y, true)) | 1:20: 'x' cannot stand in a list or map",
-        "json.l.exists(x, {'a': x} == json) | 1:24: 'x' cannot stand in a list or map",
+        "json.?a == 1 | 1:5: this syntax is not supported in a filter",
+        "json.l.exists(x, [[x, x]].exists(y, true)) | 1:20: the loop variable 'x' cannot be used in a list or map literal",
+        "json.l.exists(x, {'a': x} == json) | 1:24: the loop variable 'x' cannot be used in a list or map literal",
       })
   void whatIsWrongIsSaidInOneLineWithItsPlace(String expression, String message) {
     assertThatThrownBy(() -> Filter.compile(expression))
@@ -76,7 +76,7 @@ class FilterLimitsTest {
     String fits = "key == '" + "😀".repeat(Filter.EXPRESSION_CHARS_MAX - 9) + "'";
     assertThat(judge(fits, keyed("a"))).isFalse();
     assertThatThrownBy(() -> Filter.compile(fits + " "))
-        .hasMessage("1:1: the expression has 4097 characters, more than 4096");
+        .hasMessage("1:1: the expression has 4097 characters; the limit is 4096");
   }
 
   @Test
@@ -100,7 +100,7 @@ class FilterLimitsTest {
     assertThatThrownBy(() -> judge(loops, valued(list)))
         .isInstanceOf(FilterCostException.class)
         .hasMessage(
-            "the filter takes more than 10000 steps of its loops for the record at offset 7 of"
+            "the filter exceeds the limit of 10000 loop iterations for the record at offset 7 of"
                 + " orders-3");
     assertThat(judge(loops, valued("[1, 1]"))).isTrue();
   }
@@ -113,7 +113,7 @@ class FilterLimitsTest {
     assertThatThrownBy(() -> judge("json.all(each, !value.contains('y'))", valued(large)))
         .isInstanceOf(FilterCostException.class)
         .hasMessage(
-            "the filter takes more than 128 MiB looked at for the record at offset 7 of orders-3");
+            "the filter exceeds the limit of 128 MiB of data processed for the record at offset 7 of orders-3");
   }
 
   @Test

@@ -36,7 +36,7 @@ record ChosenTopics(
     if (names.isEmpty() && pattern == null) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "which topic? name one or more, or give --pattern",
+          "missing topic: name one or more topics, or use --pattern",
           "funes topic list",
           null);
     }
@@ -75,7 +75,7 @@ record ChosenTopics(
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
           "no topic matches --pattern '" + pattern + "'",
-          "funes topic list; with -g topics are found when they are created",
+          "run 'funes topic list'; with -g, consume also picks up topics that are created later",
           null);
     }
   }

@@ -35,19 +35,22 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "consume",
     description = {
-      "Read records and print them, from the start unless told otherwise, and wait for more.",
-      "With -g it joins the consumer group, which shares the partitions among its members. The"
-          + " stored offsets of the group say where to begin, and are stored after the records"
-          + " were written out: nothing is passed over, and after a crash a little may come again."
+      "Print records from one or more topics. By default, start at the beginning and"
+          + " keep waiting for new records.",
+      "With -g, join a consumer group, which divides the partitions among its members."
+          + " Reading resumes from the group's committed offsets. Offsets are committed only"
+          + " after the records are printed, so no record is skipped, but some may be"
+          + " repeated after a crash."
     },
     footer = {
-      "%nPartitions are read side by side; the order is that of the log within each.",
-      "With -g and -p it does not join the group, and no member may hold those partitions.",
-      "%nFields of a format:",
+      "%nRecords are ordered within a partition, but not across partitions.",
+      "With both -g and -p, the command commits offsets without joining the group.",
+      "Those partitions must not be assigned to a member.",
+      "%nFormat string fields:",
       "  %%t topic  %%p partition  %%o offset  %%k key  %%v value  %%T timestamp",
-      "  %%h headers  %%%% a percent; escapes: \\n \\t \\r \\0 \\\\ \\xHH",
-      "The default is '%%v\\n', on a terminal and in a pipe alike: the lines that produce",
-      "read come out again as they were.",
+      "  %%h headers  %%%% percent sign; escapes: \\n \\t \\r \\0 \\\\ \\xHH",
+      "The default format is '%%v\\n', both on a terminal and in a pipe. It prints",
+      "the same lines that 'funes produce' read.",
       "%nExamples:",
       "  funes consume greetings -e",
       "  funes consume orders -o end -f '%%T %%p:%%o %%k %%v\\n'",
@@ -70,50 +73,50 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private FilterOptions filter;
 
-  @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "The topics.")
+  @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Topics to read.")
   private @Nullable List<String> topics;
 
   @Option(
       names = "--pattern",
       paramLabel = "RE",
       description =
-          "And every topic whose whole name this regular expression matches (RE2); with -g also"
-              + " those that are created later.")
+          "Also read every topic whose full name matches this RE2 regular expression. With"
+              + " -g, this includes topics that are created later.")
   private @Nullable String pattern;
 
   @Option(
       names = {"-o", "--offset"},
       paramLabel = "WHERE",
       description =
-          "Where to begin: start (earliest, beginning), end (latest), an offset, -N for N before"
-              + " the end, @2026-01-31T12:00Z, @1769860800s, @1769860800000ms, or @-1h for an hour"
-              + " ago. Default: start.")
+          "Start position: start (or earliest, beginning), end (or latest), an offset, -N"
+              + " for the last N records, or a time such as @2026-01-31T12:00Z, @1769860800s,"
+              + " @1769860800000ms or @-1h (one hour ago). Default: start.")
   private @Nullable String offset;
 
   @Option(
       names = {"-e", "--exit-at-end"},
-      description = "End at what was the end when the command began.")
+      description = "Exit at the end offsets that the partitions had when the command started.")
   private boolean exitAtEnd;
 
   @Option(
       names = {"-n", "--count"},
       paramLabel = "N",
-      description = "End after N records.")
+      description = "Exit after N records.")
   private @Nullable Long count;
 
   @Option(
       names = {"-p", "--partition"},
       paramLabel = "P",
       split = ",",
-      description = "Read only these partitions of each topic, such as 0 or 0,1; may be repeated.")
+      description = "Read only these partitions of each topic, such as 0 or 0,1. Repeatable.")
   private List<Integer> partitionNumbers = new ArrayList<>();
 
   @Option(
       names = {"-g", "--group"},
       paramLabel = "GROUP",
       description =
-          "Join this consumer group: read what it gives, on from its stored offsets or from -o"
-              + " where there is none, and store how far it came.")
+          "Join this consumer group and commit offsets to it. -o applies only to partitions"
+              + " that have no committed offset.")
   private @Nullable String group;
 
   @Mixin private MemberOptions member;
@@ -124,13 +127,14 @@ public final class ConsumeCommand implements Callable<Integer> {
       converter = Arguments.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
-      description = "json, raw for the values alone, or a format string; see below.")
+      description =
+          "Output format: json, raw (values only, no separator), or a format string (see below).")
   private String format;
 
   @Option(
       names = "--tail",
       paramLabel = "N",
-      description = "Begin N records before the end of each partition; the same as -o -N.")
+      description = "Start N records before the end of each partition. Same as -o -N.")
   private @Nullable Long tail;
 
   /** A command that prints to these streams. */
@@ -146,11 +150,12 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     RecordFormat recordFormat = RecordFormat.parse(format);
     if (count != null && count < 0) {
-      throw new ParameterException(spec.commandLine(), "-n is below 0: " + count);
+      throw new ParameterException(spec.commandLine(), "-n must be at least 0, was " + count);
     }
     if (member.isGiven() && !isMember()) {
       throw new ParameterException(
-          spec.commandLine(), "--instance-id, --zone and --assignor need -g, and go without -p");
+          spec.commandLine(),
+          "--instance-id, --zone and --assignor require -g and cannot be used with -p");
     }
     try (Admin admin = connection.admin()) {
       ChosenTopics chosen = ChosenTopics.of(admin, topics, pattern);
@@ -217,11 +222,11 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   private Place place() {
     if (tail != null && offset != null) {
-      throw new ParameterException(spec.commandLine(), "give -o or --tail, not both");
+      throw new ParameterException(spec.commandLine(), "use -o or --tail, not both");
     }
     if (tail != null) {
       if (tail < 0) {
-        throw new ParameterException(spec.commandLine(), "--tail is below 0: " + tail);
+        throw new ParameterException(spec.commandLine(), "--tail must be at least 0, was " + tail);
       }
       return new Place.BeforeEnd(tail);
     }

@@ -13,21 +13,22 @@ final class MemberOptions {
       names = "--instance-id",
       paramLabel = "ID",
       description =
-          "With -g: a name that outlives the process, so that a restart moves no partitions.")
+          "With -g: a stable member identity, so that restarting the process does not"
+              + " reassign its partitions.")
   private @Nullable String instanceId;
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "With -g: where this runs, for --assignor rack.")
+      description = "With -g: the zone of this consumer, used by --assignor rack.")
   private @Nullable String zone;
 
   @Option(
       names = "--assignor",
       paramLabel = "HOW",
       description =
-          "With -g: how the group spreads partitions: ${COMPLETION-CANDIDATES}; the oldest member"
-              + " decides. Default: BALANCED.")
+          "With -g: the partition assignment strategy, one of ${COMPLETION-CANDIDATES}. The"
+              + " group uses the strategy of its oldest member. Default: BALANCED.")
   private @Nullable Assignor assignor;
 
   /** True when one of them was given. */

@@ -111,14 +111,14 @@ final class Reading {
   void printSummary(String again, boolean storesOffsets, PrintWriter err) {
     err.println("interrupted: " + progress.describe(records, bytes) + " read");
     if (storesOffsets) {
-      err.println("to go on: " + again);
+      err.println("to resume: " + again);
     } else {
       written.offsets().entrySet().stream()
           .limit(RESUME_LINES_MAX)
           .forEach(
               entry ->
                   err.println(
-                      "to go on: funes consume %s -p %d -o %d"
+                      "to resume: funes consume %s -p %d -o %d"
                           .formatted(
                               entry.getKey().topic(),
                               entry.getKey().partition(),

@@ -65,7 +65,7 @@ public final class Starting {
       if (offset < start || offset > end) {
         throw new CommandFailure(
             ExitCode.NOT_FOUND,
-            "offset %d: partition %d of '%s' goes from %d to %d%s"
+            "offset %d is out of range: partition %d of '%s' starts at %d and ends at %d%s"
                 .formatted(
                     offset,
                     partition.partition(),

@@ -30,7 +30,8 @@ final class FormatString implements RecordFormat {
   }
 
   private static final String FIELDS =
-      "%t topic, %p partition, %o offset, %k key, %v value, %T timestamp, %h headers, %% a percent";
+      "%t topic, %p partition, %o offset, %k key, %v value, %T timestamp, %h headers,"
+          + " %% percent sign";
 
   private final Part[] parts;
   // Topics do not change from record to record, so their bytes are made once.
@@ -44,7 +45,10 @@ final class FormatString implements RecordFormat {
   static FormatString parse(String text) {
     if (text.indexOf('%') < 0) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no format: use json, raw, or a string with fields: " + FIELDS);
+          "'"
+              + text
+              + "' is not a valid format: use json, raw, or a format string with these fields: "
+              + FIELDS);
     }
     List<Part> parts = new ArrayList<>();
     ByteArrayOutputStream literal = new ByteArrayOutputStream();
@@ -83,7 +87,7 @@ final class FormatString implements RecordFormat {
       case 'h' -> Field.HEADERS;
       default ->
           throw new IllegalArgumentException(
-              "'%s' at character %d of the format is no field: use %s"
+              "'%s' at character %d of the format string is not a valid field: use %s"
                   .formatted(name < 0 ? "%" : "%" + (char) name, at + 1, FIELDS));
     };
   }

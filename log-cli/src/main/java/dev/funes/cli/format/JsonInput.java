@@ -20,7 +20,7 @@ public final class JsonInput {
   /** Jackson has no error codes. The first of these phrases in its message selects the cause. */
   private static final List<Map.Entry<String, String>> CAUSES =
       List.of(
-          Map.entry("end-of-input", "it ends in the middle"),
+          Map.entry("end-of-input", "unexpected end of input"),
           Map.entry("Invalid UTF-8", "a character is misplaced or the input is not UTF-8"),
           Map.entry("comment", "comments are not allowed"),
           Map.entry("to start field name", "expected a field name in double quotes"),
@@ -71,7 +71,7 @@ public final class JsonInput {
           + message.substring("Duplicate field".length()).lines().findFirst().orElse("")
           + " appears twice";
     }
-    return "not JSON: "
+    return "invalid JSON: "
         + CAUSES.stream()
             .filter(cause -> message.contains(cause.getKey()))
             .map(Map.Entry::getValue)

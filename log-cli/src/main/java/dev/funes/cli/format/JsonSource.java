@@ -85,7 +85,7 @@ public final class JsonSource implements RecordSource {
     }
     long timestamp = number("timestamp");
     if (timestamp < InputRecord.NOW) { // -1: the writer has given none.
-      throw bad("\"timestamp\" is below 0: " + timestamp);
+      throw bad("\"timestamp\" must be at least 0, or -1 for the current time, was " + timestamp);
     }
     return timestamp;
   }
@@ -93,7 +93,7 @@ public final class JsonSource implements RecordSource {
   private long number(String name) throws IOException {
     if (json.currentToken() != JsonToken.VALUE_NUMBER_INT
         || json.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
-      throw bad("\"" + name + "\" must be a whole number");
+      throw bad("\"" + name + "\" must be an integer");
     }
     return json.getLongValue();
   }
@@ -116,7 +116,8 @@ public final class JsonSource implements RecordSource {
       int c = text.codePointAt(at);
       if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
         throw bad(
-            "\"%s\" has the unpaired surrogate U+%04X, which UTF-8 cannot hold".formatted(name, c));
+            "\"%s\" has the unpaired surrogate U+%04X, which cannot be encoded as UTF-8"
+                .formatted(name, c));
       }
       at += Character.charCount(c);
     }

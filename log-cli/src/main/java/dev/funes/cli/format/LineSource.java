@@ -87,7 +87,7 @@ public final class LineSource implements RecordSource {
     }
     if (to > LINE_BYTES_MAX) {
       throw new BadInputException(
-          lineNumber + 1, "longer than " + LINE_BYTES_MAX + " bytes, which is the limit");
+          lineNumber + 1, "the line exceeds the limit of " + LINE_BYTES_MAX + " bytes");
     }
     if (to == buffer.length) {
       buffer = Arrays.copyOf(buffer, buffer.length * 2);

@@ -46,7 +46,7 @@ public sealed interface Place {
 
   /** What to show users who wrote something else. */
   String LANGUAGE =
-      "start, end, an offset, -N for N before the end, @timestamp or @-1h for an hour ago";
+      "start, end, an offset, -N for the last N records, @timestamp, or @-1h for an hour ago";
 
   /**
    * Reads a place.

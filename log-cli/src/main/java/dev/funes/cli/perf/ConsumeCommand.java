@@ -18,10 +18,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "consume",
     description = {
-      "Read a topic to its end, as fast as it goes. The clock runs from the first request for"
-          + " records until the last record is there.",
-      "A topic that does not exist is filled before with --records records, as perf produce does."
-          + " With several clients, each reads a share of the partitions."
+      "Measure consumer throughput by reading a topic to its end as fast as possible."
+          + " The time is measured from the first fetch request to the last record received.",
+      "If the topic does not exist, it is created and filled first with --records"
+          + " records (default: 1000000). Multiple clients divide the partitions among"
+          + " themselves."
     },
     footer = {
       "%nExamples:",
@@ -44,8 +45,8 @@ final class ConsumeCommand implements Callable<Integer> {
       paramLabel = "WHERE",
       defaultValue = "start",
       description =
-          "Where to begin, as consume -o takes it: start, an offset, -N, @timestamp, @-1h. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Start position, as in 'funes consume -o': start, an offset, -N, @timestamp or"
+              + " @-1h. Default: ${DEFAULT-VALUE}.")
   private String from;
 
   @Override

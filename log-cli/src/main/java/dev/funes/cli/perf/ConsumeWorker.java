@@ -47,7 +47,7 @@ final class ConsumeWorker implements Worker {
     Recorder recorder = phase.recording().recorder();
     Consumer reading = consumer;
     if (reading == null) {
-      throw new IllegalStateException("expected to be made ready, was not");
+      throw new IllegalStateException("ready() must be called before run()");
     }
     boolean isEmpty = reading.atEnd();
     read(reading, phase, recorder);

@@ -55,7 +55,9 @@ final class CpuMeter {
                       () ->
                           new CommandFailure(
                               ExitCode.NOT_FOUND,
-                              "--pid: there is no process " + pid + " whose CPU can be read"))));
+                              "--pid: process "
+                                  + pid
+                                  + " does not exist, or its CPU time is not readable"))));
     }
   }
 

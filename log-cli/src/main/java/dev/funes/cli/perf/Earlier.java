@@ -35,14 +35,20 @@ record Earlier(String file, Figures figures) {
       figures = Figures.parse(in);
     } catch (JsonProcessingException | BadInputException e) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--compare: %s is not what -f json prints".formatted(file), null, e);
+          ExitCode.USAGE,
+          "--compare: %s is not the output of 'funes perf -f json'".formatted(file),
+          null,
+          e);
     }
     String found = figures.words().get("scenario");
     if (!scenario.equals(found)) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--compare: %s is %s, and this is perf %s"
-              .formatted(file, found == null ? "no result" : "of perf " + found, scenario));
+          "--compare: %s is %s; expected a result of perf %s"
+              .formatted(
+                  file,
+                  found == null ? "not a perf result" : "a result of perf " + found,
+                  scenario));
     }
     return new Earlier(file.toString(), figures);
   }
@@ -51,7 +57,8 @@ record Earlier(String file, Figures figures) {
   void print(Figures now, PrintWriter out) {
     out.println();
     out.println(
-        "compared with %s of %s".formatted(file, figures.words().getOrDefault("started", "-")));
+        "compared with %s (started %s)"
+            .formatted(file, figures.words().getOrDefault("started", "-")));
     Table table = new Table("FIGURE", "EARLIER", "NOW", "RATIO");
     forEachNumber(
         now,
@@ -64,7 +71,7 @@ record Earlier(String file, Figures figures) {
     table.print(out);
     for (String name : differentSettings(now)) {
       out.println(
-          "%s was %s, is %s"
+          "%s changed from %s to %s"
               .formatted(
                   name,
                   figures.settings().getOrDefault(name, "-"),

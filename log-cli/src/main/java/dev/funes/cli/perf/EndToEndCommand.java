@@ -21,9 +21,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "e2e",
     description = {
-      "Write records and read them at the same time, and measure how long each is on its way: from"
-          + " the time it was due until a consumer has it.",
-      "Producers and consumers are in this one process, so that one clock tells both times."
+      "Measure end-to-end latency by producing and consuming at the same time. Latency"
+          + " is the time from a record's scheduled send time until a consumer receives it.",
+      "Producers and consumers run in the same process, so both timestamps come from"
+          + " the same clock."
     },
     footer = {
       "%nExamples:",
@@ -46,12 +47,15 @@ final class EndToEndCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Records a second, of all clients together; 0: as fast as possible. Default: 1000.")
+          "Target rate in records per second across all clients, or 0 for no limit."
+              + " Default: 1000.")
   private @Nullable Long rate;
 
   @Option(
       names = "--one-at-a-time",
-      description = "Send a record when the one before it was received. One client, and no --rate.")
+      description =
+          "Send each record only after the previous one was received. Requires a single"
+              + " client and cannot be used with --rate.")
   private boolean oneAtATime;
 
   @Override
@@ -59,9 +63,9 @@ final class EndToEndCommand implements Callable<Integer> {
     load.check();
     record.check();
     latency.check(output.format());
-    load.require(rate == null || rate >= 0, "--rate: " + rate + " is less than 0");
-    load.require(rate == null || !oneAtATime, "give --rate or --one-at-a-time, not both");
-    load.require(load.clients() == 1 || !oneAtATime, "--one-at-a-time is for one client");
+    load.require(rate == null || rate >= 0, "--rate must be at least 0, was " + rate);
+    load.require(rate == null || !oneAtATime, "use --rate or --one-at-a-time, not both");
+    load.require(load.clients() == 1 || !oneAtATime, "--one-at-a-time requires a single client");
     ClientConfig config = record.configure(connection.config());
     Payload.Source payload = record.payload();
     return new Experiment(spec, connection, load, output, latency)

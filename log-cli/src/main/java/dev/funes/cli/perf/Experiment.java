@@ -105,7 +105,7 @@ final class Experiment {
               settings(scenario, topic),
               started);
       if (stop.isRequested()) {
-        say("interrupted: what was measured so far");
+        say("interrupted: the results are partial");
       }
       report.print(
           json -> ResultJson.write(result, json),
@@ -139,7 +139,7 @@ final class Experiment {
       CommandFailure cause = Failures.explain(first);
       throw new CommandFailure(
           cause.exitCode(),
-          "%d record%s failed, the first: %s"
+          "%d record%s failed; first error: %s"
               .formatted(
                   recording.failed(), recording.failed() == 1 ? "" : "s", cause.getMessage()),
           cause.hint(),

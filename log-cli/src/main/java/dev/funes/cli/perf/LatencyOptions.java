@@ -32,15 +32,17 @@ final class LatencyOptions {
       names = "--hist",
       paramLabel = "FILE",
       description =
-          "Write the latencies to this file for the tools of HdrHistogram: with the suffix .hlog"
-              + " one histogram an interval, else the percentiles of all, in ms.")
+          "Write latencies to this file in HdrHistogram format: one histogram per interval"
+              + " if the name ends in .hlog, otherwise the overall percentile distribution in"
+              + " milliseconds.")
   private @Nullable Path hist;
 
   @Option(
       names = "--plot",
       paramLabel = "FILE.svg",
       converter = Arguments.AnyBytes.class,
-      description = "Draw the latencies to this file, or with - in characters after the summary.")
+      description =
+          "Plot latencies to this SVG file. Use - to print a text plot after the summary.")
   private @Nullable String plot;
 
   /** The options of a command that measures no latency. */
@@ -52,11 +54,12 @@ final class LatencyOptions {
   void check(OutputFormat format) {
     require(
         !TEXT.equals(plot) || format == OutputFormat.TABLE,
-        "--plot - and -f json both want standard output");
-    require(hist == null || hasFolder(hist), "--hist: there is no folder for " + hist);
+        "--plot - cannot be used with -f json, because both write to standard output");
+    require(
+        hist == null || hasFolder(hist), "--hist: not a file in an existing directory: " + hist);
     require(
         plot == null || plot.equals(TEXT) || hasFolder(TypedBytes.path(plot)),
-        "--plot: there is no folder for " + plot);
+        "--plot: not a file in an existing directory: " + plot);
   }
 
   private void require(boolean condition, String message) {

@@ -24,21 +24,23 @@ final class LoadOptions {
       arity = "0..1",
       paramLabel = "TOPIC",
       description =
-          "An existing topic is used as it is; one that does not exist is created and left."
-              + " Default: a new one, deleted at the end.")
+          "Topic to use. It is created if it does not exist, and is kept after the run."
+              + " Default: a temporary topic that is deleted after the run.")
   private @Nullable String topic;
 
   @Option(
       names = "--records",
       paramLabel = "N",
-      description = "End after N records, of all clients together.")
+      description = "Stop after N records in total across all clients.")
   private @Nullable Long records;
 
   @Option(
       names = "--duration",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "End after this time.")
+      description =
+          "Stop after this time. Without --duration or --records, produce and e2e run for"
+              + " 30s, and consume reads to the end of the topic.")
   private @Nullable Duration duration;
 
   @Option(
@@ -46,30 +48,29 @@ final class LoadOptions {
       paramLabel = "DURATION",
       defaultValue = "10s",
       converter = DurationConverter.class,
-      description =
-          "Do the same for so long before, without counting any of it. Default: ${DEFAULT-VALUE}.")
+      description = "Run the load for this long before measuring. Default: ${DEFAULT-VALUE}.")
   private Duration warmUp;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How many clients, each with its own connections. Default: ${DEFAULT-VALUE}.")
+      description = "Number of clients, each with its own connections. Default: ${DEFAULT-VALUE}.")
   private int clients;
 
   @Option(
       names = "--partitions",
       paramLabel = "N",
       defaultValue = "6",
-      description = "Partitions of a topic that is created. Default: ${DEFAULT-VALUE}.")
+      description = "Number of partitions if the topic is created. Default: ${DEFAULT-VALUE}.")
   private int partitions;
 
   @Option(
       names = "--replication-factor",
       paramLabel = "N",
       description =
-          "Refuse to measure unless the topic has so many replicas; the configuration of the"
-              + " cluster decides it. Default: any.")
+          "Fail unless the topic has this replication factor, which the cluster"
+              + " configuration sets. Default: no check.")
   private @Nullable Integer replicationFactor;
 
   @Option(
@@ -78,32 +79,34 @@ final class LoadOptions {
       defaultValue = "1s",
       converter = DurationConverter.class,
       description =
-          "How often a line is shown on a terminal, and how long the steps of --hist and --plot"
-              + " are. Default: ${DEFAULT-VALUE}.")
+          "Interval between progress lines on a terminal, and between the samples of --hist"
+              + " and --plot. Default: ${DEFAULT-VALUE}.")
   private Duration interval;
 
   @Option(
       names = "--pid",
       split = ",",
       paramLabel = "PID",
-      description = "Measure the CPU and memory of these processes, nodes on this machine.")
+      description =
+          "Also measure the CPU time and memory of these local node processes. Separate the"
+              + " IDs with commas.")
   private List<Long> pids = new ArrayList<>();
 
-  @Option(names = "--keep", description = "Do not delete the new topic at the end.")
+  @Option(names = "--keep", description = "Keep the temporary topic after the run.")
   private boolean keep;
 
   /** Refuses what makes no sense before anything is asked of the cluster. */
   void check() {
-    require(records == null || duration == null, "give --records or --duration, not both");
-    require(records == null || records > 0, "--records: " + records + " is less than 1");
-    require(duration == null || duration.isPositive(), "--duration: has to be more than 0");
+    require(records == null || duration == null, "use --records or --duration, not both");
+    require(records == null || records > 0, "--records must be at least 1, was " + records);
+    require(duration == null || duration.isPositive(), "--duration must be greater than 0");
     require(
         clients >= 1 && clients <= CLIENTS_MAX,
         "--clients: %d is not between 1 and %d".formatted(clients, CLIENTS_MAX));
-    require(partitions >= 1, "--partitions: " + partitions + " is less than 1");
+    require(partitions >= 1, "--partitions must be at least 1, was " + partitions);
     require(
         interval.compareTo(INTERVAL_MIN) >= 0,
-        "--interval: is less than " + INTERVAL_MIN.toMillis() + "ms");
+        "--interval must be at least " + INTERVAL_MIN.toMillis() + "ms");
   }
 
   /** One line for the user about an option, when the condition does not hold. */

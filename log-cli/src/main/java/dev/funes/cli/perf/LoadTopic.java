@@ -74,7 +74,8 @@ final class LoadTopic implements AutoCloseable {
       close();
       throw new CommandFailure(
           ExitCode.CONFLICT,
-          "--replication-factor %d: the topic has %d, as the configuration of the cluster says"
+          ("--replication-factor %d: the topic has replication factor %d, which the cluster"
+                  + " configuration sets")
               .formatted(wanted, found));
     }
   }

@@ -13,13 +13,14 @@ final class OutputOptions {
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
       defaultValue = "table",
-      description = "${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+      description = "Output format: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private OutputFormat format;
 
   @Option(
       names = "--compare",
       paramLabel = "FILE",
-      description = "Show the difference to an earlier run, whose -f json this file holds.")
+      description =
+          "Compare the results with an earlier run. FILE contains the -f json output of that run.")
   private @Nullable Path earlier;
 
   OutputFormat format() {

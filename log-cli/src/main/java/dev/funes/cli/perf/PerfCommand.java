@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code funes perf}. */
 @Command(
     name = "perf",
-    description = "Measure a running cluster: throughput, latency, CPU.",
+    description = "Measure the throughput, latency and CPU usage of a running cluster.",
     subcommands = {
       ProduceCommand.class,
       ConsumeCommand.class,
@@ -15,9 +15,9 @@ import picocli.CommandLine.Command;
     },
     footer = {
       "%nExamples:",
-      "  funes perf produce                                # as fast as it goes, for 30 s",
+      "  funes perf produce                     # maximum throughput, for 30 s",
       "  funes perf produce --rate 10000 --plot latency.svg",
-      "  funes perf consume                                # a topic that it fills before",
+      "  funes perf consume                     # fill a new topic, then read it",
       "  funes perf e2e --one-at-a-time --linger 0ms",
       "  funes perf topics --partitions 10000",
       "  funes perf produce -f json > before.json",

@@ -15,9 +15,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "produce",
     description = {
-      "Write records, as fast as it goes or at a rate, and measure until each is acknowledged.",
-      "At a rate, latency counts from the time a record was due, however late it could be sent; as"
-          + " fast as it goes, from the call of send."
+      "Measure producer throughput and acknowledgement latency.",
+      "With --rate, latency is measured from each record's scheduled send time, even if"
+          + " the record is sent late. Without it, latency is measured from the call to send."
     },
     footer = {
       "%nExamples:",
@@ -40,8 +40,8 @@ final class ProduceCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Records a second, of all clients together; 0: as fast as possible. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Target rate in records per second across all clients, or 0 for no limit."
+              + " Default: ${DEFAULT-VALUE}.")
   private long rate;
 
   @Override
@@ -49,7 +49,7 @@ final class ProduceCommand implements Callable<Integer> {
     load.check();
     record.check();
     latency.check(output.format());
-    load.require(rate >= 0, "--rate: " + rate + " is less than 0");
+    load.require(rate >= 0, "--rate must be at least 0, was " + rate);
     ClientConfig config = record.configure(connection.config());
     Payload.Source payload = record.payload();
     return new Experiment(spec, connection, load, output, latency)

@@ -55,7 +55,9 @@ final class ReceiveWorker implements Worker {
     long missing = exchange.missing();
     if (tellsMissing && missing > 0) {
       recorder.failed(
-          new CommandFailure(ExitCode.FAILED, "acknowledged, and not received in time"), missing);
+          new CommandFailure(
+              ExitCode.FAILED, "the record was acknowledged but not received in time"),
+          missing);
     }
   }
 

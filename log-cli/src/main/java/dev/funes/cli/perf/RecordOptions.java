@@ -35,13 +35,15 @@ final class RecordOptions {
       names = "--record-size",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
-      description = "Bytes of a value. Default: 1KiB.")
+      description = "Size of each record value. Default: 1KiB.")
   private @Nullable Long recordBytes;
 
   @Option(
       names = "--payload-file",
       paramLabel = "FILE",
-      description = "Send the lines of this file, over and over, in place of random bytes.")
+      description =
+          "Use the lines of this file as values instead of random bytes, repeating them as"
+              + " needed.")
   private @Nullable Path payloadFile;
 
   @Mixin private TextOptions text;
@@ -50,8 +52,7 @@ final class RecordOptions {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description =
-          "The same number makes the same random values and keys. Default: ${DEFAULT-VALUE}.")
+      description = "Seed for the random values and keys. Default: ${DEFAULT-VALUE}.")
   private long seed;
 
   @Option(
@@ -59,27 +60,30 @@ final class RecordOptions {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "How many different keys; 0 for records without one. Default: ${DEFAULT-VALUE}.")
+          "Number of distinct keys, or 0 for records without keys. Default: ${DEFAULT-VALUE}.")
   private int keys;
 
   @Option(
       names = "--compression",
       paramLabel = "CODEC",
-      description = "none, gzip, snappy, lz4 or zstd. Default: the client's own.")
+      description =
+          "Compression codec: none, gzip, snappy, lz4 or zstd. Default: the client default (lz4).")
   private @Nullable String compression;
 
   @Option(
       names = "--linger",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "How long a batch waits for more records. Default: the client's own.")
+      description =
+          "How long the producer waits for more records before it sends a batch. Default:"
+              + " the client's adaptive linger.")
   private @Nullable Duration linger;
 
   @Option(
       names = "--batch-size",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
-      description = "When a batch is full. Default: the client's own.")
+      description = "Target batch size, from 1KiB to 4MiB. Default: the client default (64KiB).")
   private @Nullable Long batchBytes;
 
   /** Refuses what makes no sense before anything is asked of the cluster. */
@@ -87,8 +91,10 @@ final class RecordOptions {
     text.check();
     require(
         payloadFile != null || !(text.isRaw() || text.isCrlf()),
-        "--raw and --crlf are for --payload-file");
-    require(payloadFile == null || recordBytes == null, "--payload-file decides the --record-size");
+        "--raw and --crlf require --payload-file");
+    require(
+        payloadFile == null || recordBytes == null,
+        "use --payload-file or --record-size, not both");
     long size = recordBytes();
     require(
         size >= 1 && size <= RECORD_BYTES_MAX,

@@ -29,7 +29,8 @@ final class Summary {
         result.failed() == 0 ? "" : ", " + Sizes.count(result.failed()) + " failed");
     if (result.notSent() > 0) {
       line(
-          "  %s more were due and not sent: the cluster, or the client, is slower than --rate",
+          "  %s scheduled records were not sent: the cluster or the client cannot keep up"
+              + " with --rate",
           Sizes.count(result.notSent()));
     }
     if (result.hasLatency()) {
@@ -59,10 +60,10 @@ final class Summary {
 
   /** What CPU was used, and how much that is for these bytes, unless they are none. */
   void cpu(CpuMeter.Used cpu, long bytes) {
-    line("  CPU of the client: %.2f s%s", cpu.clientSeconds(), perGb(cpu.clientSeconds(), bytes));
+    line("  client CPU: %.2f s%s", cpu.clientSeconds(), perGb(cpu.clientSeconds(), bytes));
     if (!cpu.pids().isEmpty()) {
       line(
-          "  CPU of the nodes: %.2f s%s; resident: %s MiB",
+          "  node CPU: %.2f s%s; resident memory: %s MiB",
           cpu.nodesSeconds(),
           perGb(cpu.nodesSeconds(), bytes),
           cpu.nodesRssMib().stream()

@@ -75,7 +75,7 @@ final class SvgPlot {
     double lowest = intervals.stream().mapToDouble(i -> i.latency().p50()).min().orElseThrow();
     double highest = intervals.stream().mapToDouble(i -> i.latency().max()).max().orElseThrow();
     LogScale scale = LogScale.over(Math.max(lowest, 1e-3), Math.max(highest, 1e-3));
-    frame(SECOND_TOP, "latency in ms by the seconds of the run", scale);
+    frame(SECOND_TOP, "latency in ms by elapsed time in seconds", scale);
     double end = all.getLast().toSeconds();
     for (int i = 0; i <= TIME_LABELS; i++) {
       double seconds = end * i / TIME_LABELS;

@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "topics",
     description = {
-      "Create topics, describe them and delete them again, one after the other, and measure how"
-          + " long each of the three takes for all of them.",
-      "Ctrl-C deletes what was created."
+      "Measure how long it takes to create, describe and delete topics. Topics are"
+          + " processed one at a time, and the total time of each step is reported.",
+      "On Ctrl-C, the topics created so far are deleted."
     },
     footer = {
       "%nExamples:",
@@ -49,29 +49,31 @@ final class TopicsCommand implements Callable<Integer> {
       names = "--topics",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How many topics. Default: ${DEFAULT-VALUE}.")
+      description = "Number of topics. Default: ${DEFAULT-VALUE}.")
   private int topics;
 
   @Option(
       names = "--partitions",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Partitions of each topic. Default: ${DEFAULT-VALUE}.")
+      description = "Number of partitions per topic. Default: ${DEFAULT-VALUE}.")
   private int partitions;
 
   @Option(
       names = "--pid",
       split = ",",
       paramLabel = "PID",
-      description = "Measure the CPU and memory of these processes, nodes on this machine.")
+      description =
+          "Also measure the CPU time and memory of these local node processes. Separate the"
+              + " IDs with commas.")
   private List<Long> pids = new ArrayList<>();
 
   private record Times(double createMillis, double describeMillis, double deleteMillis) {}
 
   @Override
   public Integer call() throws IOException {
-    require(topics >= 1, "--topics: " + topics + " is less than 1");
-    require(partitions >= 1, "--partitions: " + partitions + " is less than 1");
+    require(topics >= 1, "--topics must be at least 1, was " + topics);
+    require(partitions >= 1, "--partitions must be at least 1, was " + partitions);
     CpuMeter cpu = new CpuMeter(pids);
     PrintWriter out = spec.commandLine().getOut();
     Report report = new Report(out, output, SCENARIO);
@@ -82,7 +84,7 @@ final class TopicsCommand implements Callable<Integer> {
       Times times = run(admin, interruption);
       cpu.look();
       if (interruption.isRequested()) {
-        spec.commandLine().getErr().println("interrupted: what was created is deleted");
+        spec.commandLine().getErr().println("interrupted: the created topics were deleted");
         return Interruption.EXIT_CODE;
       }
       report.print(

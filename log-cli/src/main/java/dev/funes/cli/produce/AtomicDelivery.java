@@ -100,9 +100,9 @@ final class AtomicDelivery {
       if (bytes > Producer.ATOMIC_BYTES_MAX) {
         throw new CommandFailure(
             ExitCode.FAILED,
-            "%s %d: the input does not fit into one batch of %d bytes; nothing was written"
+            "%s %d: the input exceeds the batch size limit of %d bytes; nothing was written"
                 .formatted(unit, record.lineNumber(), Producer.ATOMIC_BYTES_MAX),
-            "without --atomic and --expect-offset the input may be of any size",
+            "the total input size is limited only with --atomic or --expect-offset",
             null);
       }
     }
@@ -122,7 +122,8 @@ final class AtomicDelivery {
       if (target == null ? other != null : !target.equals(other)) {
         throw new BadInputException(
             record.lineNumber(),
-            "it is for %s and %s %d for %s, and one batch goes to one partition: -p names it"
+            ("the record is for %s, but %s %d is for %s; an atomic write needs a single"
+                    + " partition, so choose one with -p")
                 .formatted(name(other), unit, first.lineNumber(), name(target)));
       }
       oneKey = oneKey && Arrays.equals(key, record.key());
@@ -134,14 +135,15 @@ final class AtomicDelivery {
     if (key == null || !oneKey) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--atomic writes to one partition and '%s' has %d: give -p, or the same key everywhere"
+          ("--atomic writes to one partition, but '%s' has %d: use -p, or give all records"
+                  + " the same key")
               .formatted(outgoing.topic().name(), count));
     }
     return Murmur2.partition(key, count);
   }
 
   private static String name(@Nullable Integer partition) {
-    return partition == null ? "any partition" : "partition " + partition;
+    return partition == null ? "an unspecified partition" : "partition " + partition;
   }
 
   private RecordPosition append(TopicPartition partition, List<InputRecord> input) {
@@ -168,7 +170,8 @@ final class AtomicDelivery {
         ExitCode.CONFLICT,
         "partition %d of '%s' ends at %d, not at the expected %d; nothing was written"
             .formatted(number, topic, failure.limit(), expectedOffset),
-        "funes consume %s -p %d -o %d -e shows what came; then --expect-offset %d"
+        ("read the new records with 'funes consume %s -p %d -o %d -e', then retry with"
+                + " --expect-offset %d")
             .formatted(
                 topic,
                 number,

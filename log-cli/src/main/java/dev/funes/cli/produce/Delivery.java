@@ -134,7 +134,7 @@ final class Delivery {
       long unconfirmed = sentRecords - acknowledgements.records();
       return new CommandFailure(
           cause.exitCode(),
-          "%s %d: %s; %s, and %d not acknowledged, up to %s %d"
+          "%s %d: %s; %s and %d not acknowledged; stopped after %s %d"
               .formatted(
                   unit,
                   failed.lineNumber(),

@@ -43,7 +43,7 @@ final class InputOptions {
       names = "--file",
       paramLabel = "FILE",
       converter = Arguments.AnyBytes.class,
-      description = "Read records from this file, or - for standard input.")
+      description = "Read records from this file. Use - for standard input.")
   private @Nullable String file;
 
   @Option(
@@ -51,8 +51,8 @@ final class InputOptions {
       paramLabel = "SEP",
       converter = Arguments.AnyBytes.class,
       description =
-          "What stands before the first SEP is the key; \\t is a tab. A line without SEP has no"
-              + " key.")
+          "Split each line into key and value at the first SEP. Use \\t for a tab. A line"
+              + " without SEP has no key.")
   private @Nullable String keySeparator;
 
   @Option(
@@ -60,7 +60,7 @@ final class InputOptions {
       paramLabel = "FORMAT",
       defaultValue = "lines",
       description =
-          "How the input is read: lines, or json, which takes what consume -f json prints, with"
+          "Input format: lines, or json for the output of 'consume -f json', including"
               + " partitions and timestamps. Default: ${DEFAULT-VALUE}.")
   private InputFormat format;
 
@@ -68,7 +68,7 @@ final class InputOptions {
       names = {"-k", "--key"},
       paramLabel = "KEY",
       converter = Arguments.AnyBytes.class,
-      description = "The key of every record that has none of its own.")
+      description = "Key for records that have no key of their own.")
   private @Nullable String key;
 
   @Option(
@@ -76,7 +76,7 @@ final class InputOptions {
       description = "Write an empty value as null (a tombstone), and an empty key as no key.")
   private boolean tombstone;
 
-  @Option(names = "--whole", description = "Write the whole input as one record, byte for byte.")
+  @Option(names = "--whole", description = "Write the entire input as one record, byte for byte.")
   private boolean whole;
 
   /** Validates the options and opens the input: the VALUE arguments, if there are any. */
@@ -91,13 +91,17 @@ final class InputOptions {
   private void check(List<String> values) {
     text.check();
     boolean json = format == InputFormat.JSON;
-    reject(!values.isEmpty() && file != null, "give values or --file, not both");
-    reject(json && keySeparator != null, "-K is for lines; JSON has its own key");
-    reject(json && text.isRaw(), "--raw is for lines; in JSON, value_base64 holds any bytes");
-    reject(whole && !values.isEmpty(), "--whole reads standard input or --file, not values");
+    reject(!values.isEmpty() && file != null, "use VALUE arguments or --file, not both");
+    reject(
+        json && keySeparator != null,
+        "-K cannot be used with -f json; set the key field of each JSON record");
+    reject(
+        json && text.isRaw(), "--raw cannot be used with -f json; put binary data in value_base64");
+    reject(
+        whole && !values.isEmpty(), "--whole reads standard input or --file, not VALUE arguments");
     reject(
         whole && (json || keySeparator != null || text.isCrlf()),
-        "--whole keeps the input as it is, so -K, -f json and --crlf do not apply; -k sets the key");
+        "--whole cannot be used with -K, -f json or --crlf; use -k to set the key");
   }
 
   private void reject(boolean condition, String message) {

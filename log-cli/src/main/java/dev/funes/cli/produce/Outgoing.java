@@ -23,7 +23,8 @@ record Outgoing(TopicInfo topic, @Nullable Integer partition, List<Header> heade
     if (target != null && target >= topic.partitionCount()) {
       throw new BadInputException(
           record.lineNumber(),
-          "no partition %d: '%s' has %d".formatted(target, topic.name(), topic.partitionCount()));
+          "partition %d does not exist: the partition count of '%s' is %d"
+              .formatted(target, topic.name(), topic.partitionCount()));
     }
     return target;
   }

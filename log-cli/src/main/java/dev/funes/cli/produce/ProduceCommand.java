@@ -34,22 +34,24 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "produce",
     description = {
-      "Write records: the values given, or else one record a line from standard input or a file.",
-      "Ends when every record is on the disks of a majority of its replicas, or with the line that"
-          + " was not written. Ctrl-C writes what was read so far and says how to go on."
+      "Write records to a topic: one per VALUE argument, or one per line of standard"
+          + " input or a file.",
+      "The command succeeds when a majority of replicas have fsynced every record. On"
+          + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
+          + " already read and prints how to resume."
     },
     footer = {
       "%nExamples:",
       "  funes produce greetings hello 'hello again'",
       "  printf 'anna:1\\nbert:2\\n' | funes produce visits -K :",
       "  funes produce events --file events.tsv -K '\\t' --compression zstd",
-      "  funes produce images -k logo --whole --file logo.png   # one record, byte for byte",
-      "  funes produce users -k anna -Z ''                      # a tombstone",
+      "  funes produce images -k logo --whole --file logo.png  # one binary record",
+      "  funes produce users -k anna -Z ''                     # a tombstone",
       "  funes produce orders -H source=shop -H version=2 '{\"total\": 12}'",
       "  funes consume orders -e -f json | funes produce copy -f json",
-      "  funes produce orders --report json < orders.txt        # where each line came to lie",
-      "  funes produce ledger -p 0 --expect-offset 17 'a=1'     # only if nobody was quicker",
-      "  funes produce ledger --atomic -K : < transfer.txt      # all lines or none"
+      "  funes produce orders --report json < orders.txt       # print the offsets",
+      "  funes produce ledger -p 0 --expect-offset 17 'a=1'    # conditional write",
+      "  funes produce ledger --atomic -K : < transfer.txt     # all lines or none"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
@@ -73,7 +75,7 @@ public final class ProduceCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private HeaderOptions headers;
 
-  @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
+  @Parameters(index = "0", paramLabel = "TOPIC", description = "Topic to write to.")
   private String topic;
 
   @Parameters(
@@ -81,7 +83,7 @@ public final class ProduceCommand implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "VALUE",
       converter = Arguments.AnyBytes.class,
-      description = "Values to write. Without any, records are read.")
+      description = "Record values. If omitted, records are read from standard input or --file.")
   private List<String> values = new ArrayList<>();
 
   @Mixin private InputOptions input;
@@ -89,37 +91,39 @@ public final class ProduceCommand implements Callable<Integer> {
   @Option(
       names = {"-p", "--partition"},
       paramLabel = "P",
-      description = "Write to this partition, whatever the key.")
+      description = "Write to this partition, regardless of the key.")
   private @Nullable Integer partition;
 
   @Option(
       names = "--compression",
       paramLabel = "CODEC",
       defaultValue = "lz4",
-      description = "none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Compression codec: none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
   private String compression;
 
   @Option(
       names = "--atomic",
       description =
-          "Write the whole input as one batch: all of it or nothing. It goes to one partition: -p,"
-              + " or the one of the key, which must be the same everywhere.")
+          "Write the entire input as one batch, so that either all records are written or"
+              + " none. The batch goes to one partition: use -p, or give all records the same"
+              + " key.")
   private boolean atomic;
 
   @Option(
       names = "--expect-offset",
       paramLabel = "N",
       description =
-          "Write only if partition -p ends at offset N, else end with exit code 4. The whole input"
-              + " is one batch, as with --atomic.")
+          "Write only if the end offset of the partition is N; otherwise exit with code 4."
+              + " Requires -p and implies --atomic.")
   private @Nullable Long expectedOffset;
 
   @Option(
       names = "--report",
       paramLabel = "FORMAT",
       description =
-          "json: print a line for each record, in the order of the input, with its line, topic,"
-              + " partition and offset.")
+          "Print the line number, topic, partition and offset of each written record, in"
+              + " input order. FORMAT must be json.")
   private @Nullable ReportFormat reportFormat;
 
   /** A command that reads from these streams unless it is told otherwise. */
@@ -141,7 +145,7 @@ public final class ProduceCommand implements Callable<Integer> {
         Topics.requirePartition(topic, info.partitionCount(), partition);
       }
       if (input.isTypedLines(values)) {
-        say("type records, one a line; Ctrl-D ends");
+        say("enter one record per line; press Ctrl-D to finish");
       }
       Outgoing outgoing = new Outgoing(info, partition, recordHeaders);
       Producer producer =
@@ -163,11 +167,11 @@ public final class ProduceCommand implements Callable<Integer> {
   private void requireSense() {
     if (expectedOffset != null && partition == null) {
       throw new ParameterException(
-          spec.commandLine(), "--expect-offset needs -p: each partition has offsets of its own");
+          spec.commandLine(), "--expect-offset requires -p, because offsets are per partition");
     }
     if (expectedOffset != null && expectedOffset < 0) {
       throw new ParameterException(
-          spec.commandLine(), "--expect-offset is below 0: " + expectedOffset);
+          spec.commandLine(), "--expect-offset must be at least 0, was " + expectedOffset);
     }
   }
 

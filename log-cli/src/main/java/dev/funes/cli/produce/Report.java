@@ -52,19 +52,19 @@ final class Report {
     String input = file == null || file.equals("-") ? "" : " " + file;
     say(
         input.isEmpty()
-            ? "to go on, start at line " + nextLine + " of the input"
-            : "to go on: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
+            ? "to resume, start at line " + nextLine + " of the input"
+            : "to resume: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
   }
 
   /** The summary after Ctrl-C when the input had not been read to its end. */
   void nothing() {
-    say("interrupted: nothing was written, the input goes whole or not at all");
+    say("interrupted: nothing was written, because an atomic write needs the complete input");
   }
 
   private void sayUnacknowledged(Acknowledgements done, long sentRecords) {
     long open = sentRecords - done.records();
     if (open > 0) {
-      say(open + " records were sent and not acknowledged: they may be in the log or not");
+      say(open + " records were sent but not acknowledged; they may or may not have been written");
     }
   }
 

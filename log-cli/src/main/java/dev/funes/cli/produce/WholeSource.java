@@ -27,8 +27,7 @@ final class WholeSource implements RecordSource {
     byte[] value = in.readNBytes(LineSource.LINE_BYTES_MAX + 1);
     if (value.length > LineSource.LINE_BYTES_MAX) {
       throw new BadInputException(
-          1,
-          "the input is longer than " + LineSource.LINE_BYTES_MAX + " bytes, which is the limit");
+          1, "the input exceeds the limit of " + LineSource.LINE_BYTES_MAX + " bytes");
     }
     return new InputRecord(1, null, InputRecord.NOW, null, value, List.of());
   }

@@ -97,7 +97,7 @@ record CutText(String option, String text, InstantSource clock) {
       String topic = offset.partition().topic();
       if (!topics.contains(topic)) {
         throw new IllegalArgumentException(
-            option + ": '" + topic + "' is not among the topics that are replayed");
+            option + ": '" + topic + "' is not one of the replayed topics");
       }
       int count = Topics.find(admin, topic).partitionCount();
       Topics.requirePartition(topic, count, offset.partition().partition());

@@ -32,7 +32,7 @@ record ExecSink(String command, OutputStream out) implements RecordSink {
       if (exitCode != 0) {
         throw new CommandFailure(
             ExitCode.FAILED,
-            "the command ended with exit code %d for the record at offset %d of %s/%d"
+            "the command exited with code %d for the record at offset %d of %s/%d"
                 .formatted(exitCode, record.offset(), record.topic(), record.partition()));
       }
     } catch (InterruptedException e) {

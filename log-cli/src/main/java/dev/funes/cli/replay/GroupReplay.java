@@ -59,7 +59,8 @@ record GroupReplay(
     PrintWriter err = spec.commandLine().getErr();
     if (!hasMembers) {
       err.println(
-          "'%s' has no members: whoever joins begins there, and reads on past the range"
+          ("'%s' has no members; new members will start at the reset offsets and continue"
+                  + " past the end of the range")
               .formatted(group));
       return true;
     }
@@ -78,7 +79,7 @@ record GroupReplay(
           if (unread == UNREAD_MAX) {
             throw new CommandFailure(
                 ExitCode.FAILED,
-                "%s records of the range are left, and no member of '%s' reads them"
+                "%s records of the range are left, but no member of '%s' is assigned their partitions"
                     .formatted(Sizes.count(left), group),
                 "funes group describe " + group,
                 null);
@@ -87,7 +88,7 @@ record GroupReplay(
         if (Terminal.onStandardError()) {
           err.print(
               ERASE_LINE
-                  + "%s of %s records read again by %s"
+                  + "%s of %s records replayed by %s"
                       .formatted(Sizes.count(all - left), Sizes.count(all), group));
           err.flush();
         } else {
@@ -103,9 +104,9 @@ record GroupReplay(
       }
       err.println(
           interruption.isRequested()
-              ? "interrupted: '%s' goes on by itself; %s records of the range are left"
+              ? "interrupted: '%s' continues the replay; %s records of the range are left"
                   .formatted(group, Sizes.count(left))
-              : "'%s' has read %s records again".formatted(group, Sizes.count(all)));
+              : "'%s' has replayed %s records".formatted(group, Sizes.count(all)));
       err.flush();
       return left == 0;
     }

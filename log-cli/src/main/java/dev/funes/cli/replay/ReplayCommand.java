@@ -44,12 +44,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replay",
     description = {
-      "Read a range of topics once more: all partitions merged by time, in the same order every"
-          + " time, and print it, copy it, hand it to a command or to a consumer group.",
-      "What lies between the same cuts is the same bytes, whenever it is replayed."
+      "Replay a range of records from one or more topics, merging all partitions by"
+          + " timestamp. Print the records, copy them to a topic, pass them to a command, or"
+          + " have a consumer group read them again.",
+      "Replaying the same offset range always yields the same records in the same order."
     },
     footer = {
-      "%nFormats are those of 'funes consume'. Expressions: docs/replay.md.",
+      "%nSee 'funes consume --help' for formats and docs/replay.md for expressions.",
       "%nExamples:",
       "  funes replay orders payments --from @2026-11-01 --to @2026-11-02 -f json",
       "  funes replay orders --from @-1h --speed 10x",
@@ -66,7 +67,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
 
-  @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topics.")
+  @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topics to replay.")
   private List<String> topics;
 
   @Option(
@@ -75,9 +76,9 @@ public final class ReplayCommand implements Callable<Integer> {
       defaultValue = "start",
       showDefaultValue = Visibility.NEVER,
       description =
-          "Where to begin: start (earliest), end (latest), an offset, -N for N before the end,"
-              + " @timestamp, @-1h for an"
-              + " hour ago, or TOPIC/PARTITION=OFFSET,... Default: start.")
+          "Start of the range: start (or earliest), end (or latest), an offset, -N for the"
+              + " last N records, @timestamp, @-1h (one hour ago), or a list of"
+              + " TOPIC/PARTITION=OFFSET separated by commas. Default: start.")
   private String from;
 
   @Option(
@@ -86,8 +87,8 @@ public final class ReplayCommand implements Callable<Integer> {
       defaultValue = "end",
       showDefaultValue = Visibility.NEVER,
       description =
-          "Where to stop, exclusive; as for --from. Default: what is the end when the command"
-              + " begins.")
+          "End of the range (exclusive), in the same syntax as --from. Default: the end"
+              + " offsets when the command starts.")
   private String to;
 
   @Option(
@@ -96,13 +97,13 @@ public final class ReplayCommand implements Callable<Integer> {
       defaultValue = "max",
       showDefaultValue = Visibility.NEVER,
       description =
-          "max, or a multiple of the pace at which the records were written: 1x, 10x, 0.5x."
+          "Replay speed: max, or a multiple of the original rate, such as 1x, 10x or 0.5x."
               + " Default: max.")
   private String speed;
 
   @Option(
       names = "--step",
-      description = "Wait for Enter on standard input before each record; q ends.")
+      description = "Wait for Enter on standard input before each record. Enter q to quit.")
   private boolean step;
 
   @Option(
@@ -120,8 +121,8 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--id",
       paramLabel = "ID",
       description =
-          "With --into: the name of the copy, by which a second call goes on with it. Default: made"
-              + " of topics, range and filter.")
+          "With --into: the ID of the copy. A later run with the same ID resumes it."
+              + " Default: derived from the topics, range and expressions.")
   private @Nullable String id;
 
   @Option(
@@ -130,7 +131,8 @@ public final class ReplayCommand implements Callable<Integer> {
       converter = Arguments.AnyBytes.class,
       defaultValue = RecordFormat.DEFAULT,
       showDefaultValue = Visibility.NEVER,
-      description = "json, raw for the values alone, or a format string, as for consume.")
+      description =
+          "Output format: json, raw (values only) or a format string, as in 'funes consume'.")
   private String format;
 
   @Mixin private ApplyOptions apply;
@@ -146,16 +148,17 @@ public final class ReplayCommand implements Callable<Integer> {
         names = "--into",
         paramLabel = "TOPIC",
         description =
-            "Copy the records into this topic, with headers that say where they come from. The same"
-                + " command again completes a copy that was broken off: no gap, no double.")
+            "Copy the records to this topic, adding headers that identify their source. Run"
+                + " the same command again to resume an interrupted copy without gaps or"
+                + " duplicates.")
     private @Nullable String into;
 
     @Option(
         names = "--group",
         paramLabel = "GROUP",
         description =
-            "Make the members of this consumer group read the range again: its offsets are moved to"
-                + " --from, and the command ends when they have passed --to.")
+            "Reset this consumer group's committed offsets to --from, and wait until its"
+                + " members have committed up to --to.")
     private @Nullable String group;
 
     @Option(
@@ -163,9 +166,9 @@ public final class ReplayCommand implements Callable<Integer> {
         paramLabel = "CMD",
         converter = Arguments.AnyBytes.class,
         description =
-            "Run this for each record, with the value on its standard input and FUNES_TOPIC,"
-                + " FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_TIMESTAMP set. When it"
-                + " fails, the replay ends.")
+            "Run this shell command for each record, with the value on standard input and"
+                + " FUNES_TOPIC, FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_TIMESTAMP in"
+                + " its environment. The replay stops if the command fails.")
     private @Nullable String exec;
   }
 
@@ -203,15 +206,15 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private void requireFit(Target where, CutText begin, CutText end) {
     if (where.group == null && apply.isGiven()) {
-      throw new CommandFailure(ExitCode.USAGE, "--dry-run and --yes are for --group");
+      throw new CommandFailure(ExitCode.USAGE, "--dry-run and --yes require --group");
     }
     if (id != null && where.into == null) {
-      throw new CommandFailure(ExitCode.USAGE, "--id is for --into");
+      throw new CommandFailure(ExitCode.USAGE, "--id requires --into");
     }
     if (where.into != null) {
       if (topics.contains(where.into)) {
         throw new CommandFailure(
-            ExitCode.USAGE, "--into: '" + where.into + "' is one of the topics that are replayed");
+            ExitCode.USAGE, "--into: '" + where.into + "' is one of the replayed topics");
       }
       requireFixed(begin);
       requireFixed(end);
@@ -219,8 +222,8 @@ public final class ReplayCommand implements Callable<Integer> {
     if (where.group != null && (step || until != null || !filter.expression().isEmpty())) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "--group: its members read all of the range; --step, --until, --filter and --key do not"
-              + " fit");
+          "--group cannot be used with --step, --until, --filter or --key, because the"
+              + " members read the entire range");
     }
   }
 
@@ -233,7 +236,7 @@ public final class ReplayCommand implements Callable<Integer> {
               : "";
       throw new CommandFailure(
           ExitCode.USAGE,
-          "%s %s means something else a moment later: with --into give a fixed place%s"
+          "%s %s is a relative position; --into requires an absolute position%s"
               .formatted(text.option(), text.text(), fixed));
     }
   }
@@ -269,7 +272,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (!interruption.isRequested()) { // Ctrl-C ends the command of --exec, too
           sink.flush();
           if (e instanceof CommandFailure || run.records() > 0) { // Else it was typed wrongly.
-            err.println("to go on: " + new Typed(spec).from(run.position()));
+            err.println("to resume: " + new Typed(spec).from(run.position()));
           }
           throw e;
         }
@@ -281,7 +284,7 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       if (interruption.isRequested()) {
         err.println("interrupted: " + run.summary() + " replayed");
-        err.println("to go on: " + new Typed(spec).from(run.position()));
+        err.println("to resume: " + new Typed(spec).from(run.position()));
         err.flush();
         return Interruption.EXIT_CODE;
       }
@@ -315,11 +318,11 @@ public final class ReplayCommand implements Callable<Integer> {
                     into,
                     // How many of those that are not read again a filter lets through is not known.
                     range.filter().isEmpty()
-                        ? ", %d were there".formatted(copy.skipped() + passedOver(range, rest))
+                        ? ", %d already present".formatted(copy.skipped() + passedOver(range, rest))
                         : "",
                     name));
         if (interruption.isRequested()) {
-          err.println("to go on: the same command again");
+          err.println("to resume, run the same command again");
           return Interruption.EXIT_CODE;
         }
       } finally {

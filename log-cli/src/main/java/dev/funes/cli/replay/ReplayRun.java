@@ -136,16 +136,16 @@ final class ReplayRun {
     boolean shown = Terminal.onStandardError() && left > SHOWN_GAP.toNanos();
     if (!shown) {
       wait.on(
-          "the next record to be due: its time is "
+          "the next record to be due: its timestamp is "
               + Times.printTimestamp(content.timestampMillis()));
     }
     while (left > 0 && !interruption.isRequested()) {
       if (shown) {
         err.print(
             ERASE_LINE
-                + "next in "
+                + "next record in "
                 + Times.printDuration(Duration.ofNanos(left).toSeconds() * 1_000)
-                + ", of "
+                + ", timestamp "
                 + Times.printTimestamp(content.timestampMillis()));
         err.flush();
       }

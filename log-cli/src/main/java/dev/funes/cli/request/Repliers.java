@@ -23,12 +23,14 @@ final class Repliers {
       for (CommittedOffset stored : admin.committedOffsets(group, List.of(topic))) {
         if (stored.partition().partition() == request.partition()) {
           return stored.offset() > request.offset()
-              ? "; group " + group + " has read it"
-              : "; group %s has read up to offset %d, so nobody has answered it yet"
+              ? "; group " + group + " has read the request"
+              : "; group %s has only committed offset %d and has not finished processing the request"
                   .formatted(group, stored.offset());
         }
       }
-      return "; group " + group + " has not read this partition: does a replier run?";
+      return "; group "
+          + group
+          + " has no committed offset for this partition; check that a replier is running";
     } catch (FunesException e) {
       return ""; // It is a word more, and no reason to fail otherwise.
     }

@@ -29,13 +29,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "reply",
     description = {
-      "Answer the requests of a topic: run a command for each, one after the other, and write what"
-          + " it prints as the reply.",
-      "The command gets the value of the request on standard input, and FUNES_TOPIC,"
-          + " FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_CORRELATION_ID in its environment."
-          + " If it does not end with 0, the reply says so, with the first line that it wrote to"
-          + " standard error.",
-      "Repliers of one group share the requests. Each request is answered at least once."
+      "Reply to the requests in a topic. Runs a shell command for each request, one at"
+          + " a time, and sends its standard output as the reply.",
+      "The command receives the request value on standard input, and FUNES_TOPIC,"
+          + " FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_CORRELATION_ID in its"
+          + " environment. If it exits with a non-zero code, the requester gets an error"
+          + " reply with the first line of its standard error.",
+      "Repliers in the same consumer group share the requests. Each request is"
+          + " processed at least once."
     },
     footer = {
       "%nExamples:",
@@ -48,13 +49,13 @@ public final class ReplyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
 
-  @Parameters(paramLabel = "TOPIC", description = "The topic of the requests.")
+  @Parameters(paramLabel = "TOPIC", description = "Request topic.")
   private String topic;
 
   @Option(
       names = {"-g", "--group"},
       paramLabel = "GROUP",
-      description = "The consumer group to answer in. Default: TOPIC.repliers.")
+      description = "Consumer group to join. Default: TOPIC.repliers.")
   private @Nullable String group;
 
   @Option(
@@ -62,7 +63,7 @@ public final class ReplyCommand implements Callable<Integer> {
       required = true,
       paramLabel = "CMD",
       converter = Arguments.AnyBytes.class,
-      description = "The command that answers, for sh -c.")
+      description = "Shell command that produces the reply, run with sh -c.")
   private String command;
 
   @Option(
@@ -71,20 +72,19 @@ public final class ReplyCommand implements Callable<Integer> {
       converter = DurationConverter.class,
       defaultValue = "60s",
       description =
-          "When a command takes longer, it is killed and the reply says so. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Kill the command and send an error reply after this time. Default: ${DEFAULT-VALUE}.")
   private Duration execTimeout;
 
   @Option(
       names = {"-n", "--count"},
       paramLabel = "N",
-      description = "End after N requests.")
+      description = "Exit after N requests.")
   private @Nullable Long count;
 
   @Override
   public Integer call() {
     if (count != null && count < 1) {
-      throw new ParameterException(spec.commandLine(), "-n is below 1: " + count);
+      throw new ParameterException(spec.commandLine(), "-n must be at least 1, was " + count);
     }
     try (Admin admin = connection.admin()) {
       var _ = Topics.find(admin, topic);
@@ -92,7 +92,7 @@ public final class ReplyCommand implements Callable<Integer> {
     String name = group == null ? Replier.defaultGroup(topic) : group;
     PrintWriter err = spec.commandLine().getErr();
     if (Terminal.onStandardError()) {
-      say(err, "answering as a member of group " + name + "; Ctrl-C ends");
+      say(err, "handling requests as a member of group " + name + "; press Ctrl-C to stop");
     }
     ShellHandler handler = new ShellHandler(command, execTimeout);
     try (Replier replier =
@@ -111,7 +111,7 @@ public final class ReplyCommand implements Callable<Integer> {
                 })) {
       long answered = replier.run(count == null ? Long.MAX_VALUE : count);
       if (interruption.isRequested()) {
-        say(err, "interrupted: " + answered + " requests answered");
+        say(err, "interrupted: " + answered + " requests handled");
         return Interruption.EXIT_CODE;
       }
     }
@@ -132,7 +132,7 @@ public final class ReplyCommand implements Callable<Integer> {
             err,
             "warning: "
                 + place(request.consumed())
-                + " was answered with an error: "
+                + " received an error reply: "
                 + failure.getMessage());
       }
     }

@@ -46,10 +46,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "request",
     description = {
-      "Write a request to a topic, wait for its reply and print that.",
-      "The request and the reply are records: a reply that comes after --timeout, which is 30s here,"
-          + " is kept, and --await prints it. Exit code 6: no reply in time; 1: the reply says that"
-          + " the request could not be answered."
+      "Send a request to a topic, wait for the reply and print it.",
+      "For this command, --timeout defaults to 30s. Requests and replies are stored as"
+          + " records, so a reply that arrives after the timeout can still be read with"
+          + " --await. The exit code is 6 if no reply arrives in time, and 1 for an error"
+          + " reply."
     },
     footer = {
       "%nExamples:",
@@ -72,7 +73,7 @@ public final class RequestCommand implements Callable<Integer> {
   @Mixin private HeaderOptions headers;
   @Mixin private TextOptions text;
 
-  @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic of the requests.")
+  @Parameters(index = "0", paramLabel = "TOPIC", description = "Request topic.")
   private String topic;
 
   @Parameters(
@@ -80,20 +81,20 @@ public final class RequestCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "BODY",
       converter = Arguments.AnyBytes.class,
-      description = "The request. Without it, all of standard input.")
+      description = "Request body. If omitted, the body is read from standard input.")
   private @Nullable String body;
 
   @Option(
       names = {"-k", "--key"},
       paramLabel = "KEY",
       converter = Arguments.AnyBytes.class,
-      description = "The key of the request, which chooses its partition.")
+      description = "Request key, which determines the partition.")
   private @Nullable String key;
 
   @Option(
       names = "--await",
       paramLabel = "ID",
-      description = "Send nothing: wait for the reply to the request with this correlation id.")
+      description = "Do not send a request; wait for the reply with this correlation ID.")
   private @Nullable String awaited;
 
   @Option(
@@ -101,8 +102,8 @@ public final class RequestCommand implements Callable<Integer> {
       paramLabel = "FORMAT",
       converter = Arguments.AnyBytes.class,
       description =
-          "How to print the reply, as of consume: json, raw or a format string. Default: its value,"
-              + " and a newline unless it ends with one.")
+          "Output format: json, raw or a format string, as in 'funes consume'. Default: the"
+              + " reply value, with a trailing newline added if it is missing.")
   private @Nullable String format;
 
   /** A command that reads from and prints to these streams unless it is told otherwise. */
@@ -116,7 +117,8 @@ public final class RequestCommand implements Callable<Integer> {
     RecordFormat recordFormat = format == null ? null : RecordFormat.parse(format);
     if (awaited != null && (body != null || key != null || !headers.isEmpty())) {
       throw new ParameterException(
-          spec.commandLine(), "--await sends nothing: it goes without BODY, -k and -H");
+          spec.commandLine(),
+          "--await cannot be used with BODY, -k or -H, because it sends no request");
     }
     try (Admin admin = connection.admin()) {
       var _ = Topics.find(admin, topic);
@@ -150,7 +152,7 @@ public final class RequestCommand implements Callable<Integer> {
     for (Header header : all) {
       if (OURS.contains(header.name())) {
         throw new ParameterException(
-            spec.commandLine(), "-H: " + header.name() + " is set by the command itself");
+            spec.commandLine(), "-H: " + header.name() + " is reserved; the command sets it");
       }
     }
     all.add(new Header(RequestHeaders.CORRELATION_ID, id.getBytes(StandardCharsets.UTF_8)));
@@ -160,7 +162,7 @@ public final class RequestCommand implements Callable<Integer> {
 
   private byte[] readBody() throws IOException {
     if (Terminal.onStandardInput()) {
-      say("type the request; Ctrl-D ends");
+      say("enter the request body; press Ctrl-D to finish");
     }
     try {
       // The client rejects a value that is over the limit.
@@ -180,7 +182,7 @@ public final class RequestCommand implements Callable<Integer> {
     out.flush();
     if (reply.isError()) {
       throw new CommandFailure(
-          ExitCode.FAILED, "the replier could not answer: " + reply.errorMessage());
+          ExitCode.FAILED, "the replier returned an error: " + reply.errorMessage());
     }
     return ExitCode.OK;
   }
@@ -205,7 +207,7 @@ public final class RequestCommand implements Callable<Integer> {
   /** After Ctrl-C, which scripts get as well: the id is all that is needed. */
   private boolean sayHowToGoOn(String id) {
     PrintWriter err = spec.commandLine().getErr();
-    err.println("interrupted; for the reply: funes request " + topic + " --await " + id);
+    err.println("interrupted; to get the reply: funes request " + topic + " --await " + id);
     err.flush();
     return true;
   }

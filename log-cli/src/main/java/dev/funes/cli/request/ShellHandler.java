@@ -71,7 +71,7 @@ final class ShellHandler implements RequestHandler {
       return answer(process, request.value());
     } catch (CommandException e) {
       if (stopped || (endedBySignal(process) && isStoppedSoon())) {
-        throw new InterruptedException("interrupted while a command was answering");
+        throw new InterruptedException("interrupted while the command was running");
       }
       throw e;
     } finally {
@@ -122,7 +122,7 @@ final class ShellHandler implements RequestHandler {
               .lines()
               .filter(line -> !line.isBlank())
               .findFirst()
-              .orElse("the command ended with exit code " + process.exitValue()));
+              .orElse("the command exited with code " + process.exitValue()));
     }
     return printed;
   }

@@ -123,15 +123,15 @@ class JsonRoundTripTest {
         "{\"vlaue\":\"x\"}|unknown field \"vlaue\"",
         "{\"value_base64\":\"$\"}|\"value_base64\" must be base64",
         "{\"partition\":-1}|\"partition\" is out of range",
-        "{\"partition\":\"0\"}|\"partition\" must be a whole number",
-        "{\"timestamp\":1.5}|\"timestamp\" must be a whole number",
-        "{\"timestamp\":-7}|\"timestamp\" is below",
+        "{\"partition\":\"0\"}|\"partition\" must be an integer",
+        "{\"timestamp\":1.5}|\"timestamp\" must be an integer",
+        "{\"timestamp\":-7}|\"timestamp\" must be at least 0",
         "{\"headers\":{}}|\"headers\" must be an array",
         "{\"headers\":[1]}|a header must be an object",
         "{\"headers\":[{\"value\":\"v\"}]}|a header must be an object with a name",
         "[]|expected a JSON object",
-        "hello|not JSON",
-        "{\"value\":\"x\"|not JSON",
+        "hello|invalid JSON",
+        "{\"value\":\"x\"|invalid JSON",
       })
   void saysWhatIsWrongAndWhere(String line, String message) throws IOException {
     JsonSource source = new JsonSource(input("{\"value\":\"fine\"}\n\n" + line));

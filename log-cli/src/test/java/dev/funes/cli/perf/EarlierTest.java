@@ -44,7 +44,7 @@ class EarlierTest {
   @Test
   void aBareValueIsNoResult() {
     assertThatThrownBy(() -> Earlier.read(file("42"), "produce"))
-        .hasMessageContaining("is no result");
+        .hasMessageContaining("is not a perf result");
   }
 
   @Test
@@ -55,13 +55,13 @@ class EarlierTest {
 
     assertThat(out.toString().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
-            "compared with " + directory.resolve("earlier.json") + " of 2026-01-01T00:00:00Z",
+            "compared with " + directory.resolve("earlier.json") + " (started 2026-01-01T00:00:00Z)",
             "FIGURE EARLIER NOW RATIO",
             "records_per_s 1,000 1,500 1.500",
             "failed 0 0 -",
             "latency_ms.p50 2.500 5 2.000",
-            "linger_ms was -, is 5",
-            "rate was 0, is 100");
+            "linger_ms changed from - to 5",
+            "rate changed from 0 to 100");
   }
 
   @Test
@@ -84,12 +84,12 @@ class EarlierTest {
   void refusesWhatIsNoEarlierRunOfTheSame() throws IOException {
     assertThatThrownBy(() -> Earlier.read(file("{\"scenario\":"), "produce"))
         .isInstanceOf(CommandFailure.class)
-        .hasMessageContaining("is not what -f json prints");
+        .hasMessageContaining("is not the output of 'funes perf -f json'");
     assertThatThrownBy(() -> Earlier.read(file("{}"), "produce"))
         .isInstanceOf(CommandFailure.class)
-        .hasMessageContaining("is no result");
+        .hasMessageContaining("is not a perf result");
     assertThatThrownBy(() -> Earlier.read(file(EARLIER), "e2e"))
         .isInstanceOf(CommandFailure.class)
-        .hasMessageContaining("is of perf produce, and this is perf e2e");
+        .hasMessageContaining("is a result of perf produce; expected a result of perf e2e");
   }
 }

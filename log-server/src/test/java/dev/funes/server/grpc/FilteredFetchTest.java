@@ -246,7 +246,7 @@ class FilteredFetchTest {
         "filter needs the format FETCH_FORMAT_RECORDS");
     assertInvalid(
         fetch("wrong", "key == '" + "a".repeat(5_000) + "'"),
-        "filter 1:1: the expression has 5009 characters, more than 4096");
+        "filter 1:1: the expression has 5009 characters; the limit is 4096");
     assertInvalid(fetch("wrong", " "), "filter 1:1: the expression is empty");
     assertThat(read(fetch("wrong", "true")).ends).isEqualTo(1);
   }
