@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes group describe shipping",
       "  funes group describe shipping --watch",
-      "  funes group describe shipping -f json --watch=10s | jq -c '[.timeMillis, .lagRecords]'"
+      "  funes group describe shipping -f json --watch=10s | jq .lagRecords"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class DescribeCommand implements Callable<Integer> {

@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes offsets history shipping",
       "  funes offsets history shipping --resets",
-      "  funes offsets history shipping -n 1000 -f json | jq 'select(.cause == \"reset\")'"
+      "  funes offsets history shipping -n 1000 -f json | jq -c .changes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class HistoryCommand implements Callable<Integer> {
