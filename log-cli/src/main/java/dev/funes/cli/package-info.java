@@ -1,8 +1,8 @@
 /**
- * {@code funes}: the command line of Funes.
- *
- * <p>One class a command, in packages by noun. This package only puts them together: it loads the
- * classes of the command that was typed and no others, because people wait for it.
+ * The {@code funes} command line: the entry point, the root command and error reporting. Each
+ * command is one class in a subpackage. To keep startup fast, this package loads only the command
+ * that was invoked. It also holds the build steps that create the JVM startup caches and unpack the
+ * native libraries.
  */
 @NullMarked
 package dev.funes.cli;

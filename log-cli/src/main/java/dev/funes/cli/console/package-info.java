@@ -1,9 +1,7 @@
 /**
- * What all commands share: where the cluster is, how output, errors, hints and progress look, what
- * exit codes mean, and how Ctrl-C ends a command.
- *
- * <p>Standard output carries data and nothing else. Everything said to a person goes to standard
- * error, and what only helps a person at a keyboard is said only when standard error is a terminal.
+ * Code shared by all commands: connection options, tables and JSON output, errors, exit codes,
+ * progress messages and Ctrl-C handling. Data goes to standard output and messages go to standard
+ * error. Hints and progress are printed only when standard error is a terminal.
  */
 @NullMarked
 package dev.funes.cli.console;

@@ -1,4 +1,7 @@
-/** Commands about consumer groups: who is a member, how far they are, and what to do about it. */
+/**
+ * The {@code funes group} commands. They show the members and lag of consumer groups, pause, resume
+ * and delete groups, and evict members.
+ */
 @NullMarked
 package dev.funes.cli.group;
 

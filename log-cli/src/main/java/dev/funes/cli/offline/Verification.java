@@ -19,7 +19,7 @@ import java.util.Set;
  * @param endOffset the offset after the last whole batch
  * @param laterRecords found behind the newest checkpoint, and no part of the other figures
  * @param digest SHA-256, in hexadecimal, over the whole batches in order
- * @param pieces the same for pieces of as many offsets as were asked for; else none
+ * @param chunks one digest per offset range; empty unless requested
  * @param problems what is damaged and where, a line each
  */
 record Verification(
@@ -32,13 +32,13 @@ record Verification(
     long bytes,
     long laterRecords,
     String digest,
-    List<PieceDigests.Piece> pieces,
+    List<ChunkDigests.Chunk> chunks,
     List<String> problems) {
 
   /**
    * Reads every batch in the folder that the node's newest checkpoint lists.
    *
-   * @param digestEvery how many offsets are a piece; 0: no pieces
+   * @param digestEvery offsets per chunk, or 0 for no chunk digests
    */
   static Verification of(Path directory, int digestEvery) throws IOException {
     Collected collected = new Collected(digestEvery);
@@ -53,11 +53,11 @@ record Verification(
         collected.bytes,
         collected.laterRecords,
         Digest.of(collected.sha256).hex(),
-        collected.pieces.done(),
+        collected.chunks.done(),
         List.copyOf(collected.problems));
   }
 
-  boolean isWhole() {
+  boolean isIntact() {
     return problems.isEmpty();
   }
 
@@ -67,9 +67,9 @@ record Verification(
   }
 
   private static final class Collected {
-    private final MessageDigest sha256 = PieceDigests.sha256();
+    private final MessageDigest sha256 = ChunkDigests.sha256();
     private final List<String> problems = new ArrayList<>();
-    private final PieceDigests pieces;
+    private final ChunkDigests chunks;
     private final Set<Path> files = new HashSet<>();
     private long startOffset;
     private long endOffset;
@@ -79,7 +79,7 @@ record Verification(
     private long bytes;
 
     Collected(int digestEvery) {
-      pieces = new PieceDigests(digestEvery);
+      chunks = new ChunkDigests(digestEvery);
     }
 
     void add(Finding finding) {
@@ -103,7 +103,7 @@ record Verification(
           records += batch.recordCount();
           bytes += batch.sizeBytes();
           sha256.update(batch.bytes());
-          pieces.add(batch);
+          chunks.add(batch);
         }
         case Finding.Damaged damaged ->
             problems.add(

@@ -71,7 +71,7 @@ public final class VerifyCommand implements Callable<Integer> {
       Verification result = Verification.of(partition, every);
       print(result, out);
       partitions++;
-      damaged += result.isWhole() ? 0 : 1;
+      damaged += result.isIntact() ? 0 : 1;
       records += result.records();
       bytes += result.bytes();
     }
@@ -97,7 +97,7 @@ public final class VerifyCommand implements Callable<Integer> {
               json -> {
                 json.writeStringField("partition", result.name());
                 json.writeStringField("directory", result.directory().toString());
-                json.writeBooleanField("whole", result.isWhole());
+                json.writeBooleanField("whole", result.isIntact());
                 json.writeNumberField("startOffset", result.startOffset());
                 json.writeNumberField("endOffset", result.endOffset());
                 json.writeNumberField("segments", result.segments());
@@ -108,11 +108,11 @@ public final class VerifyCommand implements Callable<Integer> {
                 json.writeStringField("sha256", result.digest());
                 if (digestEvery != null) {
                   json.writeArrayFieldStart("digests");
-                  for (PieceDigests.Piece piece : result.pieces()) {
+                  for (ChunkDigests.Chunk chunk : result.chunks()) {
                     json.writeStartObject();
-                    json.writeNumberField("startOffset", piece.startOffset());
-                    json.writeNumberField("endOffset", piece.endOffset());
-                    json.writeStringField("sha256", piece.sha256());
+                    json.writeNumberField("startOffset", chunk.startOffset());
+                    json.writeNumberField("endOffset", chunk.endOffset());
+                    json.writeStringField("sha256", chunk.sha256());
                     json.writeEndObject();
                   }
                   json.writeEndArray();
@@ -127,7 +127,7 @@ public final class VerifyCommand implements Callable<Integer> {
         out.println(
             "%-7s %s: offsets %d to %d, %d batches in %d segment%s, %s, sha256 %s"
                 .formatted(
-                    result.isWhole() ? "intact" : "DAMAGED",
+                    result.isIntact() ? "intact" : "DAMAGED",
                     result.name(),
                     result.startOffset(),
                     result.endOffset(),

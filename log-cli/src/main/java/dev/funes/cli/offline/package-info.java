@@ -1,4 +1,7 @@
-/** Commands that look at a node's files without a node. */
+/**
+ * The {@code funes dump} and {@code funes verify} commands. They read segment files directly, do
+ * not modify them, and do not need a running node.
+ */
 @NullMarked
 package dev.funes.cli.offline;
 

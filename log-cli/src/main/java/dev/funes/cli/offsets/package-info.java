@@ -1,4 +1,7 @@
-/** Commands for the stored offsets of consumer groups: where each group reads on. */
+/**
+ * The {@code funes offsets} commands. They show, commit, reset, export and import the committed
+ * offsets of consumer groups, and give access to the offset history and bookmarks.
+ */
 @NullMarked
 package dev.funes.cli.offsets;
 

@@ -1,4 +1,7 @@
-/** Commands that create, show, change and delete topics. */
+/**
+ * The {@code funes topic} commands, which create, list, describe, alter, trim and delete topics
+ * through the admin client.
+ */
 @NullMarked
 package dev.funes.cli.topic;
 

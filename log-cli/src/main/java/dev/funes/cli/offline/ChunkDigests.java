@@ -8,36 +8,36 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A digest for every so many offsets. The same batches make the same pieces, wherever the segments
- * begin that they lie in; only the first piece of a replica may lack something.
+ * Computes one digest per fixed range of offsets. Chunks do not depend on segment boundaries, so
+ * replicas can be compared chunk by chunk. Only a replica's first chunk may lack earlier batches.
  */
-final class PieceDigests {
+final class ChunkDigests {
   private static final int NONE = 0;
 
   private final int offsets;
   private final MessageDigest sha256 = sha256();
-  private final List<Piece> pieces = new ArrayList<>();
+  private final List<Chunk> chunks = new ArrayList<>();
   private boolean open;
   private long startOffset;
   private long endOffset;
 
   /**
-   * Batches whose base offsets divided by the size of a piece are the same.
+   * The batches whose base offsets fall into one range.
    *
-   * @param startOffset of the first of them
-   * @param endOffset after the last of them
-   * @param sha256 of them, in hexadecimal
+   * @param startOffset base offset of the first batch
+   * @param endOffset offset after the last batch
+   * @param sha256 digest of the batches, in hexadecimal
    */
-  record Piece(long startOffset, long endOffset, String sha256) {}
+  record Chunk(long startOffset, long endOffset, String sha256) {}
 
   /**
-   * @param offsets how many are a piece; 0: there are no pieces
+   * @param offsets offsets per chunk, or 0 to compute no digests
    */
-  PieceDigests(int offsets) {
+  ChunkDigests(int offsets) {
     this.offsets = offsets;
   }
 
-  /** Takes the next whole batch. */
+  /** Adds the next intact batch. */
   void add(RecordBatch batch) {
     if (offsets == NONE) {
       return;
@@ -55,16 +55,16 @@ final class PieceDigests {
   }
 
   private void end() {
-    pieces.add(new Piece(startOffset, endOffset, HexFormat.of().formatHex(sha256.digest())));
+    chunks.add(new Chunk(startOffset, endOffset, HexFormat.of().formatHex(sha256.digest())));
     open = false;
   }
 
-  /** All pieces, in order; nothing can be added any more. */
-  List<Piece> done() {
+  /** Returns all chunks in order. No batches may be added afterwards. */
+  List<Chunk> done() {
     if (open) {
       end();
     }
-    return List.copyOf(pieces);
+    return List.copyOf(chunks);
   }
 
   static MessageDigest sha256() {
