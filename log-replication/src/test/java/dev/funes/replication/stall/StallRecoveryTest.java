@@ -56,7 +56,7 @@ class StallRecoveryTest {
     append();
 
     await().atMost(PATIENCE).until(() -> trio.replica(follower).stalls(group).own() != null);
-    assertThat(trio.replica(follower).stalls(group).own()).contains("expected Raft index");
+    assertThat(trio.replica(follower).stalls(group).own()).contains("gap between start index");
     await().atMost(PATIENCE).until(() -> stalledForLeader());
     awaitRecovery();
 
