@@ -126,7 +126,11 @@ public record NodeConfig(
     ConfiguredNodes configured = ConfiguredNodes.read(top);
     List<NodeEndpoint> nodes = configured.endpoints();
     int replicationFactor =
-        top.integer("replication-factor", 1, Placement.NODES_MAX, Math.min(3, nodes.size()));
+        top.integer(
+            "replication-factor",
+            1,
+            Placement.NODES_MAX,
+            Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodes.size()));
     boolean joins = top.flag("join", false) || join;
     if (joins && nodes.size() == 1) {
       throw top.problem("nodes", "must list at least one existing node besides the joining node");
@@ -182,62 +186,63 @@ public record NodeConfig(
   }
 
   private static ApiLimits apiLimits(ConfigSection section) {
-    ApiLimits absent = ApiLimits.DEFAULTS;
-    int record = section.bytes("record-bytes-max", 1_024, BATCH_BYTES_MAX, absent.recordBytesMax());
-    int batch = section.bytes("batch-bytes-max", record, BATCH_BYTES_MAX, absent.batchBytesMax());
+    ApiLimits defaults = ApiLimits.DEFAULTS;
+    int record =
+        section.bytes("record-bytes-max", 1_024, BATCH_BYTES_MAX, defaults.recordBytesMax());
+    int batch = section.bytes("batch-bytes-max", record, BATCH_BYTES_MAX, defaults.batchBytesMax());
     int connection =
         section.bytes(
-            "connection-bytes-max", batch, 1 << 30, Math.max(batch, absent.connectionBytesMax()));
+            "connection-bytes-max", batch, 1 << 30, Math.max(batch, defaults.connectionBytesMax()));
     int streams =
-        section.integer("connection-streams-max", 1, 100_000, absent.connectionStreamsMax());
+        section.integer("connection-streams-max", 1, 100_000, defaults.connectionStreamsMax());
     return new ApiLimits(
         record,
         batch,
         connection,
         streams,
-        section.integer("connections-max", 1, 1_000_000, absent.connectionsMax()),
+        section.integer("connections-max", 1, 1_000_000, defaults.connectionsMax()),
         section.bytes(
-            "in-flight-bytes-max", batch, MIB << 14, Math.max(batch, absent.inFlightBytesMax())),
-        section.bytes("fetch-bytes-max", MIB, MIB << 14, absent.fetchBytesMax()));
+            "in-flight-bytes-max", batch, MIB << 14, Math.max(batch, defaults.inFlightBytesMax())),
+        section.bytes("fetch-bytes-max", MIB, MIB << 14, defaults.fetchBytesMax()));
   }
 
   private static ReplicaLimits replicaLimits(ConfigSection top, ConfigSection limits) {
-    ReplicaLimits absent = ReplicaLimits.DEFAULTS;
+    ReplicaLimits defaults = ReplicaLimits.DEFAULTS;
     return new ReplicaLimits(
-        absent.pendingBytesMax(),
-        absent.entryBytesMax(),
-        absent.entriesInFlightMax(),
-        absent.proposalMillisMax(),
-        top.bytes("checkpoint-bytes", MIB, MIB << 20, absent.checkpointBytes()),
-        top.millis("checkpoint-millis", 1_000, DAY_MILLIS, 10 * 60_000),
-        top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, absent.raftLogKeepMillis()),
-        top.bytes("raft-log-keep-bytes", MIB, MIB << 24, absent.raftLogKeepBytes()),
-        top.millis("retention-check-millis", 100, DAY_MILLIS, absent.retentionMillis()),
-        absent.producerExpiryMillis(),
-        limits.integer("partitions-max", 1, 1_000_000, absent.partitionsMax()),
-        top.bytes("disk-reserve-bytes", 0, MIB << 24, absent.diskReserveBytes()),
+        defaults.pendingBytesMax(),
+        defaults.entryBytesMax(),
+        defaults.entriesInFlightMax(),
+        defaults.proposalMillisMax(),
+        top.bytes("checkpoint-bytes", MIB, MIB << 20, defaults.checkpointBytes()),
+        top.millis("checkpoint-millis", 1_000, DAY_MILLIS, defaults.checkpointMillis()),
+        top.millis("raft-log-keep-millis", 1, 7 * DAY_MILLIS, defaults.raftLogKeepMillis()),
+        top.bytes("raft-log-keep-bytes", MIB, MIB << 24, defaults.raftLogKeepBytes()),
+        top.millis("retention-check-millis", 100, DAY_MILLIS, defaults.retentionMillis()),
+        defaults.producerExpiryMillis(),
+        limits.integer("partitions-max", 1, 1_000_000, defaults.partitionsMax()),
+        top.bytes("disk-reserve-bytes", 0, MIB << 24, defaults.diskReserveBytes()),
         top.bytesPerSecond(
-            "catch-up-bytes-per-second", MIB, MIB << 14, absent.catchUpBytesPerSecond()),
-        top.bytes("direct-append-bytes", 0, 1 << 30, absent.directAppendBytes()),
+            "catch-up-bytes-per-second", MIB, MIB << 14, defaults.catchUpBytesPerSecond()),
+        top.bytes("direct-append-bytes", 0, 1 << 30, defaults.directAppendBytes()),
         groupLimits(top, limits),
         scrubLimits(top));
   }
 
   private static ScrubLimits scrubLimits(ConfigSection top) {
-    ScrubLimits absent = ScrubLimits.DEFAULTS;
+    ScrubLimits defaults = ScrubLimits.DEFAULTS;
     return new ScrubLimits(
-        top.bytesPerSecond("scrub-bytes-per-second", 1_024, MIB << 14, absent.bytesPerSecond()),
-        top.millis("scrub-interval-millis", 0, 365 * DAY_MILLIS, absent.intervalMillis()),
-        top.millis("read-check-millis", 0, DAY_MILLIS, absent.readCheckMillis()));
+        top.bytesPerSecond("scrub-bytes-per-second", 1_024, MIB << 14, defaults.bytesPerSecond()),
+        top.millis("scrub-interval-millis", 0, 365 * DAY_MILLIS, defaults.intervalMillis()),
+        top.millis("read-check-millis", 0, DAY_MILLIS, defaults.readCheckMillis()));
   }
 
   private static GroupLimits groupLimits(ConfigSection top, ConfigSection limits) {
-    GroupLimits absent = GroupLimits.DEFAULTS;
+    GroupLimits defaults = GroupLimits.DEFAULTS;
     return new GroupLimits(
-        limits.integer("group-members-max", 1, 20_000, absent.membersMax()),
-        limits.integer("bookmarks-max", 1, 100_000, absent.bookmarksMax()),
-        limits.integer("offset-history-max", 1, 100_000_000, absent.historyMax()),
-        top.millis("offset-history-millis", 1_000, YEARS_MILLIS, absent.historyMillis()),
-        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, absent.offsetsMillis()));
+        limits.integer("group-members-max", 1, 20_000, defaults.membersMax()),
+        limits.integer("bookmarks-max", 1, 100_000, defaults.bookmarksMax()),
+        limits.integer("offset-history-max", 1, 100_000_000, defaults.historyMax()),
+        top.millis("offset-history-millis", 1_000, YEARS_MILLIS, defaults.historyMillis()),
+        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, defaults.offsetsMillis()));
   }
 }
