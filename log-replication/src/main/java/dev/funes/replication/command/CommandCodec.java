@@ -19,7 +19,7 @@ import java.nio.ByteBuffer;
  */
 public final class CommandCodec {
 
-  static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
+  public static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
 
   private static final byte APPEND = 1;
   private static final byte PUT_PARTITION = 2;
