@@ -203,7 +203,8 @@ class PerfCommandsTest {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "-f", "json");
 
-    result.failedWith(ExitCode.FAILED, "3 records failed; first error: a record may have");
+    result.failedWith(
+        ExitCode.FAILED, "3 records failed; first error: record size exceeds the limit");
     assertThat(json(result).get("failed").asLong()).isEqualTo(3);
     assertThat(json(result).get("records").asLong()).isZero();
     perf("e2e", topic, "--records", "1", "--record-size", "1MiB")
@@ -215,7 +216,7 @@ class PerfCommandsTest {
     Cli.Result result =
         perf("produce", topic, "--records", "3", "--record-size", "1MiB", "--warm-up", "100ms");
 
-    result.failedWith(ExitCode.FAILED, "failed; first error: a record may have");
+    result.failedWith(ExitCode.FAILED, "failed; first error: record size exceeds the limit");
     assertThat(result.out()).isEmpty();
   }
 

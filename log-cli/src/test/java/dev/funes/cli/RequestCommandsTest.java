@@ -129,7 +129,7 @@ class RequestCommandsTest {
     cli.run("request", topic, "x", "--await", "1").failedWith(ExitCode.USAGE, "--await");
     cli.run("request", topic, "x", "-H", "=").failedWith(ExitCode.USAGE, "-H");
     cli.runWithInput(new byte[2 << 20], "request", topic)
-        .failedWith(ExitCode.FAILED, "a record may have 1048576 bytes");
+        .failedWith(ExitCode.FAILED, "record size exceeds the limit of 1048576 bytes");
     assertThat(cli.run("consume", topic, "-e").succeeded().text()).isEmpty();
   }
 }

@@ -208,7 +208,7 @@ public final class Producer implements AutoCloseable {
     if (bytes > config.recordBytesMax()) {
       throw new FunesException(
           ErrorCode.RECORD_TOO_LARGE,
-          "a record may have %d bytes (recordBytesMax), this one has %d"
+          "record size exceeds the limit of %d bytes (recordBytesMax): the record is %d bytes"
               .formatted(config.recordBytesMax(), bytes),
           "record",
           config.recordBytesMax(),
