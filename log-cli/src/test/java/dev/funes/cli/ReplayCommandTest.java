@@ -279,7 +279,11 @@ class ReplayCommandTest {
     failed(2, "--from: 'noon' is not a position", "--from", "noon");
     failed(2, "--from: 'mistaken/x=1' is not TOPIC/PARTITION=OFFSET", "--from", "mistaken/x=1");
     failed(2, "'other' is not one of the replayed topics", "--from", "other/0=1");
-    failed(3, "no partition 9: 'mistaken' has 0 to 2", "--from", "mistaken/9=1");
+    failed(
+        3,
+        "partition 9 does not exist: topic 'mistaken' has partitions 0 to 2",
+        "--from",
+        "mistaken/9=1");
     failed(3, "topic 'nowhere' does not exist", "--into", "nowhere");
     failed(2, "'mistaken' is one of the replayed topics", "--into", "mistaken");
     failed(2, "--from @-1h is a relative position", "--from", "@-1h", "--into", "x");
