@@ -258,7 +258,8 @@ class PerfCommandsTest {
   @Test
   void refusesToMeasureAnotherReplicationFactor() {
     perf("produce", "--records", "1", "--replication-factor", "2")
-        .failedWith(ExitCode.CONFLICT, "--replication-factor 2: the topic has 3");
+        .failedWith(
+            ExitCode.CONFLICT, "--replication-factor 2: the topic has replication factor 3");
     perf("produce", "--records", "1", "--replication-factor", "3").succeeded();
   }
 
