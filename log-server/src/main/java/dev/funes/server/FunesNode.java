@@ -1,14 +1,18 @@
 package dev.funes.server;
 
+import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
-import dev.funes.server.grpc.GrpcListener;
+import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.GrpcPeerNetwork;
+import dev.funes.server.grpc.LocalBroker;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node. It owns the data directory, the replica and the API server. Any thread may close
- * it.
+ * A running node. It owns the data directory, the replica and the broker. Any thread may close it.
  */
 public final class FunesNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FunesNode.class);
@@ -28,7 +31,7 @@ public final class FunesNode implements AutoCloseable {
   private final NodeConfig config;
   private final DataDirectory directory;
   private final Replica replica;
-  private final GrpcListener api;
+  private final LocalBroker broker;
   private final FatalHandler fatal;
   private final CountDownLatch closed = new CountDownLatch(1);
   private boolean closing;
@@ -37,12 +40,12 @@ public final class FunesNode implements AutoCloseable {
       NodeConfig config,
       DataDirectory directory,
       Replica replica,
-      GrpcListener api,
+      LocalBroker broker,
       FatalHandler fatal) {
     this.config = config;
     this.directory = directory;
     this.replica = replica;
-    this.api = api;
+    this.broker = broker;
     this.fatal = fatal;
   }
 
@@ -70,6 +73,7 @@ public final class FunesNode implements AutoCloseable {
     NodeEndpoint endpoint = config.endpoint();
     DataDirectory directory = DataDirectory.open(config.data());
     Replica replica = null;
+    LocalBroker broker = null;
     try {
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
@@ -95,17 +99,19 @@ public final class FunesNode implements AutoCloseable {
       for (String shortage : ProcessLimits.ofThisProcess().shortages(replica.partitionCount())) {
         LOG.warn("node {}: {}", config.self(), shortage);
       }
-      GrpcListener api =
-          GrpcListener.start(
+      broker =
+          new LocalBroker(
               replica,
-              config.apiAddresses(),
-              config.limits(),
-              identity.dataId(),
-              (why, cause) -> {
-                StartupCheck.markRejected(config.data(), why);
-                fatal.fatal(why, cause);
-              },
+              brokerLimits(config.limits()),
+              new GrpcPeerNetwork(replica),
               InstantSource.system());
+      broker.start(
+          List.of(replica, config.apiAddresses(), config.limits()),
+          identity.dataId(),
+          (why, cause) -> {
+            StartupCheck.markRejected(config.data(), why);
+            fatal.fatal(why, cause);
+          });
       NodesNotice.listen(replica.metadata(), config.placement());
       LOG.info(
           "node {} of cluster {} started with client address {} and data directory {}",
@@ -113,12 +119,12 @@ public final class FunesNode implements AutoCloseable {
           config.placement().clusterId(),
           config.apiAddresses().clientAddress(endpoint),
           config.data());
-      return new FunesNode(config, directory, replica, api, fatal);
+      return new FunesNode(config, directory, replica, broker, fatal);
     } catch (IOException e) {
-      release(directory, replica);
+      release(directory, replica, broker);
       throw new StartException(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
-      release(directory, replica);
+      release(directory, replica, broker);
       throw e;
     }
   }
@@ -179,18 +185,29 @@ public final class FunesNode implements AutoCloseable {
 
   private void closeParts() {
     try {
-      api.close();
+      release(directory, replica, broker);
     } finally {
-      release(directory, replica);
       closed.countDown();
       LOG.info("node {} has shut down", config.self());
     }
   }
 
-  private static void release(DataDirectory directory, @Nullable Replica replica) {
-    try (directory) {
-      if (replica != null) {
-        replica.close();
+  private static BrokerLimits brokerLimits(ApiLimits limits) {
+    return new BrokerLimits(
+        limits.recordBytesMax(),
+        limits.batchBytesMax(),
+        limits.connectionBytesMax(),
+        limits.connectionsMax(),
+        limits.inFlightBytesMax(),
+        limits.fetchBytesMax());
+  }
+
+  private static void release(
+      DataDirectory directory, @Nullable Replica replica, @Nullable LocalBroker broker) {
+    try (directory;
+        replica) {
+      if (broker != null) {
+        broker.close();
       }
     } catch (IOException e) {
       LOG.warn("failed to release the lock on the data directory", e);

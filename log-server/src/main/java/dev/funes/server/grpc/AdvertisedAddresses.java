@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -25,10 +27,10 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
   private static final int RESPONSE_MILLIS_MAX = 2_000;
 
   private final Replica replica;
-  private final Peers peers;
+  private final PeerClient peers;
   private final Map<Integer, NodeAddress> byNodeId = new ConcurrentHashMap<>();
 
-  AdvertisedAddresses(Replica replica, Peers peers, Map<NodeId, HostPort> configured) {
+  AdvertisedAddresses(Replica replica, PeerClient peers, Map<NodeId, HostPort> configured) {
     this.replica = replica;
     this.peers = peers;
     configured.forEach(
@@ -81,11 +83,10 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
   private void poll(NodeId node) {
     var _ =
         peers
-            .<AddressServiceGrpc.AddressServiceStub, AdvertisedAddressResponse>call(
+            .call(
                 node,
-                AddressServiceGrpc::newStub,
-                (stub, response) ->
-                    stub.advertisedAddress(AdvertisedAddressRequest.getDefaultInstance(), response),
+                AdvertisedAddressRequest.getDefaultInstance(),
+                AdvertisedAddressResponse.class,
                 RESPONSE_MILLIS_MAX,
                 Errors::unavailable)
             .thenAccept(response -> update(node, response))

@@ -32,9 +32,6 @@ public record ApiLimits(
   public static final ApiLimits DEFAULTS =
       new ApiLimits(1 << 20, 4 << 20, 8 << 20, 100, 2_000, 16L << 20, 64L << 20);
 
-  /** Allowance for the rest of a request besides its batch: names, ids and framing. */
-  private static final int MESSAGE_SLACK_BYTES = 64 << 10;
-
   /**
    * Validates the limits.
    *
@@ -75,14 +72,6 @@ public record ApiLimits(
         connectionsMax,
         inFlightBytes,
         fetchBytes);
-  }
-
-  /**
-   * The largest gRPC message that the node reads. A batch of up to twice the limit gets an error
-   * response on its stream; a larger one ends the stream.
-   */
-  int messageBytesMax() {
-    return 2 * batchBytesMax + MESSAGE_SLACK_BYTES;
   }
 
   private static void requireAtLeast(String name, long value, long min) {

@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.data.DataGroup;
@@ -61,7 +63,7 @@ final class Barriers {
                             "raft group "
                                 + group
                                 + " cannot be read: "
-                                + ErrorMapping.unwrap(failure).getMessage()))))
+                                + Errors.unwrap(failure).getMessage()))))
         .thenApplyAsync(result -> result, executor);
   }
 }

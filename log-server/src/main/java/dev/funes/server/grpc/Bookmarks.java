@@ -1,12 +1,13 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.Bookmark;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.ListBookmarksRequest;
 import dev.funes.proto.v1.ListBookmarksResponse;
-import dev.funes.proto.v1.OffsetServiceGrpc;
-import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
 import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.replication.command.Outcome;
@@ -27,19 +28,20 @@ final class Bookmarks {
     this.states = states;
   }
 
-  CompletableFuture<PutBookmarkResponse> put(PutBookmarkRequest request, Peers peers) {
+  CompletableFuture<PutBookmarkResponse> put(RequestContext context, PutBookmarkRequest request) {
     GroupRouting.requireName(request.getGroup());
     GroupRouting.requireName(NAME, request.getName());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () -> put(request),
         leader ->
-            peers.<OffsetServiceStub, PutBookmarkResponse>write(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.putBookmark(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    PutBookmarkResponse.class));
   }
 
   private CompletableFuture<PutBookmarkResponse> put(PutBookmarkRequest request) {
@@ -57,18 +59,20 @@ final class Bookmarks {
             });
   }
 
-  CompletableFuture<ListBookmarksResponse> list(ListBookmarksRequest request, Peers peers) {
+  CompletableFuture<ListBookmarksResponse> list(
+      RequestContext context, ListBookmarksRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () -> list(request.getGroup()),
         leader ->
-            peers.<OffsetServiceStub, ListBookmarksResponse>read(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.listBookmarks(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    ListBookmarksResponse.class));
   }
 
   private CompletableFuture<ListBookmarksResponse> list(String group) {
@@ -83,19 +87,21 @@ final class Bookmarks {
             });
   }
 
-  CompletableFuture<DeleteBookmarkResponse> delete(DeleteBookmarkRequest request, Peers peers) {
+  CompletableFuture<DeleteBookmarkResponse> delete(
+      RequestContext context, DeleteBookmarkRequest request) {
     GroupRouting.requireName(request.getGroup());
     GroupRouting.requireName(NAME, request.getName());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () -> delete(request.getGroup(), request.getName()),
         leader ->
-            peers.<OffsetServiceStub, DeleteBookmarkResponse>write(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.deleteBookmark(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DeleteBookmarkResponse.class));
   }
 
   private CompletableFuture<DeleteBookmarkResponse> delete(String group, String name) {

@@ -1,7 +1,14 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.Connection;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import io.grpc.Attributes;
+import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -19,11 +26,7 @@ import java.net.SocketAddress;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What belongs to one connection: its bytes in flight, its channels to other nodes, and its place
- * among the connections of the node, which it takes with its first call. Connections of other nodes
- * need no place.
- */
+/** Ties a gRPC transport to the broker's {@link Connection}, and admits it with its first call. */
 final class ClientConnection {
   private static final Attributes.Key<ClientConnection> ATTRIBUTE =
       Attributes.Key.create("funes-connection");
@@ -31,22 +34,19 @@ final class ClientConnection {
   private static final Metadata.Key<String> FROM_NODE =
       Metadata.Key.of("funes-from-node", Metadata.ASCII_STRING_MARSHALLER);
 
-  private final NodeLoad node;
-  private final InFlightBytes inFlight;
-  private final Peers peers;
-  private final String host;
-  private volatile boolean fromNode;
-  private volatile boolean admitted;
-  private boolean ended;
+  private final Connection connection;
+  private final RequestContext fromClient;
+  private final RequestContext fromPeer;
+  private final Peers relays;
 
-  private ClientConnection(NodeLoad node, Supplier<Placement> placements, String host) {
-    this.node = node;
-    this.inFlight = new InFlightBytes(node.limits().connectionBytesMax());
-    this.peers = new Peers(placements);
-    this.host = host;
+  private ClientConnection(Connection connection, Supplier<Placement> placements) {
+    this.connection = connection;
+    this.fromClient = new RequestContext(RequestContext.ANONYMOUS, connection, false);
+    this.fromPeer = new RequestContext(RequestContext.ANONYMOUS, connection, true);
+    this.relays = new Peers(placements);
   }
 
-  /** The connection that the current call came by; to be asked on the thread of the call. */
+  /** The connection of the current call. Valid only on the thread of that call. */
   static ClientConnection current() {
     ClientConnection connection = CURRENT.get();
     if (connection == null) {
@@ -55,69 +55,17 @@ final class ClientConnection {
     return connection;
   }
 
-  Peers peers() {
-    return peers;
+  RequestContext context(boolean forwarded) {
+    return forwarded ? fromPeer : fromClient;
   }
 
-  /** True when another node opened the connection. */
-  boolean isFromNode() {
-    return fromNode;
+  /** A channel to another node, for streams that are relayed without decoding. */
+  Channel relayChannel(NodeId node) {
+    return relays.channel(node);
   }
 
-  /** The address at the other end; empty when it has none. */
-  String host() {
-    return host;
-  }
-
-  /** Counts a request that has been read, until it is answered. */
-  void begin(long bytes) {
-    inFlight.add(bytes);
-    nodeBytes().add(bytes);
-  }
-
-  /** A request has been answered. */
-  void end(long bytes) {
-    inFlight.remove(bytes);
-    nodeBytes().remove(bytes);
-  }
-
-  /** Runs when connection and node have room; at once, or later on the thread that made room. */
-  void whenRoom(long likelyBytes, Runnable goOn) {
-    inFlight.whenRoom(() -> nodeBytes().whenRoom(likelyBytes, goOn));
-  }
-
-  private InFlightLimiter nodeBytes() {
-    return fromNode ? node.fromNodes() : node.fromClients();
-  }
-
-  private boolean admit(Metadata headers) {
-    if (admitted || fromNode) {
-      return true;
-    }
-    synchronized (this) {
-      if (headers.containsKey(FROM_NODE)) {
-        fromNode = true;
-        return true;
-      }
-      if (!admitted && !ended) {
-        admitted = node.admit();
-      }
-      return admitted;
-    }
-  }
-
-  private void end() {
-    peers.close();
-    synchronized (this) {
-      ended = true;
-      if (admitted) {
-        node.leave();
-      }
-    }
-  }
-
-  /** Makes a connection when a transport opens and lets go of it when the transport ends. */
-  static ServerTransportFilter filter(NodeLoad node, Supplier<Placement> placements) {
+  /** Opens and closes a broker connection for each transport. */
+  static ServerTransportFilter filter(Broker broker, Supplier<Placement> placements) {
     return new ServerTransportFilter() {
       @Override
       public Attributes transportReady(Attributes attributes) {
@@ -127,47 +75,50 @@ final class ClientConnection {
                 ? address.getAddress().getHostAddress()
                 : "";
         return attributes.toBuilder()
-            .set(ATTRIBUTE, new ClientConnection(node, placements, host))
+            .set(ATTRIBUTE, new ClientConnection(broker.connect("grpc", host), placements))
             .build();
       }
 
       @Override
       public void transportTerminated(@Nullable Attributes attributes) {
-        ClientConnection connection = attributes == null ? null : attributes.get(ATTRIBUTE);
-        if (connection != null) {
-          connection.end();
+        ClientConnection client = attributes == null ? null : attributes.get(ATTRIBUTE);
+        if (client != null) {
+          client.relays.close();
+          client.connection.close();
         }
       }
     };
   }
 
-  /** Makes the connection of a call its {@link #current()} one, or refuses the call. */
-  static ServerInterceptor interceptor() {
+  /** Sets the {@link #current()} connection of a call, or rejects the call if no slot is free. */
+  static ServerInterceptor interceptor(BrokerLimits limits) {
     return new ServerInterceptor() {
       @Override
       public <Q, R> ServerCall.Listener<Q> interceptCall(
           ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        ClientConnection connection = call.getAttributes().get(ATTRIBUTE);
-        if (connection != null && !isHealth(call) && !connection.admit(headers)) {
+        ClientConnection client = call.getAttributes().get(ATTRIBUTE);
+        if (client != null
+            && !isHealth(call)
+            && !client.connection.quota().admit(headers.containsKey(FROM_NODE))) {
           StatusRuntimeException refused =
-              ErrorMapping.status(Errors.tooManyConnections(connection.node.limits()));
+              ErrorMapping.status(Errors.tooManyConnections(limits.connectionsMax()));
           call.close(refused.getStatus(), trailers(refused));
           return new ServerCall.Listener<>() {};
         }
-        Context context = Context.current().withValue(CURRENT, connection);
+        Context context = Context.current().withValue(CURRENT, client);
         return Contexts.interceptCall(context, call, headers, next);
       }
     };
   }
 
-  /** Names a call as one that a node makes for its clients. */
+  /** Marks calls as coming from a node. */
   static ClientInterceptor namesThisNode() {
     Metadata headers = new Metadata();
     headers.put(FROM_NODE, "1");
     return MetadataUtils.newAttachHeadersInterceptor(headers);
   }
 
-  /** Whoever looks whether the node lives must not think it dead when it only has much to do. */
+  /** Health checks need no slot, so that a busy node does not appear dead. */
   private static boolean isHealth(ServerCall<?, ?> call) {
     return HealthGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
   }

@@ -1,5 +1,9 @@
 package dev.funes.server.grpc;
 
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
@@ -9,16 +13,12 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.PlacementPlan;
 import dev.funes.cluster.PlacementPlan.Move;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.proto.v1.ClusterServiceGrpc;
-import dev.funes.proto.v1.ClusterServiceGrpc.ClusterServiceStub;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.PlacementOutcome;
 import dev.funes.replication.node.Replica;
-import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,26 +37,27 @@ final class ClusterChanges {
   }
 
   /**
-   * Makes a change on the leader of the metadata.
+   * Makes a change on the leader of the metadata Raft group.
    *
-   * @param here is called when this node leads it
-   * @param forward asks the node that leads it
+   * @param here makes the change if this node is the leader
+   * @param forward the request for the leader otherwise
    */
-  <T> CompletableFuture<T> onLeader(
-      boolean forwarded,
-      Peers peers,
+  <T extends Message> CompletableFuture<T> onLeader(
+      RequestContext context,
       Supplier<CompletableFuture<T>> here,
-      BiConsumer<ClusterServiceStub, StreamObserver<T>> forward) {
+      Message forward,
+      Class<T> responseType) {
     if (metadata.leads()) {
       return here.get();
     }
     NodeId leader = metadata.leader();
-    if (leader == null || leader.equals(replica.self()) || forwarded) {
+    if (leader == null || leader.equals(replica.self()) || context.forwarded()) {
       throw new BrokerException(Errors.notLeader(replica.placement(), leader));
     }
-    // Who changed something here sees the change here.
-    return peers
-        .<ClusterServiceStub, T>write(leader, ClusterServiceGrpc::newStub, forward)
+    // The client must be able to read its change from this node.
+    return context
+        .peers()
+        .write(leader, forward, responseType)
         .thenCompose(answer -> barriers.viewOrStale().thenApply(_ -> answer));
   }
 

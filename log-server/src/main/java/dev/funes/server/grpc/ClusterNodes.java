@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.HostPort;

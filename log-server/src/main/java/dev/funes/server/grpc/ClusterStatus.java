@@ -1,10 +1,11 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CheckpointCopy;
-import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.Node;
@@ -31,9 +32,9 @@ final class ClusterStatus {
 
   private final Replica replica;
   private final NodeStatus self;
-  private final Peers peers;
+  private final PeerClient peers;
 
-  ClusterStatus(Replica replica, NodeStatus self, Peers peers) {
+  ClusterStatus(Replica replica, NodeStatus self, PeerClient peers) {
     this.replica = replica;
     this.self = self;
     this.peers = peers;
@@ -56,12 +57,7 @@ final class ClusterStatus {
   private CompletableFuture<Optional<DescribeClusterResponse>> ask(NodeId node) {
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
     return peers
-        .<ClusterServiceGrpc.ClusterServiceStub, DescribeClusterResponse>call(
-            node,
-            ClusterServiceGrpc::newStub,
-            (stub, answer) -> stub.describeCluster(request, answer),
-            ANSWER_MILLIS_MAX,
-            Errors::unavailable)
+        .call(node, request, DescribeClusterResponse.class, ANSWER_MILLIS_MAX, Errors::unavailable)
         .thenApply(Optional::of)
         .exceptionally(_ -> Optional.empty());
   }
@@ -76,7 +72,7 @@ final class ClusterStatus {
     for (NodeEndpoint node : replica.placement().nodes()) {
       DescribeClusterResponse answer = answer(answers, node.id());
       if (answer == null) {
-        merged.addNodes(Node.newBuilder().setAddress(Errors.address(node)));
+        merged.addNodes(Node.newBuilder().setAddress(NodeAddresses.of(node)));
         problems.add("node " + node.id() + " at " + node.clientAddress() + " does not answer");
       } else {
         Node answered = answer.getNodes(0);
@@ -121,7 +117,7 @@ final class ClusterStatus {
     List<NodeId> wished = replica.placement().replicas(group);
     NodeId leader = leader(wished, seen);
     RaftGroup leading = leader == null ? null : seen.get(leader);
-    NodeAddress address = Errors.address(replica.placement(), leader);
+    NodeAddress address = NodeAddresses.of(replica.placement(), leader);
     if (leading == null || address == null) {
       problems.add("raft group " + group + " has no leader");
     } else {
@@ -247,7 +243,7 @@ final class ClusterStatus {
     nodes.addAll(seen.keySet());
     for (NodeId node : nodes) {
       RaftGroup said = seen.get(node);
-      NodeAddress address = Errors.address(replica.placement(), node);
+      NodeAddress address = NodeAddresses.of(replica.placement(), node);
       RaftReplica.Builder described = RaftReplica.newBuilder();
       if (address != null) {
         described.setAddress(address);

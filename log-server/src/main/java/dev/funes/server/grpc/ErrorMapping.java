@@ -2,24 +2,65 @@ package dev.funes.server.grpc;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.LeaderHint;
+import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
-import dev.funes.raft.FatalErrors;
-import dev.funes.state.StateClosedException;
+import dev.funes.proto.v1.NodeAddress;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Between our errors and gRPC statuses. The error travels among the details of the status. */
+/** Converts broker errors to and from gRPC. A status carries the error among its details. */
 final class ErrorMapping {
-  private static final Logger LOG = LoggerFactory.getLogger(ErrorMapping.class);
 
   private ErrorMapping() {}
+
+  static Error encode(BrokerError error) {
+    Error.Builder message =
+        Error.newBuilder()
+            .setCode(ErrorCode.valueOf(error.code().name()))
+            .setMessage(error.message())
+            .setField(error.field())
+            .setLimit(error.limit())
+            .setRetryAfterMillis(error.retryAfterMillis());
+    LeaderHint leader = error.leader();
+    return leader == null ? message.build() : message.setLeader(encode(leader)).build();
+  }
+
+  static NodeAddress encode(LeaderHint leader) {
+    return NodeAddress.newBuilder()
+        .setNodeId(leader.node().value())
+        .setHost(leader.host())
+        .setPort(leader.port())
+        .build();
+  }
+
+  /** A code that this version does not know becomes INTERNAL. */
+  static BrokerError decode(Error message) {
+    ErrorCode code =
+        switch (message.getCode()) {
+          case ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> ErrorCode.INTERNAL;
+          default -> message.getCode();
+        };
+    return new BrokerError(
+        dev.funes.broker.ErrorCode.valueOf(code.name()),
+        message.getMessage(),
+        message.getField(),
+        message.getLimit(),
+        message.getRetryAfterMillis(),
+        message.hasLeader() ? decode(message.getLeader()) : null);
+  }
+
+  static LeaderHint decode(NodeAddress address) {
+    return new LeaderHint(new NodeId(address.getNodeId()), address.getHost(), address.getPort());
+  }
+
+  static StatusRuntimeException status(BrokerError error) {
+    return status(encode(error));
+  }
 
   static StatusRuntimeException status(Error error) {
     return StatusProto.toStatusRuntimeException(
@@ -30,25 +71,13 @@ final class ErrorMapping {
             .build());
   }
 
-  /** What to tell a client of a failure, of whatever kind it is. */
-  static Error error(Throwable failure) {
-    Throwable cause = unwrap(failure);
-    if (cause instanceof BrokerException problem) {
-      return problem.error();
-    }
-    Error carried = detail(cause);
-    if (carried != null) {
-      return carried;
-    }
-    if (cause instanceof StateClosedException) {
-      return Errors.unavailable("this replica is just replaced by a newer copy, or stops");
-    }
-    LOG.error("a request failed unexpectedly", cause);
-    FatalErrors.raise(cause);
-    return Errors.of(ErrorCode.INTERNAL, "internal error: " + cause.getClass().getSimpleName());
+  /** The error that a failed call to another node carries; null if the node did not send one. */
+  static @Nullable BrokerError carried(Throwable failure) {
+    Error detail = detail(failure);
+    return detail == null ? null : decode(detail);
   }
 
-  /** The error that another node packed into its status; null when there is none. */
+  /** The error message among the details of a status; null if there is none. */
   static @Nullable Error detail(Throwable failure) {
     com.google.rpc.Status status = StatusProto.fromThrowable(failure);
     if (status == null) {
@@ -64,15 +93,6 @@ final class ErrorMapping {
       }
     }
     return null;
-  }
-
-  static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure;
-    while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-        && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause;
   }
 
   private static Status.Code code(ErrorCode code) {

@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.quota.FetchBytes;
 import java.util.concurrent.Executor;
 
 /**

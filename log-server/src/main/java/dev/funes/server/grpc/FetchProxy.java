@@ -1,7 +1,10 @@
 package dev.funes.server.grpc;
 
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.FetchPartition;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.PeerClient;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -12,53 +15,42 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The partitions of a Fetch stream that are read from one other node, by a Fetch stream to it. One
- * response at a time is taken from that node, and the next only when the client has taken it.
- *
- * <p>The pump of the stream takes; threads of gRPC put.
- */
-final class FetchProxy implements ClientResponseObserver<FetchRequest, FetchResponse> {
-  private final FetchRequest request;
-  private final Runnable wake;
-  private final Failures failures;
-  private final Queue<FetchResponse> arrived = new ArrayDeque<>();
+/** One Fetch stream to another node. gRPC's threads add results, and the broker takes them. */
+final class FetchProxy
+    implements PeerClient.RemoteFetch, ClientResponseObserver<FetchRequest, FetchResponse> {
+  private final FetchSpec spec;
+  private final PeerClient.FetchEvents events;
+  private final Queue<FetchResult> arrived = new ArrayDeque<>();
   private @Nullable ClientCallStreamObserver<FetchRequest> call;
   private boolean ended;
 
-  /** Hears why the other node could not serve a partition; on threads of gRPC. */
-  @FunctionalInterface
-  interface Failures {
-    void failed(String topic, int partition, Error error);
+  private FetchProxy(FetchSpec spec, PeerClient.FetchEvents events) {
+    this.spec = spec;
+    this.events = events;
   }
 
-  private FetchProxy(FetchRequest request, Runnable wake, Failures failures) {
-    this.request = request;
-    this.wake = wake;
-    this.failures = failures;
-  }
-
-  static FetchProxy open(FetchRequest request, Channel channel, Runnable wake, Failures failures) {
-    FetchProxy proxy =
-        new FetchProxy(request.toBuilder().setForwarded(true).build(), wake, failures);
-    LogServiceGrpc.newStub(channel).fetch(proxy.request, proxy);
+  static FetchProxy open(FetchSpec spec, Channel channel, PeerClient.FetchEvents events) {
+    FetchProxy proxy = new FetchProxy(spec, events);
+    LogServiceGrpc.newStub(channel).fetch(FetchMessages.forwarded(spec), proxy);
     return proxy;
   }
 
-  /** The next response; null when there is none now. */
-  synchronized @Nullable FetchResponse next() {
-    FetchResponse response = arrived.poll();
+  @Override
+  public synchronized @Nullable FetchResult next() {
+    FetchResult response = arrived.poll();
     if (response != null && arrived.isEmpty() && !ended && call != null) {
       call.request(1);
     }
     return response;
   }
 
-  synchronized boolean isDone() {
+  @Override
+  public synchronized boolean isDone() {
     return ended && arrived.isEmpty();
   }
 
-  synchronized void close() {
+  @Override
+  public synchronized void close() {
     if (!ended && call != null) {
       call.cancel("the client left", null);
     }
@@ -76,34 +68,31 @@ final class FetchProxy implements ClientResponseObserver<FetchRequest, FetchResp
 
   @Override
   public void onNext(FetchResponse response) {
-    if (response.hasError()) {
-      failures.failed(response.getTopic(), response.getPartition(), response.getError());
+    FetchResult result = FetchMessages.decode(response);
+    if (result.content() instanceof FetchResult.Failed(BrokerError error)) {
+      events.failed(result.topic(), result.partition(), error);
     }
     synchronized (this) {
-      arrived.add(response);
+      arrived.add(result);
     }
-    wake.run();
+    events.changed();
   }
 
   @Override
   public void onError(Throwable failure) {
-    Error carried = ErrorMapping.detail(failure);
-    Error error =
+    BrokerError carried = ErrorMapping.carried(failure);
+    BrokerError error =
         carried != null
             ? carried
             : Errors.unavailable("the replica did not answer: " + failure.getMessage());
-    request
-        .getPartitionsList()
-        .forEach(each -> failures.failed(each.getTopic(), each.getPartition(), error));
+    spec.ranges().forEach(range -> events.failed(range.topic(), range.partition(), error));
     synchronized (this) {
       if (!ended) {
-        for (FetchPartition partition : request.getPartitionsList()) {
-          arrived.add(failed(partition, error));
-        }
+        spec.ranges().forEach(range -> arrived.add(FetchResult.failed(range, error)));
       }
       ended = true;
     }
-    wake.run();
+    events.changed();
   }
 
   @Override
@@ -111,14 +100,6 @@ final class FetchProxy implements ClientResponseObserver<FetchRequest, FetchResp
     synchronized (this) {
       ended = true;
     }
-    wake.run();
-  }
-
-  static FetchResponse failed(FetchPartition partition, Error error) {
-    return FetchResponse.newBuilder()
-        .setTopic(partition.getTopic())
-        .setPartition(partition.getPartition())
-        .setError(error)
-        .build();
+    events.changed();
   }
 }

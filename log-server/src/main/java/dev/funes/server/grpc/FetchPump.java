@@ -1,13 +1,13 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSink;
+import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
-import dev.funes.proto.v1.FetchFormat;
-import dev.funes.proto.v1.FetchPartition;
-import dev.funes.proto.v1.FetchResponse;
 import dev.funes.replication.node.Replica;
-import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,11 +25,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what a Fetch stream asked for, round and round its partitions, as long as the client takes
- * it; then sleeps until a log grows, the client takes again, or another node sends something.
+ * Sends the results of a fetch, taking its partitions in turn, while the client reads them. It then
+ * sleeps until a log grows, the client is ready again, or another node sends a result.
  *
- * <p>Whoever has news calls {@link #wake()}, from any thread; the pump itself runs on the executor,
- * never twice at once.
+ * <p>Any thread may call {@link #wake()}. The pump runs on the executor, on one thread at a time.
  */
 final class FetchPump implements Consumer<PartitionId> {
   /**
@@ -37,21 +36,21 @@ final class FetchPump implements Consumer<PartitionId> {
    *
    * @param filter of plain records; null: all
    */
-  record Form(int responseBytesMax, FetchFormat format, @Nullable Filter filter) {
-    Form(int responseBytesMax, FetchFormat format, @Nullable Filter filter) {
+  record Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
+    Form(int responseBytesMax, boolean decoded, @Nullable Filter filter) {
       this.responseBytesMax = responseBytesMax;
-      this.format = format;
+      this.decoded = decoded;
       this.filter = filter;
     }
   }
 
   private record Beginning(
-      List<FetchResponse> known, List<PartitionReader> local, List<FetchProxy> remote) {}
+      List<FetchResult> known, List<PartitionReader> local, List<RemoteFetch> remote) {}
 
   /** Opens one stream to a node for all that is to be read there; null when that cannot be. */
   @FunctionalInterface
   interface Others {
-    @Nullable FetchProxy open(NodeId node, List<FetchPartition> partitions);
+    @Nullable RemoteFetch open(NodeId node, List<FetchRange> partitions);
   }
 
   /** After that many rounds the pump lets other streams have the thread. */
@@ -64,7 +63,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private static final int UNSENT_BYTES_MAX = 256 << 10;
 
   private final Replica replica;
-  private final ServerCallStreamObserver<FetchResponse> responses;
+  private final FetchSink sink;
   private final FetchContext context;
   private final Form form;
   private final Executor executor;
@@ -77,10 +76,10 @@ final class FetchPump implements Consumer<PartitionId> {
   private volatile Others others = (_, _) -> null;
 
   // From here on, the pump's alone.
-  private final Queue<FetchResponse> ready = new ArrayDeque<>();
+  private final Queue<FetchResult> ready = new ArrayDeque<>();
   private final List<PartitionReader> parts = new ArrayList<>();
-  private final List<FetchProxy> proxies = new ArrayList<>();
-  private final Map<NodeId, List<FetchPartition>> moved = new HashMap<>();
+  private final List<RemoteFetch> proxies = new ArrayList<>();
+  private final Map<NodeId, List<FetchRange>> moved = new HashMap<>();
   private boolean proxiesFirst;
   private boolean started;
   private boolean ended;
@@ -88,29 +87,22 @@ final class FetchPump implements Consumer<PartitionId> {
   /** What the client was last given and has not taken; 0 when it has. */
   private long stalledBytes;
 
-  FetchPump(
-      Replica replica,
-      ServerCallStreamObserver<FetchResponse> responses,
-      FetchContext context,
-      Form form) {
+  FetchPump(Replica replica, FetchSink sink, FetchContext context, Form form) {
     this.replica = replica;
-    this.responses = responses;
+    this.sink = sink;
     this.context = context;
     this.form = form;
     this.executor = form.filter == null ? context.executor() : context.filterExecutor();
     this.roundsMax = form.filter == null ? ROUNDS_MAX : 1;
   }
 
-  /** Hears of the client from here on; to be called on the thread of the call. */
-  void attach() {
-    responses.setOnReadyThreshold(Math.min(form.responseBytesMax, UNSENT_BYTES_MAX));
-    responses.setOnReadyHandler(wake);
-    responses.setOnCancelHandler(
-        () -> {
-          cancelled = true;
-          wake();
-        });
-    replica.addPartitionListener(this);
+  int unsentBytesMax() {
+    return Math.min(form.responseBytesMax, UNSENT_BYTES_MAX);
+  }
+
+  void cancel() {
+    cancelled = true;
+    wake();
   }
 
   /** What the partitions wake the stream with. */
@@ -124,9 +116,9 @@ final class FetchPump implements Consumer<PartitionId> {
    * @param later for parts that go to other nodes while they are read
    */
   void start(
-      List<FetchResponse> known,
+      List<FetchResult> known,
       List<PartitionReader> local,
-      List<FetchProxy> remote,
+      List<RemoteFetch> remote,
       Others later) {
     others = later;
     beginning.set(new Beginning(known, local, remote));
@@ -161,7 +153,7 @@ final class FetchPump implements Consumer<PartitionId> {
       if (cancelled) {
         close();
       }
-      while (started && !ended && !cancelled && responses.isReady() && sendRound()) {
+      while (started && !ended && !cancelled && sink.isReady() && sendRound()) {
         if (++rounds == roundsMax) {
           reschedule(); // with the news still counted, so nobody else starts a pump
           return;
@@ -191,7 +183,7 @@ final class FetchPump implements Consumer<PartitionId> {
     followMoved();
     if (parts.isEmpty() && proxies.isEmpty() && ready.isEmpty() && !cancelled) {
       close();
-      responses.onCompleted();
+      sink.complete();
     }
     return (sent || !ready.isEmpty()) && !ended;
   }
@@ -199,8 +191,8 @@ final class FetchPump implements Consumer<PartitionId> {
   private boolean sendProxies() {
     boolean sent = false;
     int stayed = 0;
-    for (Iterator<FetchProxy> each = proxies.iterator(); each.hasNext() && takes(); ) {
-      FetchProxy proxy = each.next();
+    for (Iterator<RemoteFetch> each = proxies.iterator(); each.hasNext() && takes(); ) {
+      RemoteFetch proxy = each.next();
       sent |= send(proxy.next());
       if (proxy.isDone()) {
         each.remove();
@@ -218,11 +210,11 @@ final class FetchPump implements Consumer<PartitionId> {
   private void followMoved() {
     moved.forEach(
         (node, partitions) -> {
-          FetchProxy proxy = others.open(node, partitions);
+          RemoteFetch proxy = others.open(node, partitions);
           if (proxy != null) {
             proxies.add(proxy);
           } else {
-            partitions.forEach(each -> ready.add(FetchProxy.failed(each, PartitionReader.MOVED)));
+            partitions.forEach(each -> ready.add(FetchResult.failed(each, PartitionReader.MOVED)));
           }
         });
     moved.clear();
@@ -234,8 +226,8 @@ final class FetchPump implements Consumer<PartitionId> {
     long started = System.nanoTime();
     for (Iterator<PartitionReader> each = parts.iterator(); each.hasNext() && takes(); ) {
       PartitionReader part = each.next();
-      int bytesMax = context.bytes().pieceBytesMax(form.responseBytesMax);
-      sent |= send(part.next(bytesMax, form.format, form.filter));
+      int bytesMax = context.bytes().chunkBytesMax(form.responseBytesMax);
+      sent |= send(part.next(bytesMax, form.decoded, form.filter));
       if (part.isDone()) {
         each.remove();
         PartitionReader.Rest rest = part.rest();
@@ -264,17 +256,17 @@ final class FetchPump implements Consumer<PartitionId> {
   }
 
   private boolean takes() {
-    return responses.isReady() && !cancelled;
+    return sink.isReady() && !cancelled;
   }
 
-  private boolean send(@Nullable FetchResponse response) {
+  private boolean send(@Nullable FetchResult response) {
     if (response == null) {
       return false;
     }
-    responses.onNext(response);
-    if (!responses.isReady()) {
+    int bytes = sink.send(response);
+    if (!sink.isReady()) {
       release();
-      stalledBytes = UNSENT_BYTES_MAX + (long) response.getSerializedSize();
+      stalledBytes = UNSENT_BYTES_MAX + (long) bytes;
       context.bytes().stalled(stalledBytes);
     }
     return true;
@@ -289,7 +281,7 @@ final class FetchPump implements Consumer<PartitionId> {
     ended = true;
     release();
     parts.forEach(PartitionReader::close);
-    proxies.forEach(FetchProxy::close);
+    proxies.forEach(RemoteFetch::close);
     replica.removePartitionListener(this);
   }
 }

@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,12 +1,14 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
-import dev.funes.proto.v1.GroupServiceGrpc;
-import dev.funes.proto.v1.GroupServiceGrpc.GroupServiceStub;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.KickMemberRequest;
 import dev.funes.proto.v1.KickMemberResponse;
@@ -35,17 +37,17 @@ final class GroupAdmin {
   }
 
   /** Every raft group's leader knows its consumer groups. */
-  CompletableFuture<ListGroupsResponse> list(ListGroupsRequest request, Peers peers) {
+  CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request) {
     List<CompletableFuture<List<GroupSummary>>> parts =
         replica.placement().dataRaftGroups().stream()
-            .filter(group -> !request.getForwarded() || group.value() == request.getRaftGroup())
+            .filter(group -> !context.forwarded() || group.value() == request.getRaftGroup())
             .map(
                 group ->
                     routing.route(
                         group,
-                        request.getForwarded(),
+                        context.forwarded(),
                         () -> summaries(group),
-                        leader -> summaries(group, leader, peers)))
+                        leader -> summaries(group, leader, context.peers())))
             .toList();
     return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
         .thenApply(
@@ -59,12 +61,11 @@ final class GroupAdmin {
   }
 
   private static CompletableFuture<List<GroupSummary>> summaries(
-      RaftGroupId group, NodeId leader, Peers peers) {
+      RaftGroupId group, NodeId leader, PeerClient peers) {
     ListGroupsRequest request =
         ListGroupsRequest.newBuilder().setForwarded(true).setRaftGroup(group.value()).build();
     return peers
-        .<GroupServiceStub, ListGroupsResponse>read(
-            leader, GroupServiceGrpc::newStub, (stub, answer) -> stub.listGroups(request, answer))
+        .read(leader, request, ListGroupsResponse.class)
         .thenApply(ListGroupsResponse::getGroupsList);
   }
 
@@ -78,38 +79,41 @@ final class GroupAdmin {
                     .toList());
   }
 
-  CompletableFuture<DeleteGroupResponse> delete(DeleteGroupRequest request, Peers peers) {
+  CompletableFuture<DeleteGroupResponse> delete(
+      RequestContext context, DeleteGroupRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () -> here(coordinator.delete(request.getGroup()), DeleteGroupResponse::getDefaultInstance),
         leader ->
-            peers.<GroupServiceStub, DeleteGroupResponse>write(
-                leader,
-                GroupServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.deleteGroup(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DeleteGroupResponse.class));
   }
 
-  CompletableFuture<PauseGroupResponse> pause(PauseGroupRequest request, Peers peers) {
+  CompletableFuture<PauseGroupResponse> pause(RequestContext context, PauseGroupRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () ->
             here(
                 coordinator.pause(request.getGroup(), request.getPaused()),
                 PauseGroupResponse::getDefaultInstance),
         leader ->
-            peers.<GroupServiceStub, PauseGroupResponse>write(
-                leader,
-                GroupServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.pauseGroup(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    PauseGroupResponse.class));
   }
 
-  CompletableFuture<KickMemberResponse> kick(KickMemberRequest request, Peers peers) {
+  CompletableFuture<KickMemberResponse> kick(RequestContext context, KickMemberRequest request) {
     GroupRouting.requireName(request.getGroup());
     if (request.getMemberId().isEmpty()) {
       throw new BrokerException(
@@ -117,17 +121,18 @@ final class GroupAdmin {
     }
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () ->
             here(
                 coordinator.kick(request.getGroup(), request.getMemberId()),
                 KickMemberResponse::getDefaultInstance),
         leader ->
-            peers.<GroupServiceStub, KickMemberResponse>write(
-                leader,
-                GroupServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.kickMember(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    KickMemberResponse.class));
   }
 
   private <T> CompletableFuture<T> here(CompletableFuture<Void> done, Supplier<T> answer) {

@@ -1,5 +1,9 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.coordinator.GroupSnapshot;
 import dev.funes.cluster.PartitionId;
@@ -10,10 +14,6 @@ import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupPartition;
-import dev.funes.proto.v1.GroupServiceGrpc;
-import dev.funes.proto.v1.GroupServiceGrpc.GroupServiceStub;
-import dev.funes.proto.v1.ListOffsetsPartition;
-import dev.funes.proto.v1.ListedOffset;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes a consumer group: its members, and how far it is in which partition. */
 final class GroupDescriptions {
   /** What is asked of the leader of each partition: where it begins, ends, and what comes next. */
-  private static final int QUESTIONS = 3;
+  private static final int QUERIES = 3;
 
   private record Row(Topic topic, int partition) {
     PartitionId id() {
@@ -73,21 +74,23 @@ final class GroupDescriptions {
     this.executor = executor;
   }
 
-  CompletableFuture<DescribeGroupResponse> describe(DescribeGroupRequest request, Peers peers) {
+  CompletableFuture<DescribeGroupResponse> describe(
+      RequestContext context, DescribeGroupRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
-        () -> here(request.getGroup(), peers),
+        context.forwarded(),
+        () -> here(request.getGroup(), context.peers()),
         leader ->
-            peers.<GroupServiceStub, DescribeGroupResponse>read(
-                leader,
-                GroupServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.describeGroup(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DescribeGroupResponse.class));
   }
 
-  private CompletableFuture<DescribeGroupResponse> here(String group, Peers peers) {
+  private CompletableFuture<DescribeGroupResponse> here(String group, PeerClient peers) {
     CompletableFuture<KeyedState> current = states.current(group);
     return current
         .thenCompose(_ -> GroupProblems.mapped(replica.placement(), coordinator.describe(group)))
@@ -96,7 +99,7 @@ final class GroupDescriptions {
               Scene scene = scene(group, snapshot, current.join());
               List<Row> rows = rows(scene);
               return lookup
-                  .list(questions(rows, scene), false, peers)
+                  .list(queries(rows, scene), false, peers)
                   .thenApply(answers -> response(group, scene, rows, answers));
             },
             executor);
@@ -130,36 +133,33 @@ final class GroupDescriptions {
     return rows;
   }
 
-  private static List<ListOffsetsPartition> questions(List<Row> rows, Scene scene) {
-    List<ListOffsetsPartition> questions = new ArrayList<>(rows.size() * QUESTIONS);
+  private static List<OffsetQuery> queries(List<Row> rows, Scene scene) {
+    List<OffsetQuery> queries = new ArrayList<>(rows.size() * QUERIES);
     for (Row row : rows) {
       StoredOffset stored = scene.stored.get(row.id());
-      questions.add(question(row).setEarliest(true).build());
-      questions.add(question(row).setLatest(true).build());
-      questions.add(
+      OffsetQuery latest = OffsetQuery.latest(row.topic.name(), row.partition);
+      queries.add(OffsetQuery.earliest(row.topic.name(), row.partition));
+      queries.add(latest);
+      queries.add(
           stored == null
-              ? question(row).setLatest(true).build()
-              : question(row).setOffset(stored.offset()).build());
+              ? latest
+              : OffsetQuery.atOffset(row.topic.name(), row.partition, stored.offset()));
     }
-    return questions;
-  }
-
-  private static ListOffsetsPartition.Builder question(Row row) {
-    return ListOffsetsPartition.newBuilder().setTopic(row.topic.name()).setPartition(row.partition);
+    return queries;
   }
 
   private DescribeGroupResponse response(
-      String group, Scene scene, List<Row> rows, List<ListedOffset> answers) {
+      String group, Scene scene, List<Row> rows, List<OffsetResult> answers) {
     DescribeGroupResponse.Builder response =
         GroupMessages.description(replica.placement(), replica.self(), group, scene.snapshot);
     for (int i = 0; i < rows.size(); i++) {
-      List<ListedOffset> found = answers.subList(i * QUESTIONS, (i + 1) * QUESTIONS);
+      List<OffsetResult> found = answers.subList(i * QUERIES, (i + 1) * QUERIES);
       response.addPartitions(partition(rows.get(i), scene, found));
     }
     return response.build();
   }
 
-  private GroupPartition partition(Row row, Scene scene, List<ListedOffset> found) {
+  private GroupPartition partition(Row row, Scene scene, List<OffsetResult> found) {
     GroupPartition.Builder partition =
         GroupPartition.newBuilder()
             .setTopic(row.topic.name())
@@ -169,13 +169,13 @@ final class GroupDescriptions {
     if (holder != null) {
       partition.setMemberId(holder.getKey().id()).setRevoking(holder.getValue().revoking());
     }
-    boolean isKnown = !found.get(0).hasError() && !found.get(1).hasError();
+    boolean isKnown =
+        found.get(0) instanceof OffsetResult.Found && found.get(1) instanceof OffsetResult.Found;
     @Nullable PartitionLog log = isKnown ? null : replica.log(row.id());
     // A partition without a leader is shown as this node last knew it, and without a lag.
     partition
-        .setLogStartOffset(
-            isKnown ? found.get(0).getOffset() : log == null ? 0 : log.logStartOffset())
-        .setEndOffset(isKnown ? found.get(1).getOffset() : log == null ? 0 : log.endOffset());
+        .setLogStartOffset(isKnown ? found.get(0).offset() : log == null ? 0 : log.logStartOffset())
+        .setEndOffset(isKnown ? found.get(1).offset() : log == null ? 0 : log.endOffset());
     StoredOffset stored = scene.stored.get(row.id());
     if (stored == null) {
       return partition.build();
@@ -190,14 +190,15 @@ final class GroupDescriptions {
     return partition.build();
   }
 
-  private void setLag(GroupPartition.Builder partition, ListedOffset next) {
+  private void setLag(GroupPartition.Builder partition, OffsetResult next) {
     long from = Math.max(partition.getStoredOffset(), partition.getLogStartOffset());
     long lag = Math.max(0, partition.getEndOffset() - from);
     partition.setLagRecords(lag);
     if (lag == 0) {
       partition.setLagMillis(0);
-    } else if (!next.hasError() && next.hasTimestampMillis()) {
-      partition.setLagMillis(Math.max(0, clock.millis() - next.getTimestampMillis()));
+    } else if (next instanceof OffsetResult.Found(long _, OptionalLong timestamp)
+        && timestamp.isPresent()) {
+      partition.setLagMillis(Math.max(0, clock.millis() - timestamp.getAsLong()));
     }
   }
 }

@@ -67,7 +67,7 @@ final class GroupMessages {
             .setState(state(record))
             .setGeneration(record.generation())
             .setPaused(record.paused());
-    NodeAddress address = Errors.address(placement, coordinator);
+    NodeAddress address = NodeAddresses.of(placement, coordinator);
     if (address != null) {
       description.setCoordinator(address);
     }

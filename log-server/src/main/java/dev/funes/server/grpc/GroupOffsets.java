@@ -1,13 +1,14 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
 import dev.funes.proto.v1.DeleteOffsetsResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.FetchOffsetsResponse;
-import dev.funes.proto.v1.OffsetServiceGrpc;
-import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import java.util.Collection;
@@ -26,11 +27,12 @@ final class GroupOffsets {
     this.states = states;
   }
 
-  CompletableFuture<FetchOffsetsResponse> fetch(FetchOffsetsRequest request, Peers peers) {
+  CompletableFuture<FetchOffsetsResponse> fetch(
+      RequestContext context, FetchOffsetsRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () ->
             states
                 .current(request.getGroup())
@@ -42,18 +44,20 @@ final class GroupOffsets {
                             .addAllOffsets(states.messages(offsets))
                             .build()),
         leader ->
-            peers.<OffsetServiceStub, FetchOffsetsResponse>read(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.fetchOffsets(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    FetchOffsetsResponse.class));
   }
 
-  CompletableFuture<DeleteOffsetsResponse> delete(DeleteOffsetsRequest request, Peers peers) {
+  CompletableFuture<DeleteOffsetsResponse> delete(
+      RequestContext context, DeleteOffsetsRequest request) {
     GroupRouting.requireName(request.getGroup());
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () ->
             states
                 .current(request.getGroup())
@@ -61,11 +65,12 @@ final class GroupOffsets {
                     state -> existing(state.offsets(request.getGroup()), request.getTopicsList()))
                 .thenCompose(offsets -> delete(request.getGroup(), offsets)),
         leader ->
-            peers.<OffsetServiceStub, DeleteOffsetsResponse>write(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.deleteOffsets(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DeleteOffsetsResponse.class));
   }
 
   /** Of the topics that still exist; only of these names when there are any. */

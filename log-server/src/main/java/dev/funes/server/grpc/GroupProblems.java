@@ -1,23 +1,23 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.GroupProblem;
 import dev.funes.broker.coordinator.GroupProblem.Kind;
 import dev.funes.cluster.Placement;
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 
 /** Between what the coordinator says and what the API says. */
 final class GroupProblems {
   private GroupProblems() {}
 
-  static Error error(Placement placement, GroupProblem problem) {
+  static BrokerError error(Placement placement, GroupProblem problem) {
     String text = problem.text();
     return switch (problem.kind()) {
-      case Kind.UnknownGroup() ->
-          Errors.of(ErrorCode.UNKNOWN_GROUP, text).toBuilder().setField("group").build();
-      case Kind.UnknownMember() ->
-          Errors.of(ErrorCode.UNKNOWN_MEMBER, text).toBuilder().setField("member_id").build();
+      case Kind.UnknownGroup() -> Errors.of(ErrorCode.UNKNOWN_GROUP, text).withField("group");
+      case Kind.UnknownMember() -> Errors.of(ErrorCode.UNKNOWN_MEMBER, text).withField("member_id");
       case Kind.Kicked() -> Errors.of(ErrorCode.MEMBER_KICKED, text);
       case Kind.Replaced() -> Errors.of(ErrorCode.MEMBER_REPLACED, text);
       case Kind.NotEmpty _ -> Errors.of(ErrorCode.GROUP_NOT_EMPTY, text);
@@ -36,7 +36,7 @@ final class GroupProblems {
     return future.exceptionallyCompose(
         failure ->
             CompletableFuture.failedFuture(
-                ErrorMapping.unwrap(failure) instanceof GroupProblem problem
+                Errors.unwrap(failure) instanceof GroupProblem problem
                     ? new BrokerException(error(placement, problem))
                     : failure));
   }

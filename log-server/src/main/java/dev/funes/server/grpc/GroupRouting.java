@@ -1,8 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.proto.v1.Error;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -32,7 +34,7 @@ final class GroupRouting {
   }
 
   /** Records that the presumed coordinator rejected a call or did not respond. */
-  void learn(String group, NodeId asked, Error error) {
+  void learn(String group, NodeId asked, BrokerError error) {
     leaders.learn(raftGroup(group), asked, error);
   }
 
@@ -65,7 +67,7 @@ final class GroupRouting {
               if (failure == null) {
                 leaders.confirmed(raftGroup, leader);
               } else {
-                leaders.learn(raftGroup, leader, ErrorMapping.error(failure));
+                leaders.learn(raftGroup, leader, Errors.from(failure));
               }
             });
   }

@@ -1,7 +1,6 @@
 package dev.funes.server.grpc;
 
-import dev.funes.broker.coordinator.Coordinator;
-import dev.funes.cluster.Placement;
+import dev.funes.broker.GroupApi;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
 import dev.funes.proto.v1.DescribeGroupRequest;
@@ -18,34 +17,15 @@ import dev.funes.proto.v1.PauseGroupResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
-/** Consumer groups: who is a member, and who reads what. */
+/** Adapts the group service to {@link GroupApi}. */
 final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
-  private final Supplier<Placement> placements;
-  private final Coordinator coordinator;
-  private final OffsetCommits commits;
-  private final GroupRouting routing;
-  private final GroupAdmin groups;
-  private final GroupDescriptions descriptions;
+  private final GroupApi groups;
   private final Unary unary;
   private final Executor executor;
 
-  GroupService(
-      Supplier<Placement> placements,
-      Coordinator coordinator,
-      OffsetCommits commits,
-      GroupRouting routing,
-      GroupAdmin groups,
-      GroupDescriptions descriptions,
-      Unary unary,
-      Executor executor) {
-    this.placements = placements;
-    this.coordinator = coordinator;
-    this.commits = commits;
-    this.routing = routing;
+  GroupService(GroupApi groups, Unary unary, Executor executor) {
     this.groups = groups;
-    this.descriptions = descriptions;
     this.unary = unary;
     this.executor = executor;
   }
@@ -53,41 +33,33 @@ final class GroupService extends GroupServiceGrpc.GroupServiceImplBase {
   @Override
   public StreamObserver<MemberRequest> member(StreamObserver<MemberResponse> responses) {
     var stream = (ServerCallStreamObserver<MemberResponse>) responses;
-    return MemberRouter.open(
-        routing,
-        stream,
-        new MemberCall(coordinator, commits, routing, placements, stream, executor));
+    return MemberRouter.open(groups, stream, new MemberCall(groups, stream, executor));
   }
 
   @Override
   public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> groups.list(request, peers));
+    unary.call(responses, request.getForwarded(), context -> groups.list(context, request));
   }
 
   @Override
   public void describeGroup(
       DescribeGroupRequest request, StreamObserver<DescribeGroupResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> descriptions.describe(request, peers));
+    unary.call(responses, request.getForwarded(), context -> groups.describe(context, request));
   }
 
   @Override
   public void deleteGroup(
       DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> groups.delete(request, peers));
+    unary.call(responses, request.getForwarded(), context -> groups.delete(context, request));
   }
 
   @Override
   public void pauseGroup(PauseGroupRequest request, StreamObserver<PauseGroupResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> groups.pause(request, peers));
+    unary.call(responses, request.getForwarded(), context -> groups.pause(context, request));
   }
 
   @Override
   public void kickMember(KickMemberRequest request, StreamObserver<KickMemberResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> groups.kick(request, peers));
+    unary.call(responses, request.getForwarded(), context -> groups.kick(context, request));
   }
 }

@@ -1,25 +1,21 @@
 package dev.funes.server.grpc;
 
-import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.node.Replica;
+import dev.funes.broker.Broker;
 import io.grpc.BindableService;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Tells the health service whether this node serves: it does while the metadata raft group has a
- * leader that it knows.
- */
+/** Reports {@link Broker#isServing} through the standard gRPC health service. */
 final class HealthReporter {
-  private static final int LOOK_MILLIS = 200;
+  private static final int POLL_MILLIS = 200;
 
-  private final Replica replica;
+  private final Broker broker;
   private final HealthStatusManager health = new HealthStatusManager();
 
-  HealthReporter(Replica replica) {
-    this.replica = replica;
+  HealthReporter(Broker broker) {
+    this.broker = broker;
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
   }
 
@@ -28,16 +24,16 @@ final class HealthReporter {
   }
 
   void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** For good: those who watch go elsewhere before the node closes. */
+  /** Reports NOT_SERVING from now on, so that clients move before the node closes. */
   void stop() {
     health.enterTerminalState();
   }
 
-  private void look() {
-    boolean serves = replica.leader(RaftGroupId.METADATA) != null;
+  private void poll() {
+    boolean serves = broker.isServing();
     health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
         serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);

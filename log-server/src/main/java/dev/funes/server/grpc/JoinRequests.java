@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.coordinator.Joining;
 import dev.funes.cluster.TopicName;

@@ -1,9 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.LeaderHint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.Error;
 import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.Map;
@@ -66,18 +67,19 @@ final class Leaders {
    * Learns from the refusal, or the silence, of the node that was thought to lead. When it names
    * nobody, the next replica is asked: it leads, or knows who does.
    */
-  void learn(RaftGroupId group, NodeId asked, Error error) {
+  void learn(RaftGroupId group, NodeId asked, BrokerError error) {
     if (!asked.equals(of(group))) {
       return; // Something newer was heard meanwhile.
     }
-    if (error.hasLeader()) {
-      NodeId leader = new NodeId(error.getLeader().getNodeId());
+    LeaderHint hint = error.leader();
+    if (hint != null) {
+      NodeId leader = hint.node();
       if (!isSelf(leader)) { // There is no replica here.
         heardOf.put(group, new Heard(leader, true));
       }
       return;
     }
-    switch (error.getCode()) {
+    switch (error.code()) {
       case NOT_LEADER, UNAVAILABLE, UNKNOWN_OUTCOME -> {
         List<NodeId> others = others(group);
         if (!others.isEmpty()) {
@@ -90,7 +92,7 @@ final class Leaders {
   }
 
   /** The same of a partition; nothing when its topic has gone. */
-  void learn(String name, int partition, NodeId asked, Error error) {
+  void learn(String name, int partition, NodeId asked, BrokerError error) {
     Topic topic = replica.view().topic(name);
     if (topic != null && topic.hasPartition(partition)) {
       learn(replica.placement().raftGroupOf(topic.partition(partition)), asked, error);

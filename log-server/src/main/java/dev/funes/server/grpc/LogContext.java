@@ -5,9 +5,9 @@ import dev.funes.replication.node.Replica;
 import java.util.concurrent.Executor;
 
 /**
- * What the calls of the log service share.
+ * What the appends and fetches of a node share.
  *
- * @param executor for work that waits for no one; never an apply thread
+ * @param executor for work that never blocks; not an apply thread
  */
 record LogContext(
     Replica replica,
@@ -15,5 +15,4 @@ record LogContext(
     Leaders leaders,
     OffsetLookup offsets,
     BatchValidator validator,
-    RecordMessages records,
     Executor executor) {}

@@ -1,10 +1,15 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
 import dev.funes.proto.InPlace;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.ListOffsetsResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -18,23 +23,28 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 
-/** Writes to partitions and reads from them; each call is a class of its own. */
+/** Adapts the log service to {@link LogApi}. */
 final class LogService implements LogServiceGrpc.AsyncService, BindableService {
-  private final LogContext log;
-  private final ProducerIds producerIds;
-  private final FetchContext fetches;
+  private static final OffsetResult NO_POSITION =
+      new OffsetResult.Failed(
+          Errors.invalid(
+              "position", "position must be earliest, latest, timestamp_millis or offset"));
+
+  private final LogApi log;
+  private final RecordMessages records;
   private final Unary unary;
 
-  LogService(LogContext log, ProducerIds producerIds, FetchContext fetches, Unary unary) {
+  LogService(LogApi log, RecordMessages records, Unary unary) {
     this.log = log;
-    this.producerIds = producerIds;
-    this.fetches = fetches;
+    this.records = records;
     this.unary = unary;
   }
 
-  /** As gRPC would bind it, but the batches of Produce stay where they were read to. */
+  /** Binds the service as gRPC would, except that Produce parses its batches without copying. */
   @Override
   public ServerServiceDefinition bindService() {
     var usual = LogServiceGrpc.getProduceMethod();
@@ -62,31 +72,55 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
 
   @Override
   public StreamObserver<ProduceRequest> produce(StreamObserver<ProduceResponse> responses) {
-    return ProduceCall.open(log, (ServerCallStreamObserver<ProduceResponse>) responses);
+    return ProduceCall.open(log, records, (ServerCallStreamObserver<ProduceResponse>) responses);
   }
 
   @Override
   public void fetch(FetchRequest request, StreamObserver<FetchResponse> responses) {
-    FetchCall.start(log, request, fetches, (ServerCallStreamObserver<FetchResponse>) responses);
+    FetchCall.start(log, request, (ServerCallStreamObserver<FetchResponse>) responses);
   }
 
   @Override
   public void listOffsets(
       ListOffsetsRequest request, StreamObserver<ListOffsetsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(
+    List<OffsetQuery> queries =
+        request.getPartitionsList().stream()
+            .map(OffsetMessages::decode)
+            .filter(Objects::nonNull)
+            .toList();
+    unary.call(
         responses,
-        () ->
-            log.offsets()
-                .list(request.getPartitionsList(), request.getForwarded(), peers)
-                .thenApply(
-                    offsets -> ListOffsetsResponse.newBuilder().addAllOffsets(offsets).build()));
+        request.getForwarded(),
+        context ->
+            log.listOffsets(context, queries).thenApply(results -> listed(request, results)));
+  }
+
+  /** The results are those of the partitions that have a position. */
+  private static ListOffsetsResponse listed(
+      ListOffsetsRequest request, List<OffsetResult> results) {
+    ListOffsetsResponse.Builder response = ListOffsetsResponse.newBuilder();
+    Iterator<OffsetResult> next = results.iterator();
+    for (ListOffsetsPartition query : request.getPartitionsList()) {
+      boolean valid = query.getPositionCase() != ListOffsetsPartition.PositionCase.POSITION_NOT_SET;
+      response.addOffsets(OffsetMessages.encode(query, valid ? next.next() : NO_POSITION));
+    }
+    return response.build();
   }
 
   @Override
   public void allocateProducerId(
       AllocateProducerIdRequest request, StreamObserver<AllocateProducerIdResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> producerIds.allocate(request, peers));
+    unary.call(
+        responses,
+        request.getForwarded(),
+        context ->
+            log.allocateProducerId(context)
+                .thenApply(
+                    grant ->
+                        AllocateProducerIdResponse.newBuilder()
+                            .setProducerId(grant.producerId())
+                            .setProducerEpoch(grant.producerEpoch())
+                            .setBatchBytesMax(grant.batchBytesMax())
+                            .build()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.Errors;
 import io.grpc.BindableService;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;

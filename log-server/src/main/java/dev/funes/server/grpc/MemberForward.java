@@ -1,7 +1,9 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeId;
-import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
@@ -25,7 +27,7 @@ final class MemberForward implements MemberRouter.Handler {
   private final ClientCall<MemberRequest, MemberResponse> upstream;
   private final ServerCallStreamObserver<MemberResponse> responses;
   private final Outbox<MemberResponse> outbox;
-  private final Consumer<Error> failures;
+  private final Consumer<BrokerError> failures;
   private final String clientHost;
   private final AtomicBoolean wantsRequest = new AtomicBoolean();
   private final AtomicBoolean wantsResponse = new AtomicBoolean();
@@ -34,18 +36,17 @@ final class MemberForward implements MemberRouter.Handler {
   private MemberForward(
       NodeId coordinator,
       ServerCallStreamObserver<MemberResponse> responses,
-      Consumer<Error> failures) {
+      Consumer<BrokerError> failures) {
     ClientConnection connection = ClientConnection.current();
     this.coordinator = coordinator;
     this.upstream =
         connection
-            .peers()
-            .channel(coordinator)
+            .relayChannel(coordinator)
             .newCall(GroupServiceGrpc.getMemberMethod(), CallOptions.DEFAULT);
     this.responses = responses;
     this.outbox = new Outbox<>(responses, Runnable::run);
     this.failures = failures;
-    this.clientHost = connection.host();
+    this.clientHost = connection.context(false).connection().host();
   }
 
   /**
@@ -56,7 +57,7 @@ final class MemberForward implements MemberRouter.Handler {
   static MemberForward open(
       NodeId coordinator,
       ServerCallStreamObserver<MemberResponse> responses,
-      Consumer<Error> failures) {
+      Consumer<BrokerError> failures) {
     MemberForward forward = new MemberForward(coordinator, responses, failures);
     forward.upstream.start(forward.new Responses(), new Metadata());
     forward.upstream.request(1);
@@ -124,7 +125,7 @@ final class MemberForward implements MemberRouter.Handler {
         outbox.complete();
         return;
       }
-      Error error = ErrorMapping.detail(status.asException(trailers));
+      BrokerError error = ErrorMapping.carried(status.asException(trailers));
       if (error == null) {
         error =
             Errors.unavailable(

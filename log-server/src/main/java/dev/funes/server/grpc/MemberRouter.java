@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupApi;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.JoinGroup;
 import dev.funes.proto.v1.MemberRequest;
@@ -19,21 +21,21 @@ final class MemberRouter implements StreamObserver<MemberRequest> {
     void onReady();
   }
 
-  private final GroupRouting routing;
+  private final GroupApi groups;
   private final ServerCallStreamObserver<MemberResponse> responses;
   private Handler handler;
   private boolean routed;
 
   private MemberRouter(
-      GroupRouting routing, ServerCallStreamObserver<MemberResponse> responses, Handler local) {
-    this.routing = routing;
+      GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Handler local) {
+    this.groups = groups;
     this.responses = responses;
     this.handler = local;
   }
 
   static MemberRouter open(
-      GroupRouting routing, ServerCallStreamObserver<MemberResponse> responses, Handler local) {
-    MemberRouter router = new MemberRouter(routing, responses, local);
+      GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Handler local) {
+    MemberRouter router = new MemberRouter(groups, responses, local);
     responses.disableAutoRequest();
     responses.setOnReadyHandler(() -> router.handler.onReady());
     responses.setOnCancelHandler(() -> router.onError(Status.CANCELLED.asException()));
@@ -54,14 +56,17 @@ final class MemberRouter implements StreamObserver<MemberRequest> {
     if (!join.hasForwardToNodeId()) {
       return;
     }
-    NodeId coordinator = routing.remoteCoordinator(join.getGroup());
+    NodeId coordinator =
+        groups.remoteCoordinator(ClientConnection.current().context(false), join.getGroup());
     if (coordinator == null || coordinator.value() != join.getForwardToNodeId()) {
       return;
     }
     try {
       handler =
           MemberForward.open(
-              coordinator, responses, error -> routing.learn(join.getGroup(), coordinator, error));
+              coordinator,
+              responses,
+              error -> groups.coordinatorFailed(join.getGroup(), coordinator, error));
     } catch (BrokerException e) {
       // The coordinator has just left the cluster. The local handler redirects the client.
     }

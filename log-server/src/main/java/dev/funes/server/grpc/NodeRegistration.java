@@ -1,9 +1,9 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
-import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.RegisterNodeRequest;
 import dev.funes.proto.v1.RegisterNodeResponse;
 import dev.funes.raft.FatalHandler;
@@ -26,7 +26,7 @@ final class NodeRegistration {
   private final Replica replica;
   private final String dataId;
   private final ClusterChanges changes;
-  private final Peers peers;
+  private final PeerClient peers;
   private final FatalHandler fatal;
   private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
   private volatile boolean asking;
@@ -34,7 +34,11 @@ final class NodeRegistration {
   private boolean isOver;
 
   NodeRegistration(
-      Replica replica, String dataId, ClusterChanges changes, Peers peers, FatalHandler fatal) {
+      Replica replica,
+      String dataId,
+      ClusterChanges changes,
+      PeerClient peers,
+      FatalHandler fatal) {
     this.replica = replica;
     this.dataId = dataId;
     this.changes = changes;
@@ -135,7 +139,6 @@ final class NodeRegistration {
             .setDataId(dataId)
             .setForwarded(true)
             .build();
-    return peers.<ClusterServiceGrpc.ClusterServiceStub, RegisterNodeResponse>write(
-        leader, ClusterServiceGrpc::newStub, (stub, answer) -> stub.registerNode(request, answer));
+    return peers.write(leader, request, RegisterNodeResponse.class);
   }
 }

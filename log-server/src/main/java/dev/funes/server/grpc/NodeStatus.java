@@ -99,7 +99,7 @@ final class NodeStatus {
   }
 
   private NodeAddress address() {
-    return Errors.address(replica.endpoint());
+    return NodeAddresses.of(replica.endpoint());
   }
 
   private static long directBytes() {
@@ -151,7 +151,7 @@ final class NodeStatus {
         described.setState("changing its voters");
       }
     }
-    NodeAddress leader = Errors.address(replica.placement(), status.leader());
+    NodeAddress leader = NodeAddresses.of(replica.placement(), status.leader());
     return leader == null ? described.build() : described.setLeader(leader).build();
   }
 }

@@ -1,17 +1,19 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
-import dev.funes.proto.v1.CommitOffsetsRequest;
-import dev.funes.proto.v1.CommitOffsetsResponse;
-import dev.funes.proto.v1.ErrorCode;
-import dev.funes.proto.v1.ListOffsetsPartition;
-import dev.funes.proto.v1.ListedOffset;
-import dev.funes.proto.v1.OffsetServiceGrpc;
-import dev.funes.proto.v1.StoredOffset;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
+import dev.funes.state.StoredOffset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 final class OffsetCommits {
   private static final int METADATA_BYTES_MAX = 4_096;
   private static final int OFFSETS_MAX = 10_000;
-  private static final int EPOCH_UNKNOWN = -1;
 
   private final Replica replica;
   private final Topics topics;
@@ -37,15 +38,21 @@ final class OffsetCommits {
     this.lookup = lookup;
   }
 
-  CompletableFuture<CommitOffsetsResponse> commit(CommitOffsetsRequest request, Peers peers) {
-    GroupRouting.requireName(request.getGroup());
-    // The node that was asked first has looked at the ends of the logs.
-    return check(request.getOffsetsList(), !request.getForwarded(), ErrorCode.UNKNOWN_TOPIC, peers)
-        .thenCompose(offsets -> store(request, offsets, peers));
+  CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> asked) {
+    GroupRouting.requireName(group);
+    // The node that forwarded the request has already checked the end offsets.
+    return check(asked, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
+        .thenCompose(
+            offsets ->
+                routing.route(
+                    group,
+                    context.forwarded(),
+                    () -> store(group, "", 0, offsets),
+                    leader -> context.peers().commitOffsets(leader, group, asked)));
   }
 
   /** What a member asks to store, once it has been checked; fails with {@link BrokerException}. */
-  CompletableFuture<List<GroupOffset>> check(List<StoredOffset> asked, Peers peers) {
+  CompletableFuture<List<GroupOffset>> check(List<OffsetCommit> asked, PeerClient peers) {
     try {
       // To a member, a partition of a deleted topic is one that it has lost.
       return check(asked, true, ErrorCode.NOT_OWNER, peers);
@@ -55,7 +62,7 @@ final class OffsetCommits {
   }
 
   private CompletableFuture<List<GroupOffset>> check(
-      List<StoredOffset> asked, boolean withinLogs, ErrorCode ifRecreated, Peers peers) {
+      List<OffsetCommit> asked, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
     requireCount(asked);
     return findTopics(asked)
         .thenCompose(
@@ -76,38 +83,16 @@ final class OffsetCommits {
         .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), group, outcome));
   }
 
-  private CompletableFuture<List<Topic>> findTopics(List<StoredOffset> asked) {
+  private CompletableFuture<List<Topic>> findTopics(List<OffsetCommit> asked) {
     List<CompletableFuture<Topic>> found =
         asked.stream()
-            .map(offset -> topics.find(offset.getTopic(), offset.getExpectedTopicId()))
+            .map(offset -> topics.find(offset.topic(), offset.expectedTopicId()))
             .toList();
     return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> found.stream().map(CompletableFuture::join).toList());
   }
 
-  private CompletableFuture<CommitOffsetsResponse> store(
-      CommitOffsetsRequest request, List<GroupOffset> offsets, Peers peers) {
-    return routing.route(
-        request.getGroup(),
-        request.getForwarded(),
-        () ->
-            replica
-                .consumerGroups()
-                .commitOffsets(request.getGroup(), "", 0, offsets)
-                .thenApply(
-                    outcome -> {
-                      OutcomeMapping.requireDone(replica.placement(), request.getGroup(), outcome);
-                      return CommitOffsetsResponse.getDefaultInstance();
-                    }),
-        leader ->
-            peers.<OffsetServiceGrpc.OffsetServiceStub, CommitOffsetsResponse>write(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.commitOffsets(request.toBuilder().setForwarded(true).build(), answer)));
-  }
-
-  private static void requireCount(List<StoredOffset> asked) {
+  private static void requireCount(List<OffsetCommit> asked) {
     int count = asked.size();
     if (count == 0 || count > OFFSETS_MAX) {
       throw new BrokerException(
@@ -116,22 +101,22 @@ final class OffsetCommits {
   }
 
   private static List<GroupOffset> offsets(
-      List<StoredOffset> all, List<Topic> found, ErrorCode ifRecreated) {
+      List<OffsetCommit> all, List<Topic> found, ErrorCode ifRecreated) {
     List<GroupOffset> offsets = new ArrayList<>();
     Set<PartitionId> seen = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
-      StoredOffset asked = all.get(i);
+      OffsetCommit asked = all.get(i);
       String field = "offsets[" + i + "]";
-      if (Topics.isRecreated(found.get(i), asked.getExpectedTopicId())) {
-        throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.getTopic()));
+      if (Topics.isRecreated(found.get(i), asked.expectedTopicId())) {
+        throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.topic()));
       }
-      PartitionId partition = Topics.partition(found.get(i), asked.getPartition());
+      PartitionId partition = Topics.partition(found.get(i), asked.partition());
       require(seen.add(partition), field, field + " names a partition again");
       require(
-          asked.getOffset() >= 0,
+          asked.offset() >= 0,
           field + ".offset",
-          field + ".offset must be 0 or more, was " + asked.getOffset());
-      int metadataBytes = asked.getMetadata().getBytes(StandardCharsets.UTF_8).length;
+          field + ".offset must be 0 or more, was " + asked.offset());
+      int metadataBytes = asked.metadata().getBytes(StandardCharsets.UTF_8).length;
       require(
           metadataBytes <= METADATA_BYTES_MAX,
           field + ".metadata",
@@ -141,38 +126,29 @@ final class OffsetCommits {
           new GroupOffset(
               partition.topicId(),
               partition.partition(),
-              new dev.funes.state.StoredOffset(
-                  asked.getOffset(),
-                  asked.hasLeaderEpoch() ? asked.getLeaderEpoch() : EPOCH_UNKNOWN,
-                  asked.getMetadata(),
-                  0)));
+              new StoredOffset(asked.offset(), asked.leaderEpoch(), asked.metadata(), 0)));
     }
     return offsets;
   }
 
   /** Asks leaders only about offsets that the replica here has not got to yet. */
   private CompletableFuture<Void> requireWithinLogs(
-      List<StoredOffset> all, List<Topic> found, Peers peers) {
+      List<OffsetCommit> all, List<Topic> found, PeerClient peers) {
     List<Integer> ahead = new ArrayList<>();
-    List<ListOffsetsPartition> questions = new ArrayList<>();
+    List<OffsetQuery> queries = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      StoredOffset asked = all.get(i);
-      PartitionLog log = replica.log(found.get(i).partition(asked.getPartition()));
-      if (asked.getOffset() > (log == null ? 0 : log.endOffset())) {
+      OffsetCommit asked = all.get(i);
+      PartitionLog log = replica.log(found.get(i).partition(asked.partition()));
+      if (asked.offset() > (log == null ? 0 : log.endOffset())) {
         ahead.add(i);
-        questions.add(
-            ListOffsetsPartition.newBuilder()
-                .setTopic(asked.getTopic())
-                .setPartition(asked.getPartition())
-                .setLatest(true)
-                .build());
+        queries.add(OffsetQuery.latest(asked.topic(), asked.partition()));
       }
     }
-    if (questions.isEmpty()) {
+    if (queries.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     return lookup
-        .list(questions, false, peers)
+        .list(queries, false, peers)
         .thenAccept(
             answers -> {
               for (int i = 0; i < answers.size(); i++) {
@@ -181,15 +157,14 @@ final class OffsetCommits {
             });
   }
 
-  private static void requireWithin(List<StoredOffset> all, int index, ListedOffset end) {
-    StoredOffset asked = all.get(index);
+  private static void requireWithin(List<OffsetCommit> all, int index, OffsetResult end) {
+    OffsetCommit asked = all.get(index);
     String field = "offsets[" + index + "].offset";
     require(
-        asked.getOffset() <= OffsetLookup.offset(end),
+        asked.offset() <= end.offset(),
         field,
         "%s is %d, beyond the end of partition %d of %s, which is %d"
-            .formatted(
-                field, asked.getOffset(), asked.getPartition(), asked.getTopic(), end.getOffset()));
+            .formatted(field, asked.offset(), asked.partition(), asked.topic(), end.offset()));
   }
 
   private static void require(boolean holds, String field, String message) {

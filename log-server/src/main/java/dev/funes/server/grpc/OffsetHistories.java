@@ -1,12 +1,13 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.HistoryEntry;
 import dev.funes.proto.v1.OffsetCause;
 import dev.funes.proto.v1.OffsetChange;
 import dev.funes.proto.v1.OffsetHistoryRequest;
 import dev.funes.proto.v1.OffsetHistoryResponse;
-import dev.funes.proto.v1.OffsetServiceGrpc;
-import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
 import dev.funes.state.KeyedState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,19 +30,21 @@ final class OffsetHistories {
     this.states = states;
   }
 
-  CompletableFuture<OffsetHistoryResponse> history(OffsetHistoryRequest request, Peers peers) {
+  CompletableFuture<OffsetHistoryResponse> history(
+      RequestContext context, OffsetHistoryRequest request) {
     GroupRouting.requireName(request.getGroup());
     requireBounds(request);
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
+        context.forwarded(),
         () -> states.current(request.getGroup()).thenApply(state -> read(state, request)),
         leader ->
-            peers.<OffsetServiceStub, OffsetHistoryResponse>read(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.offsetHistory(request.toBuilder().setForwarded(true).build(), answer)));
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    OffsetHistoryResponse.class));
   }
 
   private static void requireBounds(OffsetHistoryRequest request) {

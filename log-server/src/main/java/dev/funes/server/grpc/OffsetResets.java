@@ -1,10 +1,11 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
-import dev.funes.proto.v1.ErrorCode;
-import dev.funes.proto.v1.OffsetServiceGrpc;
-import dev.funes.proto.v1.OffsetServiceGrpc.OffsetServiceStub;
 import dev.funes.proto.v1.ResetOffset;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
@@ -42,23 +43,25 @@ final class OffsetResets {
     this.updates = updates;
   }
 
-  CompletableFuture<ResetOffsetsResponse> reset(ResetOffsetsRequest request, Peers peers) {
+  CompletableFuture<ResetOffsetsResponse> reset(
+      RequestContext context, ResetOffsetsRequest request) {
     GroupRouting.requireName(request.getGroup());
     requirePlace(request);
     requireTargets(request);
     requireCause(request);
     return routing.route(
         request.getGroup(),
-        request.getForwarded(),
-        () -> request.getDryRun() ? dryRun(request, peers) : resetAlone(request, peers),
+        context.forwarded(),
+        () -> request.getDryRun() ? dryRun(context, request) : resetAlone(context, request),
         leader ->
-            peers.<OffsetServiceStub, ResetOffsetsResponse>call(
-                leader,
-                OffsetServiceGrpc::newStub,
-                (stub, answer) ->
-                    stub.resetOffsets(request.toBuilder().setForwarded(true).build(), answer),
-                RESET_MILLIS_MAX,
-                request.getDryRun() ? Errors::unavailable : Errors::unknownOutcome));
+            context
+                .peers()
+                .call(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    ResetOffsetsResponse.class,
+                    RESET_MILLIS_MAX,
+                    request.getDryRun() ? Errors::unavailable : Errors::unknownOutcome));
   }
 
   private static void requirePlace(ResetOffsetsRequest request) {
@@ -113,38 +116,39 @@ final class OffsetResets {
     }
   }
 
-  private CompletableFuture<ResetOffsetsResponse> dryRun(ResetOffsetsRequest request, Peers peers) {
-    return plan(request, peers).thenApply(plan -> answer(plan).build());
+  private CompletableFuture<ResetOffsetsResponse> dryRun(
+      RequestContext context, ResetOffsetsRequest request) {
+    return plan(context, request).thenApply(plan -> answer(plan).build());
   }
 
   private CompletableFuture<ResetOffsetsResponse> resetAlone(
-      ResetOffsetsRequest request, Peers peers) {
+      RequestContext context, ResetOffsetsRequest request) {
     String group = request.getGroup();
     if (!inFlight.add(group)) {
       throw resetting(group);
     }
-    return plan(request, peers)
+    return plan(context, request)
         .thenCompose(
             plan ->
                 updates.update(group, plan.update()).thenApply(updated -> answer(plan, updated)))
         .whenComplete((_, _) -> inFlight.remove(group));
   }
 
-  private CompletableFuture<ResetPlan> plan(ResetOffsetsRequest request, Peers peers) {
+  private CompletableFuture<ResetPlan> plan(RequestContext context, ResetOffsetsRequest request) {
     return states
         .current(request.getGroup())
         .thenCompose(
             state -> {
               byte[] stored = state.groupRecord(request.getGroup());
               if (request.getDryRun() || stored == null) {
-                return plans.plan(request, state, peers);
+                return plans.plan(request, state, context.peers());
               }
               GroupRecord record = GroupRecord.decode(stored);
               if (record.reset() != null) { // Begun by the node that coordinated the group before.
                 throw resetting(request.getGroup());
               }
               return plans
-                  .plan(request, state, peers)
+                  .plan(request, state, context.peers())
                   .thenApply(
                       plan -> {
                         requireStill(request, plan, record);

@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.OffsetApi;
+import dev.funes.broker.OffsetCommit;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
@@ -18,84 +20,72 @@ import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 
-/** The stored offsets of consumer groups. */
+/** Adapts the offset service to {@link OffsetApi}. */
 final class OffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
-  private final OffsetCommits commits;
-  private final GroupOffsets offsets;
-  private final OffsetResets resets;
-  private final OffsetHistories histories;
-  private final Bookmarks bookmarks;
+  private final OffsetApi offsets;
   private final Unary unary;
 
-  OffsetService(
-      OffsetCommits commits,
-      GroupOffsets offsets,
-      OffsetResets resets,
-      OffsetHistories histories,
-      Bookmarks bookmarks,
-      Unary unary) {
-    this.commits = commits;
+  OffsetService(OffsetApi offsets, Unary unary) {
     this.offsets = offsets;
-    this.resets = resets;
-    this.histories = histories;
-    this.bookmarks = bookmarks;
     this.unary = unary;
   }
 
   @Override
   public void commitOffsets(
       CommitOffsetsRequest request, StreamObserver<CommitOffsetsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> commits.commit(request, peers));
+    List<OffsetCommit> commits = OffsetMessages.decodeCommits(request.getOffsetsList());
+    unary.call(
+        responses,
+        request.getForwarded(),
+        context ->
+            offsets
+                .commit(context, request.getGroup(), commits)
+                .thenApply(_ -> CommitOffsetsResponse.getDefaultInstance()));
   }
 
   @Override
   public void fetchOffsets(
       FetchOffsetsRequest request, StreamObserver<FetchOffsetsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> offsets.fetch(request, peers));
+    unary.call(responses, request.getForwarded(), context -> offsets.fetch(context, request));
   }
 
   @Override
   public void deleteOffsets(
       DeleteOffsetsRequest request, StreamObserver<DeleteOffsetsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> offsets.delete(request, peers));
+    unary.call(responses, request.getForwarded(), context -> offsets.delete(context, request));
   }
 
   @Override
   public void resetOffsets(
       ResetOffsetsRequest request, StreamObserver<ResetOffsetsResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> resets.reset(request, peers));
+    unary.call(responses, request.getForwarded(), context -> offsets.reset(context, request));
   }
 
   @Override
   public void offsetHistory(
       OffsetHistoryRequest request, StreamObserver<OffsetHistoryResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> histories.history(request, peers));
+    unary.call(responses, request.getForwarded(), context -> offsets.history(context, request));
   }
 
   @Override
   public void putBookmark(
       PutBookmarkRequest request, StreamObserver<PutBookmarkResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> bookmarks.put(request, peers));
+    unary.call(responses, request.getForwarded(), context -> offsets.putBookmark(context, request));
   }
 
   @Override
   public void listBookmarks(
       ListBookmarksRequest request, StreamObserver<ListBookmarksResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> bookmarks.list(request, peers));
+    unary.call(
+        responses, request.getForwarded(), context -> offsets.listBookmarks(context, request));
   }
 
   @Override
   public void deleteBookmark(
       DeleteBookmarkRequest request, StreamObserver<DeleteBookmarkResponse> responses) {
-    Peers peers = ClientConnection.current().peers();
-    unary.answer(responses, () -> bookmarks.delete(request, peers));
+    unary.call(
+        responses, request.getForwarded(), context -> offsets.deleteBookmark(context, request));
   }
 }

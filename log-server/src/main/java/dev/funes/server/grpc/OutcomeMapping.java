@@ -1,33 +1,20 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
-import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.Appended;
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.ErrorCode;
-import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.command.Outcome;
 
-/** Between what the replica says and what the API says. */
+/** Maps the outcomes of replicated commands to errors. */
 final class OutcomeMapping {
   private static final String OVERTAKEN = "leadership moved while it was under way";
   private static final long CHANGED_RETRY_MILLIS = 10;
 
   private OutcomeMapping() {}
-
-  /** The response to an append, without its correlation id. */
-  static ProduceResponse response(Placement placement, Topic topic, Outcome outcome) {
-    if (outcome instanceof Outcome.Appended(long baseOffset, boolean duplicate)) {
-      return ProduceResponse.newBuilder()
-          .setAppended(Appended.newBuilder().setBaseOffset(baseOffset).setDuplicate(duplicate))
-          .build();
-    }
-    Error error = error(placement, topic.name(), outcome);
-    ProduceResponse.Builder response = ProduceResponse.newBuilder().setError(error);
-    return error.hasLeader() ? response.setLeader(error.getLeader()).build() : response.build();
-  }
 
   /** Throws a {@link BrokerException} unless the command was done. */
   static void requireDone(Placement placement, String subject, Outcome outcome) {
@@ -36,7 +23,7 @@ final class OutcomeMapping {
     }
   }
 
-  static Error error(Placement placement, String subject, Outcome outcome) {
+  static BrokerError error(Placement placement, String subject, Outcome outcome) {
     return switch (outcome) {
       case Outcome.UnknownPartition() -> Errors.unknownTopic(subject);
       case Outcome.OutOfOrder(int expected, int sequence) ->
@@ -62,9 +49,7 @@ final class OutcomeMapping {
                   ErrorCode.OFFSET_CONFLICT,
                   "the partition of %s ends at %d, not where the producer expected it to"
                       .formatted(subject, endOffset))
-              .toBuilder()
-              .setLimit(endOffset)
-              .build();
+              .withLimit(endOffset);
       case Outcome.NotOwner(PartitionId partition) ->
           Errors.of(
               ErrorCode.NOT_OWNER,
@@ -96,7 +81,7 @@ final class OutcomeMapping {
     };
   }
 
-  static Error error(BatchValidator.Validation.Invalid invalid) {
+  static BrokerError error(BatchValidator.Validation.Invalid invalid) {
     ErrorCode code =
         switch (invalid.reason()) {
           case CORRUPT, UNSUPPORTED -> ErrorCode.CORRUPT_BATCH;

@@ -1,7 +1,10 @@
 package dev.funes.server.grpc;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
@@ -9,31 +12,22 @@ import dev.funes.filter.FilterCostException;
 import dev.funes.log.Damage;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
-import dev.funes.proto.v1.EndReached;
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.ErrorCode;
-import dev.funes.proto.v1.FetchFormat;
-import dev.funes.proto.v1.FetchPartition;
-import dev.funes.proto.v1.FetchResponse;
-import dev.funes.proto.v1.FilterProgress;
-import dev.funes.proto.v1.OffsetOutOfRange;
-import dev.funes.proto.v1.RecordList;
 import dev.funes.record.InvalidBatchException;
+import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.node.Replica;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One partition of a Fetch stream that is read from the replica on this node. One thread at a time
- * uses it: the pump of its stream.
- */
+/** Reads one partition of a fetch from the local replica. Only the {@link FetchPump} calls it. */
 final class PartitionReader {
-  static final Error MOVED = Errors.unavailable("the replica of the partition has left this node");
+  static final BrokerError MOVED =
+      Errors.unavailable("the replica of the partition has left this node");
 
   private final Replica replica;
-  private final FetchPartition asked;
+  private final FetchRange range;
   private final PartitionId id;
   private final Runnable wake;
   private long offset;
@@ -53,25 +47,19 @@ final class PartitionReader {
   }
 
   /** What is left of a partition, and where it can be had. */
-  record Rest(NodeId node, FetchPartition partition) {}
+  record Rest(NodeId node, FetchRange partition) {}
 
   /**
-   * @param until where to stop, exclusive; {@link Long#MAX_VALUE} to go on for ever
    * @param wake called on the apply thread when there may be more
    * @param elsewhere where to read on when the replica here is damaged or gone
    */
   PartitionReader(
-      Replica replica,
-      FetchPartition asked,
-      PartitionId id,
-      long until,
-      Runnable wake,
-      Elsewhere elsewhere) {
+      Replica replica, FetchRange range, PartitionId id, Runnable wake, Elsewhere elsewhere) {
     this.replica = replica;
-    this.asked = asked;
+    this.range = range;
     this.id = id;
-    this.offset = asked.getOffset();
-    this.until = until;
+    this.offset = range.offset();
+    this.until = range.untilOffset();
     this.wake = wake;
     this.elsewhere = elsewhere;
   }
@@ -91,25 +79,25 @@ final class PartitionReader {
   }
 
   /** Its last word: the partition cannot be read. */
-  FetchResponse fail(Error error) {
-    return last(response().setError(error));
+  FetchResult fail(BrokerError error) {
+    return last(new FetchResult.Failed(error));
   }
 
-  FetchResponse outOfRange() {
-    return last(response().setOutOfRange(OffsetOutOfRange.newBuilder().setRequestedOffset(offset)));
+  FetchResult outOfRange() {
+    return last(new FetchResult.OutOfRange(offset));
   }
 
   /**
-   * The next piece; null when there is none now.
+   * The next chunk; null when there is none now.
    *
    * @param filter of plain records; null: all
    */
-  @Nullable FetchResponse next(int bytesMax, FetchFormat format, @Nullable Filter filter) {
+  @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
     if (offset >= until) {
-      return last(response().setEndReached(EndReached.newBuilder().setNextOffset(offset)));
+      return last(new FetchResult.EndReached(offset));
     }
     if (replica.view().topic(id.topicId()) == null && isDeleted()) {
-      return fail(Errors.unknownTopic(asked.getTopic()));
+      return fail(Errors.unknownTopic(range.topic()));
     }
     PartitionLog open = openLog();
     if (open == null) {
@@ -117,7 +105,7 @@ final class PartitionReader {
       return isHere() ? null : goOnElsewhere(MOVED);
     }
     try {
-      return next(open.fetch(offset, bytesMax), bytesMax, format, filter);
+      return next(open.fetch(offset, bytesMax), bytesMax, decoded, filter);
     } catch (IllegalStateException closed) {
       if (replica.log(id) != null) {
         if (!open.isClosed()) {
@@ -126,7 +114,7 @@ final class PartitionReader {
         return null; // Else a newer copy takes its place, and wakes the stream.
       }
       return isHere()
-          ? fail(Errors.unknownTopic(asked.getTopic())) // dropped while it was read
+          ? fail(Errors.unknownTopic(range.topic())) // dropped while it was read
           : goOnElsewhere(MOVED);
     } catch (UncheckedIOException e) {
       new LogScrub(open).distrust(); // The next look at it is a careful one.
@@ -145,13 +133,11 @@ final class PartitionReader {
     }
   }
 
-  private @Nullable FetchResponse next(
-      PartitionLog.Fetch fetch, int bytesMax, FetchFormat format, @Nullable Filter filter) {
+  private @Nullable FetchResult next(
+      PartitionLog.Fetch fetch, int bytesMax, boolean decoded, @Nullable Filter filter) {
     return switch (fetch) {
       case PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long nextOffset) ->
-          format == FetchFormat.FETCH_FORMAT_RECORDS
-              ? records(bytes, nextOffset, bytesMax, filter)
-              : batches(bytes, nextOffset);
+          decoded ? records(bytes, nextOffset, bytesMax, filter) : batches(bytes, nextOffset);
       case PartitionLog.Fetch.AtEnd _ -> null;
       // The offset is within the leader's log, or the stream would not have come to here.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
@@ -161,7 +147,7 @@ final class PartitionReader {
   }
 
   /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
-  private @Nullable FetchResponse passOn(Damage damage) {
+  private @Nullable FetchResult passOn(Damage damage) {
     if (log != null) {
       replica.scrubber().suspect(id, log, damage.offset());
     }
@@ -173,25 +159,24 @@ final class PartitionReader {
    *
    * @param problem what to say when there is none
    */
-  private @Nullable FetchResponse goOnElsewhere(Error problem) {
+  private @Nullable FetchResult goOnElsewhere(BrokerError problem) {
     NodeId node = elsewhere.node(id);
     if (node == null) {
       return fail(problem);
     }
-    FetchPartition.Builder left = asked.toBuilder().setOffset(offset);
-    if (until != Long.MAX_VALUE) {
-      left.setUntilOffset(until);
-    }
-    rest = new Rest(node, left.build());
+    rest =
+        new Rest(
+            node, new FetchRange(range.topic(), range.partition(), offset, until, range.topicId()));
     close();
     return null;
   }
 
-  private FetchResponse batches(ByteBuffer bytes, long nextOffset) {
+  private FetchResult batches(ByteBuffer bytes, long nextOffset) {
     ByteBuffer wanted = nextOffset <= until ? bytes : before(bytes, until);
-    // Protobuf copies what is not on the heap: gRPC may write it out whenever it likes.
-    ByteString batches = UnsafeByteOperations.unsafeWrap(wanted);
-    FetchResponse response = response().setBatches(batches).build();
+    // The mapping may close before the listener has written the response.
+    byte[] copy = new byte[wanted.remaining()];
+    wanted.get(wanted.position(), copy);
+    FetchResult response = result(new FetchResult.Batches(ByteBuffer.wrap(copy)));
     offset = nextOffset;
     return response;
   }
@@ -200,24 +185,24 @@ final class PartitionReader {
    * Decodes as much as fills a response, and goes on within the batch the next time: what is small
    * in the log may be a thousand times as large here.
    */
-  private @Nullable FetchResponse records(
+  private @Nullable FetchResult records(
       ByteBuffer bytes, long nextOffset, int bytesMax, @Nullable Filter filter) {
-    RecordChunk piece =
+    RecordChunk chunk =
         new RecordChunk(
-            new RecordChunk.Wanted(asked.getTopic(), asked.getPartition(), offset, until, filter),
+            new RecordChunk.Wanted(range.topic(), range.partition(), offset, until, filter),
             bytesMax,
             System::nanoTime);
     long reached = nextOffset;
     try {
       for (RecordBatch batch : RecordBatch.split(bytes)) {
-        batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, piece);
-        if (piece.isFull()) {
-          reached = piece.nextOffset();
+        batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, chunk);
+        if (chunk.isFull()) {
+          reached = chunk.nextOffset();
           break;
         }
       }
     } catch (InvalidBatchException | FilterCostException e) {
-      if (piece.nextOffset() == offset) {
+      if (chunk.nextOffset() == offset) {
         if (e instanceof InvalidBatchException && log != null && doubted != offset) {
           doubted = offset;
           new LogScrub(log).distrust();
@@ -226,20 +211,20 @@ final class PartitionReader {
         }
         return fail(problem(e));
       }
-      reached = piece.nextOffset(); // what was good goes first; the next piece begins with the rest
+      reached = chunk.nextOffset(); // what was good goes first; the next chunk begins with the rest
     }
     offset = Math.min(reached, until);
-    return found(piece.records(), filter != null);
+    return found(chunk.records(), filter != null);
   }
 
-  private FetchResponse found(RecordList records, boolean filtered) {
-    FetchResponse.Builder response = response().setNextOffset(offset);
-    return filtered && records.getRecordsCount() == 0
-        ? response.setProgress(FilterProgress.getDefaultInstance()).build()
-        : response.setRecords(records).build();
+  private FetchResult found(List<LogRecord> records, boolean filtered) {
+    return result(
+        filtered && records.isEmpty()
+            ? new FetchResult.Progress(offset)
+            : new FetchResult.Records(records, offset));
   }
 
-  private Error problem(RuntimeException e) {
+  private BrokerError problem(RuntimeException e) {
     return e instanceof FilterCostException
         ? Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "filter", String.valueOf(e.getMessage()), 0)
         : Errors.of(ErrorCode.CORRUPT_BATCH, "at offset " + offset + ": " + e.getMessage());
@@ -278,25 +263,19 @@ final class PartitionReader {
     return id.topicId() <= replica.view().lastTopicId();
   }
 
-  private FetchResponse last(FetchResponse.Builder response) {
-    FetchResponse built = response.build();
+  private FetchResult last(FetchResult.Content content) {
+    FetchResult result = result(content);
     close();
-    return built;
+    return result;
   }
 
-  private FetchResponse.Builder response() {
-    FetchResponse.Builder response =
-        FetchResponse.newBuilder()
-            .setTopic(asked.getTopic())
-            .setPartition(asked.getPartition())
-            .setTopicId(id.topicId());
+  private FetchResult result(FetchResult.Content content) {
     PartitionLog open = openLog();
-    return open == null
-        ? response
-        : response
-            .setLogStartOffset(open.logStartOffset())
-            .setEndOffset(open.endOffset())
-            .setFromFollower(isLedElsewhere());
+    FetchResult.Source source =
+        open == null
+            ? FetchResult.Source.UNKNOWN
+            : new FetchResult.Source(open.logStartOffset(), open.endOffset(), isLedElsewhere());
+    return new FetchResult(range.topic(), range.partition(), id.topicId(), source, content);
   }
 
   private boolean isLedElsewhere() {

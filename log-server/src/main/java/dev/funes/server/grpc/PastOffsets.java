@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.state.Bookmark;

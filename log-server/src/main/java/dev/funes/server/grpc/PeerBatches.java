@@ -1,11 +1,13 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.BatchSource;
 import dev.funes.proto.v1.ReadStoredBatchesRequest;
 import dev.funes.proto.v1.ReadStoredBatchesResponse;
-import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.scrub.ReplicaBatches;
 import java.io.IOException;
@@ -21,9 +23,9 @@ final class PeerBatches implements ReplicaBatches {
   private static final int BYTES_MAX = 1 << 20;
 
   private final Replica replica;
-  private final Peers peers;
+  private final PeerClient peers;
 
-  PeerBatches(Replica replica, Peers peers) {
+  PeerBatches(Replica replica, PeerClient peers) {
     this.replica = replica;
     this.peers = peers;
   }
@@ -65,15 +67,12 @@ final class PeerBatches implements ReplicaBatches {
             .build();
     try {
       return peers
-          .<ScrubServiceGrpc.ScrubServiceStub, ReadStoredBatchesResponse>read(
-              node,
-              ScrubServiceGrpc::newStub,
-              (stub, answer) -> stub.readStoredBatches(request, answer))
+          .read(node, request, ReadStoredBatchesResponse.class)
           .get()
           .getBatches()
           .asReadOnlyByteBuffer();
     } catch (ExecutionException | BrokerException e) {
-      problems.add("node " + node + ": " + ErrorMapping.error(e).getMessage());
+      problems.add("node " + node + ": " + Errors.from(e).message());
       return null;
     }
   }

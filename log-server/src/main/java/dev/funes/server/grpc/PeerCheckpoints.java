@@ -1,10 +1,11 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribeCheckpointRequest;
 import dev.funes.proto.v1.DescribeCheckpointResponse;
-import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ReadCheckpointFileRequest;
 import dev.funes.proto.v1.ReadCheckpointFileResponse;
@@ -84,8 +85,9 @@ final class PeerCheckpoints implements RemoteCheckpoints {
   }
 
   private static IOException failure(NodeId node, RuntimeException e) {
-    Error carried = e instanceof BrokerException problem ? problem.error() : ErrorMapping.detail(e);
-    String why = carried == null ? e.getMessage() : carried.getMessage();
+    BrokerError carried =
+        e instanceof BrokerException problem ? problem.error() : ErrorMapping.carried(e);
+    String why = carried == null ? e.getMessage() : carried.message();
     return new IOException("node " + node + ": " + why, e);
   }
 }

@@ -1,32 +1,25 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.proto.ChannelTargets;
 import dev.funes.proto.RotatingChannel;
-import dev.funes.proto.v1.Error;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.AbstractStub;
-import io.grpc.stub.StreamObserver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * Channels to the other nodes, opened when first needed. Each client connection has its own, so
- * that the limits of a connection hold for what is passed on as well. Any thread may call.
- */
+/** Channels to the other nodes, opened on first use. Thread-safe. */
 final class Peers implements AutoCloseable {
-  private static final int FORWARD_MILLIS_MAX = 10_000;
+
   private static final int RESPONSE_BYTES_MAX = 128 << 20;
 
   private final Supplier<Placement> placements;
@@ -79,50 +72,10 @@ final class Peers implements AutoCloseable {
             : others.get(ThreadLocalRandom.current().nextInt(others.size())));
   }
 
-  /** Passes a read on: when the node does not answer, nothing has happened. */
-  <S extends AbstractStub<S>, T> CompletableFuture<T> read(
-      NodeId node, Function<ManagedChannel, S> stub, BiConsumer<S, StreamObserver<T>> call) {
-    return call(node, stub, call, FORWARD_MILLIS_MAX, Errors::unavailable);
-  }
-
-  /** Passes a write on: when the node does not answer, the outcome is unknown. */
-  <S extends AbstractStub<S>, T> CompletableFuture<T> write(
-      NodeId node, Function<ManagedChannel, S> stub, BiConsumer<S, StreamObserver<T>> call) {
-    return call(node, stub, call, FORWARD_MILLIS_MAX, Errors::unknownOutcome);
-  }
-
-  /** Never throws: that a node has just left the cluster is an answer like others. */
-  <S extends AbstractStub<S>, T> CompletableFuture<T> call(
-      NodeId node,
-      Function<ManagedChannel, S> stub,
-      BiConsumer<S, StreamObserver<T>> call,
-      int millisMax,
-      Function<String, Error> noAnswer) {
-    S bounded;
-    try {
-      bounded = stub.apply(channel(node)).withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
-    } catch (BrokerException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-    return FutureObserver.<T>call(observer -> call.accept(bounded, observer))
-        .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(problem(node, failure, noAnswer)));
-  }
-
   @Override
   public synchronized void close() {
     closed = true;
     channels.values().forEach(known -> known.channel.shutdownNow());
-  }
-
-  private BrokerException problem(
-      NodeId node, Throwable failure, Function<String, Error> noAnswer) {
-    Throwable cause = ErrorMapping.unwrap(failure);
-    Error carried = ErrorMapping.detail(cause);
-    return new BrokerException(
-        carried != null
-            ? carried
-            : noAnswer.apply("node " + node + " did not answer: " + cause.getMessage()));
   }
 
   /** A builder for a channel to another node's internal address, never its advertised one. */

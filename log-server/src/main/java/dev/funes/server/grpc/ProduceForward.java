@@ -1,5 +1,9 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
@@ -12,44 +16,39 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One Produce stream to the node that leads, for what came by one incoming stream, in its order.
- * One thread at a time sends; the answers come on threads of gRPC. When the stream breaks, the
- * outcome of all that is under way is unknown.
+ * One Produce stream to a leader. One thread at a time sends; responses arrive on gRPC's threads.
  */
-final class ProduceForward implements StreamObserver<ProduceResponse> {
+final class ProduceForward implements PeerClient.AppendStream, StreamObserver<ProduceResponse> {
   private final NodeId leader;
   private final StreamObserver<ProduceRequest> requests;
-  private final Map<Long, CompletableFuture<ProduceResponse>> inFlight = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<AppendResult>> inFlight = new ConcurrentHashMap<>();
   private long lastId;
   private volatile boolean broken;
 
-  private ProduceForward(NodeId leader, Channel channel) {
+  ProduceForward(NodeId leader, Channel channel) {
     this.leader = leader;
     this.requests = LogServiceGrpc.newStub(channel).produce(this);
   }
 
-  static ProduceForward open(NodeId leader, Channel channel) {
-    return new ProduceForward(leader, channel);
-  }
-
-  /** A broken one answers nothing any more; open another. */
-  boolean isBroken() {
+  @Override
+  public boolean isBroken() {
     return broken;
   }
 
-  /** Never fails: a broken stream answers with an error. The correlation id is not the caller's. */
-  CompletableFuture<ProduceResponse> send(ProduceRequest request) {
-    long id = ++lastId;
-    CompletableFuture<ProduceResponse> answer = new CompletableFuture<>();
-    inFlight.put(id, answer);
-    requests.onNext(request.toBuilder().setCorrelationId(id).setForwarded(true).build());
+  @Override
+  public CompletableFuture<AppendResult> send(AppendRequest request) {
+    ProduceRequest message = ProduceMessages.forwarded(++lastId, request);
+    CompletableFuture<AppendResult> result = new CompletableFuture<>();
+    inFlight.put(message.getCorrelationId(), result);
+    requests.onNext(message);
     if (broken) {
-      answerAll("the connection to it was lost"); // it may have broken before the put
+      failAll("the connection to it was lost"); // It may have broken before the put.
     }
-    return answer;
+    return result;
   }
 
-  void close() {
+  @Override
+  public void close() {
     if (!broken) {
       requests.onCompleted();
     }
@@ -57,34 +56,32 @@ final class ProduceForward implements StreamObserver<ProduceResponse> {
 
   @Override
   public void onNext(ProduceResponse response) {
-    CompletableFuture<ProduceResponse> answer = inFlight.remove(response.getCorrelationId());
-    if (answer != null) {
-      answer.complete(response);
-    }
+    complete(response.getCorrelationId(), ProduceMessages.decode(response));
   }
 
   @Override
   public void onError(Throwable failure) {
     broken = true;
-    answerAll(String.valueOf(failure.getMessage()));
+    failAll(String.valueOf(failure.getMessage()));
   }
 
   @Override
   public void onCompleted() {
     broken = true;
-    answerAll("it ended the stream");
+    failAll("it ended the stream");
   }
 
-  private void answerAll(String why) {
-    ProduceResponse lost =
-        ProduceResponse.newBuilder()
-            .setError(Errors.unknownOutcome("node " + leader + " did not answer: " + why))
-            .build();
-    for (Long id : List.copyOf(inFlight.keySet())) {
-      CompletableFuture<ProduceResponse> answer = inFlight.remove(id);
-      if (answer != null) {
-        answer.complete(lost);
-      }
+  private void failAll(String why) {
+    AppendResult lost =
+        new AppendResult.Failed(
+            Errors.unknownOutcome("node " + leader + " did not answer: " + why));
+    List.copyOf(inFlight.keySet()).forEach(id -> complete(id, lost));
+  }
+
+  private void complete(long id, AppendResult outcome) {
+    CompletableFuture<AppendResult> result = inFlight.remove(id);
+    if (result != null) {
+      result.complete(outcome);
     }
   }
 }

@@ -1,26 +1,27 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.ProducerGrant;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeId;
-import dev.funes.proto.v1.AllocateProducerIdRequest;
-import dev.funes.proto.v1.AllocateProducerIdResponse;
-import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out producer ids: here when this node leads the metadata, otherwise by its leader. */
+/** Allocates producer ids on the leader of the metadata Raft group. */
 final class ProducerIds {
   private final Replica replica;
-  private final ApiLimits limits;
+  private final BrokerLimits limits;
 
-  ProducerIds(Replica replica, ApiLimits limits) {
+  ProducerIds(Replica replica, BrokerLimits limits) {
     this.replica = replica;
     this.limits = limits;
   }
 
-  CompletableFuture<AllocateProducerIdResponse> allocate(
-      AllocateProducerIdRequest request, Peers peers) {
+  CompletableFuture<ProducerGrant> allocate(RequestContext context) {
     return replica
         .allocateProducerId()
         .thenCompose(
@@ -28,29 +29,22 @@ final class ProducerIds {
                 switch (outcome) {
                   case ProducerIdOutcome.Allocated(long producerId) ->
                       CompletableFuture.completedFuture(
-                          AllocateProducerIdResponse.newBuilder()
-                              .setProducerId(producerId)
-                              .setBatchBytesMax(limits.batchBytesMax())
-                              .build());
-                  case ProducerIdOutcome.NotLeader(var leader) -> forward(request, leader, peers);
+                          new ProducerGrant(producerId, 0, limits.batchBytesMax()));
+                  case ProducerIdOutcome.NotLeader(var leader) -> forward(context, leader);
                   case ProducerIdOutcome.Busy(long retryAfterMillis) ->
                       throw new BrokerException(
                           Errors.retry("no producer id can be had now", retryAfterMillis));
-                  // Nobody has the id, if there is one: to ask again is right.
+                  // An id that no client received is merely unused, so a retry is safe.
                   case ProducerIdOutcome.UnknownOutcome(String why) ->
                       throw new BrokerException(Errors.unavailable(why));
                 });
   }
 
-  private CompletableFuture<AllocateProducerIdResponse> forward(
-      AllocateProducerIdRequest request, @Nullable NodeId leader, Peers peers) {
-    if (leader == null || leader.equals(replica.self()) || request.getForwarded()) {
+  private CompletableFuture<ProducerGrant> forward(
+      RequestContext context, @Nullable NodeId leader) {
+    if (leader == null || leader.equals(replica.self()) || context.forwarded()) {
       throw new BrokerException(Errors.notLeader(replica.placement(), leader));
     }
-    AllocateProducerIdRequest forwarded = request.toBuilder().setForwarded(true).build();
-    return peers.<LogServiceGrpc.LogServiceStub, AllocateProducerIdResponse>read(
-        leader,
-        LogServiceGrpc::newStub,
-        (stub, answer) -> stub.allocateProducerId(forwarded, answer));
+    return context.peers().allocateProducerId(leader);
   }
 }

@@ -2,6 +2,9 @@ package dev.funes.server.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CheckpointFile;
@@ -38,14 +41,14 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
   private static final int FORGET_MILLIS_MAX = 15_000;
 
   private final Replica replica;
-  private final Peers peers;
+  private final PeerClient peers;
   private final Unary unary;
   private final Executor blocking;
 
   /**
    * @param blocking for calls that wait for the disk, or for the caller to take what was read
    */
-  RaftGroupService(Replica replica, Peers peers, Unary unary, Executor blocking) {
+  RaftGroupService(Replica replica, PeerClient peers, Unary unary, Executor blocking) {
     this.replica = replica;
     this.peers = peers;
     this.unary = unary;
@@ -89,9 +92,8 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
         if (leader != null && !leader.equals(replica.self()) && !request.getForwarded()) {
           return peers.call(
               leader,
-              RaftGroupServiceGrpc::newStub,
-              (stub, answer) ->
-                  stub.forgetReplica(request.toBuilder().setForwarded(true).build(), answer),
+              request.toBuilder().setForwarded(true).build(),
+              ForgetReplicaResponse.class,
               FORGET_MILLIS_MAX,
               Errors::unavailable);
         }
@@ -190,7 +192,7 @@ final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServiceImplBa
       LOG.debug("this node stops while it sends a checkpoint", e);
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      taker.responses.onError(ErrorMapping.status(ErrorMapping.error(e)));
+      taker.responses.onError(ErrorMapping.status(Errors.from(e)));
     }
   }
 

@@ -1,17 +1,19 @@
 package dev.funes.server.grpc;
 
 import dev.funes.filter.Filter;
-import dev.funes.proto.v1.Record;
-import dev.funes.proto.v1.RecordList;
+import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers the records from an offset on for one response, those that a filter lets through if there
- * is one, until it is full or enough has been looked at. One thread.
+ * Collects the decoded records of one fetch result, those that match the filter if there is one,
+ * until the result is full or the filter has used its budget. Not thread-safe.
  */
 final class RecordChunk implements Predicate<LogRecord> {
   /** Where the records come from, and which are wanted. */
@@ -44,7 +46,7 @@ final class RecordChunk implements Predicate<LogRecord> {
    */
   static final long LOOKED_AT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final RecordList.Builder records = RecordList.newBuilder();
+  private final List<LogRecord> records = new ArrayList<>();
   private final Wanted wanted;
   private final int bytesMax;
   private final LongSupplier nanos;
@@ -70,9 +72,8 @@ final class RecordChunk implements Predicate<LogRecord> {
     if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
       beginToLook();
       if (wanted.has(logged)) {
-        Record plain = RecordMessages.toPlain(logged);
-        records.addRecords(plain);
-        bytes += RECORD_BYTES * (1L + plain.getHeadersCount()) + (long) plain.getSerializedSize();
+        records.add(logged);
+        bytes += memoryBytes(logged);
       }
       nextOffset = logged.offset() + 1;
       lookedAt(logged);
@@ -95,6 +96,17 @@ final class RecordChunk implements Predicate<LogRecord> {
     }
   }
 
+  private static long memoryBytes(LogRecord logged) {
+    long total = RECORD_BYTES + size(logged.key()) + size(logged.value());
+    for (Header header : logged.headers()) {
+      total +=
+          RECORD_BYTES
+              + size(header.name().getBytes(StandardCharsets.UTF_8))
+              + size(header.value());
+    }
+    return total;
+  }
+
   private static long size(byte @Nullable [] bytes) {
     return bytes == null ? 0 : bytes.length;
   }
@@ -109,7 +121,7 @@ final class RecordChunk implements Predicate<LogRecord> {
     return nextOffset;
   }
 
-  RecordList records() {
-    return records.build();
+  List<LogRecord> records() {
+    return records;
   }
 }

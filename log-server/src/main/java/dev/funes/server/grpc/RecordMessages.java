@@ -2,8 +2,11 @@ package dev.funes.server.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.ErrorCode;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.proto.v1.Header;
 import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.RecordList;
@@ -16,12 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Between records in plain form and record batches, for those who call the API by hand. */
+/** Converts {@code Record} messages, for clients that do not build record batches themselves. */
 final class RecordMessages {
-  private final ApiLimits limits;
+  private final BrokerLimits limits;
   private final InstantSource clock;
 
-  RecordMessages(ApiLimits limits, InstantSource clock) {
+  RecordMessages(BrokerLimits limits, InstantSource clock) {
     this.limits = limits;
     this.clock = clock;
   }
@@ -37,12 +40,7 @@ final class RecordMessages {
       check("records[" + i + "]", plain);
       long timestamp =
           plain.getTimestampMillis() == 0 ? clock.millis() : plain.getTimestampMillis();
-      boolean taken =
-          builder.append(
-              timestamp,
-              plain.hasKey() ? plain.getKey().toByteArray() : null,
-              plain.hasValue() ? plain.getValue().toByteArray() : null,
-              headers(plain));
+      boolean taken = builder.append(timestamp, key(plain), value(plain), headers(plain));
       if (!taken) {
         throw new BrokerException(batchTooLarge());
       }
@@ -50,7 +48,34 @@ final class RecordMessages {
     return builder.build();
   }
 
-  static Record toPlain(LogRecord logged) {
+  static RecordList encode(List<LogRecord> records) {
+    RecordList.Builder list = RecordList.newBuilder();
+    records.forEach(each -> list.addRecords(toPlain(each)));
+    return list.build();
+  }
+
+  static List<LogRecord> decode(RecordList list) {
+    return list.getRecordsList().stream()
+        .map(
+            each ->
+                new LogRecord(
+                    each.getOffset(),
+                    each.getTimestampMillis(),
+                    key(each),
+                    value(each),
+                    headers(each)))
+        .toList();
+  }
+
+  private static byte @Nullable [] key(Record plain) {
+    return plain.hasKey() ? plain.getKey().toByteArray() : null;
+  }
+
+  private static byte @Nullable [] value(Record plain) {
+    return plain.hasValue() ? plain.getValue().toByteArray() : null;
+  }
+
+  private static Record toPlain(LogRecord logged) {
     Record.Builder plain =
         Record.newBuilder().setOffset(logged.offset()).setTimestampMillis(logged.timestampMillis());
     byte[] key = logged.key();
@@ -111,7 +136,7 @@ final class RecordMessages {
     }
   }
 
-  private Error batchTooLarge() {
+  private BrokerError batchTooLarge() {
     return Errors.overLimit(
         ErrorCode.BATCH_TOO_LARGE,
         "records",

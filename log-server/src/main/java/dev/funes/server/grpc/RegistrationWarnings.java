@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeEndpoint;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -28,7 +29,7 @@ final class RegistrationWarnings {
       return null;
     }
     toldNanos = now;
-    Throwable cause = ErrorMapping.unwrap(failure);
+    Throwable cause = Errors.unwrap(failure);
     return ("node %s cannot register as %s with the cluster (try %d): %s. It goes on trying; until then"
             + " the others look for it where it was. See that it reaches the client ports of the other"
             + " nodes (funes cluster describe), and that its 'id', 'host' and ports in the"

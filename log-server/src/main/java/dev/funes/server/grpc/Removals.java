@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.RaftGroup;

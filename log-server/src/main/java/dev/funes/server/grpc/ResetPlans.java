@@ -1,8 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.ListOffsetsPartition;
-import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.OffsetTarget;
 import dev.funes.proto.v1.ResetOffset;
 import dev.funes.proto.v1.ResetOffsetsRequest;
@@ -26,7 +28,7 @@ import java.util.stream.Collectors;
  * which their leaders are asked.
  */
 final class ResetPlans {
-  private static final int QUESTIONS_EACH = 3;
+  private static final int QUERIES_EACH = 3;
   private static final Comparator<Target> BY_PARTITION =
       Comparator.<Target, String>comparing(target -> target.topic().name())
           .thenComparingInt(Target::partition);
@@ -41,7 +43,8 @@ final class ResetPlans {
     this.lookup = lookup;
   }
 
-  CompletableFuture<ResetPlan> plan(ResetOffsetsRequest request, KeyedState state, Peers peers) {
+  CompletableFuture<ResetPlan> plan(
+      ResetOffsetsRequest request, KeyedState state, PeerClient peers) {
     return named(request)
         .thenCompose(
             named -> {
@@ -77,32 +80,34 @@ final class ResetPlans {
                     .collect(Collectors.toMap(Topic::name, topic -> topic)));
   }
 
-  private CompletableFuture<List<Move>> moves(List<Target> targets, Peers peers) {
-    List<ListOffsetsPartition> questions = new ArrayList<>();
+  private CompletableFuture<List<Move>> moves(List<Target> targets, PeerClient peers) {
+    List<OffsetQuery> queries = new ArrayList<>();
     for (Target target : targets) {
-      questions.add(question(target).setEarliest(true).build());
-      questions.add(question(target).setLatest(true).build());
-      questions.add(
+      String topic = target.topic().name();
+      OffsetQuery latest = OffsetQuery.latest(topic, target.partition());
+      queries.add(OffsetQuery.earliest(topic, target.partition()));
+      queries.add(latest);
+      queries.add(
           target.aim() instanceof Aim.AtTime(long millis)
-              ? question(target).setTimestampMillis(millis).build()
-              : question(target).setLatest(true).build());
+              ? OffsetQuery.atTime(topic, target.partition(), millis)
+              : latest);
     }
     return lookup
-        .list(questions, false, peers)
+        .list(queries, false, peers)
         .thenApply(
             answers -> {
               List<Move> moves = new ArrayList<>();
               for (int i = 0; i < targets.size(); i++) {
-                int at = i * QUESTIONS_EACH;
-                moves.add(move(targets.get(i), answers.subList(at, at + QUESTIONS_EACH)));
+                int at = i * QUERIES_EACH;
+                moves.add(move(targets.get(i), answers.subList(at, at + QUERIES_EACH)));
               }
               return moves;
             });
   }
 
-  private static Move move(Target target, List<ListedOffset> found) {
-    long start = OffsetLookup.offset(found.get(0));
-    long end = Math.max(start, OffsetLookup.offset(found.get(1)));
+  private static Move move(Target target, List<OffsetResult> found) {
+    long start = found.get(0).offset();
+    long end = Math.max(start, found.get(1).offset());
     ResetOffset.Builder answer =
         ResetOffset.newBuilder()
             .setTopic(target.topic().name())
@@ -115,8 +120,7 @@ final class ResetPlans {
     switch (target.aim()) {
       case Aim.Start() -> answer.setToOffset(start);
       case Aim.End() -> answer.setToOffset(end);
-      case Aim.AtTime(long _) ->
-          answer.setToOffset(Math.clamp(OffsetLookup.offset(found.get(2)), start, end));
+      case Aim.AtTime(long _) -> answer.setToOffset(Math.clamp(found.get(2).offset(), start, end));
       case Aim.Near(long offset) -> {
         answer.setToOffset(Math.clamp(offset, start, end));
         if (answer.getToOffset() != offset) {
@@ -130,11 +134,5 @@ final class ResetPlans {
       }
     }
     return new Move(target.topic().topicId(), answer.build());
-  }
-
-  private static ListOffsetsPartition.Builder question(Target target) {
-    return ListOffsetsPartition.newBuilder()
-        .setTopic(target.topic().name())
-        .setPartition(target.partition());
   }
 }

@@ -1,8 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.OffsetTarget;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetTopic;

@@ -1,8 +1,9 @@
 package dev.funes.server.grpc;
 
 import com.google.protobuf.ByteString;
-import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.Damage;
 import dev.funes.log.LogScrub;
@@ -15,71 +16,26 @@ import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.replication.node.Replica;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Begins to look for damage, and helps other nodes to repair theirs. */
+/** Starts scrubs, and serves stored batches to nodes that repair their segments. */
 final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
-  private static final int ANSWER_MILLIS_MAX = 2_000;
+
   private static final int BYTES_MAX = 1 << 20;
 
   private final Replica replica;
-  private final Peers peers;
+  private final ClusterApi cluster;
   private final Unary unary;
 
-  ScrubService(Replica replica, Peers peers, Unary unary) {
+  ScrubService(Replica replica, ClusterApi cluster, Unary unary) {
     this.replica = replica;
-    this.peers = peers;
+    this.cluster = cluster;
     this.unary = unary;
   }
 
   @Override
   public void startScrub(StartScrubRequest request, StreamObserver<StartScrubResponse> responses) {
-    unary.answer(responses, () -> start(request.getNodeId()));
-  }
-
-  private CompletableFuture<StartScrubResponse> start(int asked) {
-    List<NodeId> nodes = new ArrayList<>();
-    for (NodeEndpoint node : replica.placement().nodes()) {
-      if (asked == 0 || node.id().value() == asked) {
-        nodes.add(node.id());
-      }
-    }
-    if (nodes.isEmpty()) {
-      throw new BrokerException(
-          Errors.invalid("node_id", "node_id must be a node of the cluster, was " + asked));
-    }
-    List<CompletableFuture<Boolean>> starts = nodes.stream().map(this::start).toList();
-    return CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              StartScrubResponse.Builder response = StartScrubResponse.newBuilder();
-              for (int i = 0; i < nodes.size(); i++) {
-                if (starts.get(i).join()) {
-                  response.addNodeIds(nodes.get(i).value());
-                } else {
-                  response.addUnreachableNodeIds(nodes.get(i).value());
-                }
-              }
-              return response.build();
-            });
-  }
-
-  private CompletableFuture<Boolean> start(NodeId node) {
-    if (node.equals(replica.self())) {
-      replica.scrubber().startNow();
-      return CompletableFuture.completedFuture(true);
-    }
-    StartScrubRequest request = StartScrubRequest.newBuilder().setNodeId(node.value()).build();
-    return peers
-        .<ScrubServiceGrpc.ScrubServiceStub, StartScrubResponse>call(
-            node,
-            ScrubServiceGrpc::newStub,
-            (stub, answer) -> stub.startScrub(request, answer),
-            ANSWER_MILLIS_MAX,
-            Errors::unavailable)
-        .handle((_, failure) -> failure == null);
+    unary.call(responses, false, context -> cluster.startScrub(context, request));
   }
 
   @Override

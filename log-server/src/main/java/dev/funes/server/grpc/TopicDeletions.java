@@ -1,5 +1,6 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ final class TopicDeletions {
   }
 
   /** Never fails. */
-  CompletableFuture<Void> awaitHeard(String name, Peers peers) {
+  CompletableFuture<Void> awaitHeard(String name, PeerClient peers) {
     // Who is asked about a topic looks behind everything that was decided before.
     return CompletableFuture.allOf(
         replica.placement().nodes().stream()

@@ -1,5 +1,7 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -9,8 +11,6 @@ import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.Partition;
-import dev.funes.proto.v1.TopicServiceGrpc;
-import dev.funes.proto.v1.TopicServiceGrpc.TopicServiceStub;
 import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +37,7 @@ final class TopicDescriptions {
   }
 
   /** Asks the leaders of the partitions for what is open. Never fails. */
-  CompletableFuture<DescribeTopicResponse> complete(DescribeTopicResponse own, Peers peers) {
+  CompletableFuture<DescribeTopicResponse> complete(DescribeTopicResponse own, PeerClient peers) {
     List<CompletableFuture<DescribeTopicResponse>> answers =
         own.getPartitionsList().stream()
             .filter(partition -> !partition.hasEndOffset() && partition.hasLeader())
@@ -57,16 +57,11 @@ final class TopicDescriptions {
 
   /** What another node knows of a topic; an empty answer when it has none. Never fails. */
   static CompletableFuture<DescribeTopicResponse> ask(
-      NodeId node, String name, int millisMax, Peers peers) {
+      NodeId node, String name, int millisMax, PeerClient peers) {
     DescribeTopicRequest request =
         DescribeTopicRequest.newBuilder().setName(name).setLocal(true).build();
     return peers
-        .<TopicServiceStub, DescribeTopicResponse>call(
-            node,
-            TopicServiceGrpc::newStub,
-            (stub, answer) -> stub.describeTopic(request, answer),
-            millisMax,
-            Errors::unavailable)
+        .call(node, request, DescribeTopicResponse.class, millisMax, Errors::unavailable)
         .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
   }
 
@@ -91,12 +86,12 @@ final class TopicDescriptions {
     RaftGroupId group = replica.placement().raftGroupOf(id);
     Partition.Builder partition =
         Partition.newBuilder().setPartition(id.partition()).setRaftGroup(group.value());
-    NodeAddress leader = Errors.address(replica.placement(), leaders.of(group));
+    NodeAddress leader = NodeAddresses.of(replica.placement(), leaders.of(group));
     if (leader != null) {
       partition.setLeader(leader);
     }
     for (NodeId node : replica.placement().replicas(group)) {
-      NodeAddress address = Errors.address(replica.placement(), node);
+      NodeAddress address = NodeAddresses.of(replica.placement(), node);
       if (address != null) {
         partition.addReplicas(address);
       }

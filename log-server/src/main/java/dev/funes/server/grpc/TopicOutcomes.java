@@ -1,8 +1,10 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.ErrorCode;
 import dev.funes.replication.metadata.TopicOutcome;
 
 /** What the API says when a change to the topics was not made. */
@@ -15,9 +17,8 @@ final class TopicOutcomes {
       case TopicOutcome.Created _, TopicOutcome.Altered _, TopicOutcome.Deleted _ -> {}
       case TopicOutcome.TopicExists(Topic topic) ->
           throw new BrokerException(
-              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " exists").toBuilder()
-                  .setField("name")
-                  .build());
+              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " exists")
+                  .withField("name"));
       case TopicOutcome.UnknownTopic(String name) ->
           throw new BrokerException(Errors.unknownTopic(name));
       case TopicOutcome.LimitExceeded(long partitionsMax) ->

@@ -1,12 +1,14 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.ListOffsetsPartition;
-import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.PartitionTrim;
-import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
 import dev.funes.proto.v1.TrimTopicResponse;
@@ -37,22 +39,22 @@ final class TopicTrims {
   private final GroupRouting routing;
   private final OffsetLookup lookup;
 
-  TopicTrims(Replica replica, Topics topics, Leaders leaders, Barriers barriers) {
-    this.replica = replica;
-    this.topics = topics;
-    this.barriers = barriers;
-    this.routing = new GroupRouting(replica, leaders);
-    this.lookup = new OffsetLookup(replica, topics, leaders, barriers);
+  TopicTrims(Routing routes) {
+    this.replica = routes.replica();
+    this.topics = routes.topics();
+    this.barriers = routes.barriers();
+    this.routing = routes.groups();
+    this.lookup = routes.offsets();
   }
 
   /** Fails with a {@link BrokerException}. The result is ordered by partition. */
-  CompletableFuture<TrimTopicResponse> trim(TrimTopicRequest request, Peers peers) {
+  CompletableFuture<TrimTopicResponse> trim(RequestContext context, TrimTopicRequest request) {
     return barriers
         .view()
         .thenCompose(_ -> topics.find(request.getName()))
         .thenCompose(
             topic ->
-                new Trim(topic, request.getForwarded(), peers)
+                new Trim(topic, context.forwarded(), context.peers())
                     .run(TrimRequests.partitions(topic, request), request.getDryRun()))
         .thenApply(trimmed -> TrimTopicResponse.newBuilder().addAllPartitions(trimmed).build());
   }
@@ -61,9 +63,9 @@ final class TopicTrims {
   private final class Trim {
     private final Topic topic;
     private final boolean forwarded;
-    private final Peers peers;
+    private final PeerClient peers;
 
-    Trim(Topic topic, boolean forwarded, Peers peers) {
+    Trim(Topic topic, boolean forwarded, PeerClient peers) {
       this.topic = topic;
       this.forwarded = forwarded;
       this.peers = peers;
@@ -114,18 +116,16 @@ final class TopicTrims {
     }
 
     private CompletableFuture<List<TrimmedPartition>> resolve(List<PartitionTrim> share) {
-      List<ListOffsetsPartition> lookups = new ArrayList<>();
+      List<OffsetQuery> lookups = new ArrayList<>();
       for (PartitionTrim trim : share) {
-        ListOffsetsPartition.Builder builder =
-            ListOffsetsPartition.newBuilder()
-                .setTopic(topic.name())
-                .setPartition(trim.getPartition());
-        lookups.add(builder.setEarliest(true).build());
+        OffsetQuery latest = OffsetQuery.latest(topic.name(), trim.getPartition());
+        TrimPosition before = trim.getBefore();
+        lookups.add(OffsetQuery.earliest(topic.name(), trim.getPartition()));
         lookups.add(
-            trim.getBefore().hasTimestampMillis()
-                ? builder.setTimestampMillis(trim.getBefore().getTimestampMillis()).build()
-                : builder.setLatest(true).build());
-        lookups.add(builder.setLatest(true).build());
+            before.hasTimestampMillis()
+                ? OffsetQuery.atTime(topic.name(), trim.getPartition(), before.getTimestampMillis())
+                : latest);
+        lookups.add(latest);
       }
       return lookup
           .list(lookups, true, peers)
@@ -139,11 +139,11 @@ final class TopicTrims {
               });
     }
 
-    private TrimmedPartition planned(PartitionTrim trim, List<ListedOffset> found) {
-      long start = OffsetLookup.offset(found.getFirst());
-      long end = OffsetLookup.offset(found.getLast());
+    private TrimmedPartition planned(PartitionTrim trim, List<OffsetResult> found) {
+      long start = found.getFirst().offset();
+      long end = found.getLast().offset();
       TrimPosition before = trim.getBefore();
-      long offset = before.hasOffset() ? before.getOffset() : OffsetLookup.offset(found.get(1));
+      long offset = before.hasOffset() ? before.getOffset() : found.get(1).offset();
       TrimRequests.requireWithinLog(topic, trim.getPartition(), offset, end);
       return TrimmedPartition.newBuilder()
           .setPartition(trim.getPartition())
@@ -172,10 +172,8 @@ final class TopicTrims {
               .build();
       CompletableFuture<TrimTopicResponse> response =
           dryRun
-              ? peers.read(
-                  leader, TopicServiceGrpc::newStub, (stub, out) -> stub.trimTopic(request, out))
-              : peers.write(
-                  leader, TopicServiceGrpc::newStub, (stub, out) -> stub.trimTopic(request, out));
+              ? peers.read(leader, request, TrimTopicResponse.class)
+              : peers.write(leader, request, TrimTopicResponse.class);
       return response.thenApply(TrimTopicResponse::getPartitionsList);
     }
 

@@ -1,7 +1,9 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.PartitionTrim;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
@@ -22,9 +24,7 @@ final class TrimRequests {
                   ErrorCode.UNKNOWN_TOPIC,
                   "topic %s has id %d, not %d"
                       .formatted(topic.name(), topic.topicId(), request.getTopicId()))
-              .toBuilder()
-              .setField("topic_id")
-              .build());
+              .withField("topic_id"));
     }
     if (request.hasAllBefore() == (request.getPartitionsCount() > 0)) {
       throw invalid("partitions", "exactly one of partitions and all_before must be given");

@@ -1,12 +1,15 @@
 package dev.funes.server.grpc;
 
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Answers calls that have one request and one response, on the executor. */
+/** Responds to calls that have one request and one response, on the executor. */
 final class Unary {
   private final Executor executor;
 
@@ -14,7 +17,16 @@ final class Unary {
     this.executor = executor;
   }
 
-  /** Whatever the call throws or fails with becomes the status of the answer. */
+  /** Runs a broker operation in the context of the current connection. */
+  <T> void call(
+      StreamObserver<T> responses,
+      boolean forwarded,
+      Function<RequestContext, CompletableFuture<T>> operation) {
+    RequestContext context = ClientConnection.current().context(forwarded);
+    answer(responses, () -> operation.apply(context));
+  }
+
+  /** An exception or a failed future becomes the status of the call. */
   <T> void answer(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
     if (responses instanceof ServerCallStreamObserver<T> server) {
       server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
@@ -29,7 +41,7 @@ final class Unary {
         answer.whenCompleteAsync(
             (response, failure) -> {
               if (failure != null) {
-                responses.onError(ErrorMapping.status(ErrorMapping.error(failure)));
+                responses.onError(ErrorMapping.status(Errors.from(failure)));
               } else {
                 responses.onNext(response);
                 responses.onCompleted();

@@ -94,8 +94,7 @@ class BadMembersTest {
     assertThatThrownBy(() -> describe("bad"))
         .satisfies(
             failure ->
-                assertThat(ErrorMapping.error(failure).getCode())
-                    .isEqualTo(ErrorCode.UNKNOWN_GROUP));
+                assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.UNKNOWN_GROUP));
 
     RawMember member = RawMember.open(channel);
     member.send(group("bad", TOPIC).setMemberId("never-seen"));
@@ -133,7 +132,7 @@ class BadMembersTest {
     assertThatThrownBy(this::commitFromOutside)
         .satisfies(
             failure ->
-                assertThat(ErrorMapping.error(failure).getCode()).isEqualTo(ErrorCode.NOT_OWNER));
+                assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.NOT_OWNER));
     assertThat(
             OffsetServiceGrpc.newBlockingStub(channel)
                 .fetchOffsets(FetchOffsetsRequest.newBuilder().setGroup("commits").build())
@@ -217,7 +216,6 @@ class BadMembersTest {
   }
 
   private static void assertFails(ThrowingCallable call, String field) {
-    assertThatThrownBy(call)
-        .satisfies(failure -> assertInvalid(ErrorMapping.error(failure), field));
+    assertThatThrownBy(call).satisfies(failure -> assertInvalid(Statuses.error(failure), field));
   }
 }

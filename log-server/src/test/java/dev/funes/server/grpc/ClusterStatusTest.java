@@ -3,6 +3,7 @@ package dev.funes.server.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.broker.PeerClient;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.replication.node.Replica;
@@ -25,7 +26,7 @@ class ClusterStatusTest {
   @Test
   void isNotHealthyWhileAVoterHasNoReplica() {
     Replica replica = CLUSTER.node(1).replica();
-    try (Peers peers = new Peers(replica::placement)) {
+    try (PeerClient peers = new GrpcPeerNetwork(replica).newClient()) {
       ClusterStatus status = new ClusterStatus(replica, new NodeStatus(replica, "test"), peers);
       await()
           .atMost(Duration.ofSeconds(60))

@@ -2,37 +2,55 @@ package dev.funes.server.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.LeaderHint;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.proto.v1.Error;
-import dev.funes.proto.v1.ErrorCode;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ErrorMappingTest {
   @ParameterizedTest
-  @EnumSource(names = "UNRECOGNIZED", mode = EnumSource.Mode.EXCLUDE)
-  void everyErrorTravelsInAStatusAndComesBackWhole(ErrorCode code) {
-    Error error =
-        Error.newBuilder()
-            .setCode(code)
-            .setMessage("batch.crc is wrong")
-            .setField("batch.crc")
-            .setLimit(7)
-            .build();
+  @EnumSource
+  void everyErrorSurvivesTheRoundTripThroughAStatus(ErrorCode code) {
+    BrokerError error =
+        new BrokerError(
+            code,
+            "batch.crc is wrong",
+            "batch.crc",
+            7,
+            100,
+            new LeaderHint(new NodeId(2), "b", 7070));
 
     StatusRuntimeException status = ErrorMapping.status(error);
 
     assertThat(status.getStatus().isOk()).isFalse();
     assertThat(status.getStatus().getDescription()).isEqualTo("batch.crc is wrong");
-    assertThat(ErrorMapping.detail(status)).isEqualTo(error);
-    assertThat(ErrorMapping.error(new CompletionException(status))).isEqualTo(error);
+    assertThat(ErrorMapping.carried(status)).isEqualTo(error);
+  }
+
+  @Test
+  void theBrokerHasEveryCodeOfTheApi() {
+    assertThat(dev.funes.proto.v1.ErrorCode.getDescriptor().getValues())
+        .extracting(value -> value.getName())
+        .filteredOn(name -> !name.equals("ERROR_CODE_UNSPECIFIED"))
+        .containsExactlyInAnyOrderElementsOf(
+            Arrays.stream(ErrorCode.values()).map(ErrorCode::name).toList());
+  }
+
+  @Test
+  void keepsTheMessageOfACodeFromANewerNode() {
+    var newer = dev.funes.proto.v1.Error.newBuilder().setCodeValue(999).setMessage("why").build();
+
+    assertThat(ErrorMapping.decode(newer)).isEqualTo(Errors.of(ErrorCode.INTERNAL, "why"));
   }
 
   @Test
@@ -46,10 +64,10 @@ class ErrorMappingTest {
 
   @Test
   void hidesWhatIsInternal() {
-    Error error = ErrorMapping.error(new IllegalStateException("secret"));
+    BrokerError error = Errors.from(new IllegalStateException("secret"));
 
-    assertThat(error.getCode()).isEqualTo(ErrorCode.INTERNAL);
-    assertThat(error.getMessage()).doesNotContain("secret");
+    assertThat(error.code()).isEqualTo(ErrorCode.INTERNAL);
+    assertThat(error.message()).doesNotContain("secret");
   }
 
   @Test
@@ -57,16 +75,16 @@ class ErrorMappingTest {
     Placement placement =
         Placement.of("c", List.of(new NodeEndpoint(new NodeId(1), "localhost", 7070, 7080)));
 
-    Error known = Errors.notLeader(placement, new NodeId(1));
-    Error unknown = Errors.notLeader(placement, null);
+    BrokerError known = Errors.notLeader(placement, new NodeId(1));
+    BrokerError unknown = Errors.notLeader(placement, null);
 
-    assertThat(known.getCode()).isEqualTo(ErrorCode.NOT_LEADER);
-    assertThat(known.getLeader().getPort()).isEqualTo(7070);
-    assertThat(unknown.getCode()).isEqualTo(ErrorCode.UNAVAILABLE);
-    assertThat(unknown.getRetryAfterMillis()).isPositive();
+    assertThat(known.code()).isEqualTo(ErrorCode.NOT_LEADER);
+    assertThat(known.leader()).isEqualTo(new LeaderHint(new NodeId(1), "localhost", 7070));
+    assertThat(unknown.code()).isEqualTo(ErrorCode.UNAVAILABLE);
+    assertThat(unknown.retryAfterMillis()).isPositive();
   }
 
-  private static Status.Code code(Error error) {
+  private static Status.Code code(BrokerError error) {
     return ErrorMapping.status(error).getStatus().getCode();
   }
 }

@@ -323,6 +323,6 @@ class GroupServiceTest {
 
   private static void assertFails(ThrowingCallable call, ErrorCode code) {
     assertThatThrownBy(call)
-        .satisfies(failure -> assertThat(ErrorMapping.error(failure).getCode()).isEqualTo(code));
+        .satisfies(failure -> assertThat(Statuses.error(failure).getCode()).isEqualTo(code));
   }
 }

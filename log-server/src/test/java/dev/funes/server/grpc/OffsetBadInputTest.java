@@ -190,7 +190,7 @@ class OffsetBadInputTest {
         .isInstanceOfSatisfying(
             StatusRuntimeException.class,
             e -> {
-              Error error = ErrorMapping.error(e);
+              Error error = Statuses.error(e);
               assertThat(error.getCode()).as(error.getMessage()).isEqualTo(code);
               assertThat(error.getField()).as(error.getMessage()).isEqualTo(field);
               assertThat(error.getMessage()).doesNotContain("\n");

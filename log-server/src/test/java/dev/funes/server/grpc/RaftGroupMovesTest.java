@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.broker.BrokerException;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -113,8 +114,8 @@ class RaftGroupMovesTest {
         .isInstanceOfSatisfying(
             BrokerException.class,
             problem -> {
-              assertThat(problem.error().getCode()).isEqualTo(dev.funes.proto.v1.ErrorCode.RETRY);
-              assertThat(problem.error().getMessage()).startsWith(message);
+              assertThat(problem.error().code()).isEqualTo(dev.funes.broker.ErrorCode.RETRY);
+              assertThat(problem.error().message()).startsWith(message);
             });
   }
 

@@ -162,7 +162,7 @@ final class RawMember implements AutoCloseable {
   @Nullable Error end() throws InterruptedException {
     Throwable end = ends.poll(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
     assertThat(end).as("end of the stream of %s", memberId).isNotNull();
-    return end instanceof Completed ? null : ErrorMapping.error(end);
+    return end instanceof Completed ? null : Statuses.error(end);
   }
 
   static Set<String> names(Assignment assignment) {

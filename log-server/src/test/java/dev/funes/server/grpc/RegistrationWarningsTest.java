@@ -2,6 +2,8 @@ package dev.funes.server.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import java.util.concurrent.CompletionException;

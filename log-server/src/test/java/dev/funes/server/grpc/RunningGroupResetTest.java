@@ -158,6 +158,6 @@ class RunningGroupResetTest {
   }
 
   private static ErrorCode code(Throwable failure) {
-    return ErrorMapping.error(failure).getCode();
+    return Statuses.error(failure).getCode();
   }
 }

@@ -19,7 +19,7 @@ final class TestTopics {
         .atMost(30, TimeUnit.SECONDS)
         .ignoreExceptionsMatching(
             failure ->
-                switch (ErrorMapping.error(failure).getCode()) {
+                switch (Statuses.error(failure).getCode()) {
                   case UNAVAILABLE, UNKNOWN_OUTCOME, NOT_LEADER, RETRY -> true;
                   default -> false;
                 })
@@ -30,7 +30,7 @@ final class TestTopics {
                     .createTopic(request)
                     .isInitialized();
               } catch (StatusRuntimeException e) {
-                if (ErrorMapping.error(e).getCode() == ErrorCode.TOPIC_EXISTS) {
+                if (Statuses.error(e).getCode() == ErrorCode.TOPIC_EXISTS) {
                   return true; // by a try whose answer was lost
                 }
                 throw e;

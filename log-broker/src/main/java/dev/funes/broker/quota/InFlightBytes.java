@@ -1,4 +1,4 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,7 +33,7 @@ final class InFlightBytes {
   }
 
   /** Runs now when there is room, otherwise later, on the thread that made room. */
-  void whenRoom(Runnable action) {
+  void whenCapacity(Runnable action) {
     if (bytes.get() < bytesMax) {
       action.run();
       return;

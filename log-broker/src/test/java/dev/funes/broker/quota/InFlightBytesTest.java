@@ -1,4 +1,4 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ class InFlightBytesTest {
     InFlightBytes bytes = new InFlightBytes(100);
     bytes.add(99);
 
-    bytes.whenRoom(asked::incrementAndGet);
+    bytes.whenCapacity(asked::incrementAndGet);
 
     assertThat(asked).hasValue(1);
   }
@@ -22,8 +22,8 @@ class InFlightBytesTest {
   void holdsBackAtTheLimitUntilThereIsRoomAgain() {
     InFlightBytes bytes = new InFlightBytes(100);
     bytes.add(150);
-    bytes.whenRoom(asked::incrementAndGet);
-    bytes.whenRoom(asked::incrementAndGet);
+    bytes.whenCapacity(asked::incrementAndGet);
+    bytes.whenCapacity(asked::incrementAndGet);
     assertThat(asked).hasValue(0);
 
     bytes.remove(50);
@@ -38,7 +38,7 @@ class InFlightBytesTest {
   void asksNobodyTwice() {
     InFlightBytes bytes = new InFlightBytes(10);
     bytes.add(20);
-    bytes.whenRoom(asked::incrementAndGet);
+    bytes.whenCapacity(asked::incrementAndGet);
 
     bytes.remove(15);
     bytes.remove(5);

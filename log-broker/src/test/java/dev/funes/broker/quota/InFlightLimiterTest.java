@@ -1,4 +1,4 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ class InFlightLimiterTest {
   void letsThroughWhileThereIsRoom() {
     bytes.add(99 * MIB);
 
-    whenRoom("a", 10 * MIB);
+    whenCapacity("a", 10 * MIB);
 
     assertThat(went).containsExactly("a");
   }
@@ -25,7 +25,7 @@ class InFlightLimiterTest {
   void lettingGoOfABatchLetsInAsMuchAndNotEverybody() {
     bytes.add(120 * MIB);
     for (String stream : List.of("a", "b", "c", "d")) {
-      whenRoom(stream, 10 * MIB);
+      whenCapacity(stream, 10 * MIB);
     }
     bytes.remove(20 * MIB);
     assertThat(went).isEmpty();
@@ -39,11 +39,11 @@ class InFlightLimiterTest {
   @Test
   void nobodyOvertakesThoseThatWait() {
     bytes.add(100 * MIB);
-    whenRoom("first", 10 * MIB);
-    whenRoom("second", 10 * MIB);
+    whenCapacity("first", 10 * MIB);
+    whenCapacity("second", 10 * MIB);
     bytes.remove(10 * MIB);
 
-    whenRoom("third", 10 * MIB);
+    whenCapacity("third", 10 * MIB);
 
     assertThat(went).containsExactly("first");
     bytes.remove(20 * MIB);
@@ -53,7 +53,7 @@ class InFlightLimiterTest {
   @Test
   void onesThatAreLargerThanTheRoomGoAllTheSame() {
     bytes.add(100 * MIB);
-    whenRoom("large", 5_000 * MIB);
+    whenCapacity("large", 5_000 * MIB);
 
     bytes.remove(1 * MIB);
 
@@ -64,9 +64,9 @@ class InFlightLimiterTest {
   void streamsThatHaveNothingToSendDoNotHoldUpTheOthers() {
     bytes.add(100 * MIB);
     for (int i = 0; i < 50; i++) {
-      whenRoom("silent", 10 * MIB);
+      whenCapacity("silent", 10 * MIB);
     }
-    whenRoom("last", 10 * MIB);
+    whenCapacity("last", 10 * MIB);
     bytes.remove(100 * MIB);
     assertThat(went).hasSize(10);
 
@@ -80,10 +80,10 @@ class InFlightLimiterTest {
   @Test
   void whoSendsLittleNeedNotWaitBehindThoseWhoSendMuch() {
     bytes.add(100 * MIB);
-    whenRoom("large", 10 * MIB);
+    whenCapacity("large", 10 * MIB);
 
-    whenRoom("small", 1_100);
-    whenRoom("new", 0);
+    whenCapacity("small", 1_100);
+    whenCapacity("new", 0);
 
     assertThat(went).containsExactly("small");
   }
@@ -92,7 +92,7 @@ class InFlightLimiterTest {
   void manySmallRequestsAreHeldBackToo() {
     addSmall(100);
 
-    whenRoom("small", 1_100);
+    whenCapacity("small", 1_100);
 
     assertThat(went).isEmpty();
   }
@@ -100,9 +100,9 @@ class InFlightLimiterTest {
   @Test
   void largeRequestsGetTheirTurnHoweverManySmallOnesThereAre() {
     bytes.add(100 * MIB);
-    whenRoom("large", 10 * MIB);
+    whenCapacity("large", 10 * MIB);
     addSmall(25);
-    whenRoom("small", 1_100);
+    whenCapacity("small", 1_100);
     assertThat(went).isEmpty();
 
     bytes.remove(30 * MIB);
@@ -113,15 +113,15 @@ class InFlightLimiterTest {
   @Test
   void whoSendsHalfAsMuchGoesTwiceAsOften() {
     bytes.add(100 * MIB);
-    whenRoom("a", 10 * MIB);
-    whenRoom("b", 10 * MIB);
-    whenRoom("half", 5 * MIB);
+    whenCapacity("a", 10 * MIB);
+    whenCapacity("b", 10 * MIB);
+    whenCapacity("half", 5 * MIB);
 
     for (int turn = 0; turn < 40; turn++) {
       bytes.remove(MIB);
       bytes.add(MIB);
       assertThat(went).hasSize(turn + 1);
-      whenRoom(went.getLast(), went.getLast().equals("half") ? 5 * MIB : 10 * MIB);
+      whenCapacity(went.getLast(), went.getLast().equals("half") ? 5 * MIB : 10 * MIB);
     }
 
     assertThat(went.stream().filter("half"::equals).count()).isBetween(19L, 21L);
@@ -134,7 +134,7 @@ class InFlightLimiterTest {
     }
   }
 
-  private void whenRoom(String stream, long likelyBytes) {
-    bytes.whenRoom(likelyBytes, () -> went.add(stream));
+  private void whenCapacity(String stream, long likelyBytes) {
+    bytes.whenCapacity(likelyBytes, () -> went.add(stream));
   }
 }

@@ -1,4 +1,4 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * While they are many, every stream gets small pieces, so that one that stalls next holds little:
  * it is slower, and never stuck. Any thread may call.
  */
-final class FetchBytes {
-  static final int SMALL_PIECE_BYTES = 64 << 10;
+public final class FetchBytes {
+  static final int SMALL_CHUNK_BYTES = 64 << 10;
 
   private final long bytesMax;
   private final AtomicLong waiting = new AtomicLong();
@@ -18,17 +18,17 @@ final class FetchBytes {
   }
 
   /** How large the next response may be. */
-  int pieceBytesMax(int wanted) {
-    return waiting.get() < bytesMax ? wanted : Math.min(wanted, SMALL_PIECE_BYTES);
+  public int chunkBytesMax(int wanted) {
+    return waiting.get() < bytesMax ? wanted : Math.min(wanted, SMALL_CHUNK_BYTES);
   }
 
   /** A stream has stalled with that much. */
-  void stalled(long count) {
+  public void stalled(long count) {
     waiting.addAndGet(count);
   }
 
   /** It goes on, or has ended. */
-  void released(long count) {
+  public void released(long count) {
     waiting.addAndGet(-count);
   }
 

@@ -1,4 +1,4 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ final class InFlightLimiter {
    * @param turn how far {@link #turnBytes} has come when it goes on
    * @param number of equal turns the first one goes first
    */
-  private record Waiting(long turn, long number, long likelyBytes, Runnable goOn) {}
+  private record Waiting(long turn, long number, long likelyBytes, Runnable resume) {}
 
   private final long bytesMax;
   private final Queue<Waiting> waiting =
@@ -66,7 +66,7 @@ final class InFlightLimiter {
       // With nothing under way nobody would make room for those who are left waiting.
       next = bytes < bytesMax ? take(bytes == 0 ? bytesMax : count) : List.of();
     }
-    next.forEach(each -> each.goOn.run());
+    next.forEach(each -> each.resume.run());
   }
 
   /** To be called now and then: nobody waits for one who has nothing to send. */
@@ -75,7 +75,7 @@ final class InFlightLimiter {
     synchronized (this) {
       next = take(bytesMax - bytes);
     }
-    next.forEach(each -> each.goOn.run());
+    next.forEach(each -> each.resume.run());
   }
 
   /**
@@ -83,17 +83,17 @@ final class InFlightLimiter {
    *
    * @param likelyBytes of the last request of the stream; 0 when there was none
    */
-  void whenRoom(long likelyBytes, Runnable goOn) {
+  void whenCapacity(long likelyBytes, Runnable resume) {
     synchronized (this) {
-      if (!hasRoom(likelyBytes)) {
-        waiting.add(new Waiting(turnBytes + likelyBytes, waitedCount++, likelyBytes, goOn));
+      if (!hasCapacity(likelyBytes)) {
+        waiting.add(new Waiting(turnBytes + likelyBytes, waitedCount++, likelyBytes, resume));
         return;
       }
     }
-    goOn.run();
+    resume.run();
   }
 
-  private boolean hasRoom(long likelyBytes) {
+  private boolean hasCapacity(long likelyBytes) {
     boolean small = likelyBytes > 0 && likelyBytes <= SMALL_BYTES_MAX;
     return (small && smallBytes < bytesMax / 4) || (bytes < bytesMax && waiting.isEmpty());
   }

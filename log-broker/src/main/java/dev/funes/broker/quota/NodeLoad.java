@@ -1,14 +1,14 @@
-package dev.funes.server.grpc;
+package dev.funes.broker.quota;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What all connections of a node share: how many there may be, and the bytes they may hold. */
-final class NodeLoad {
+public final class NodeLoad {
   private static final int TICK_MILLIS = 500;
 
-  private final ApiLimits limits;
+  private final BrokerLimits limits;
   private final InFlightLimiter fromClients;
 
   /**
@@ -20,14 +20,14 @@ final class NodeLoad {
   private final FetchBytes fetches;
   private final AtomicInteger connections = new AtomicInteger();
 
-  NodeLoad(ApiLimits limits) {
+  public NodeLoad(BrokerLimits limits) {
     this.limits = limits;
     this.fromClients = new InFlightLimiter(limits.inFlightBytesMax());
     this.fromNodes = new InFlightLimiter(limits.inFlightBytesMax());
     this.fetches = new FetchBytes(limits.fetchBytesMax());
   }
 
-  void start(ScheduledExecutorService timer) {
+  public void start(ScheduledExecutorService timer) {
     var _ =
         timer.scheduleWithFixedDelay(
             () -> {
@@ -39,7 +39,7 @@ final class NodeLoad {
             TimeUnit.MILLISECONDS);
   }
 
-  ApiLimits limits() {
+  BrokerLimits limits() {
     return limits;
   }
 
@@ -51,7 +51,7 @@ final class NodeLoad {
     return fromNodes;
   }
 
-  FetchBytes fetches() {
+  public FetchBytes fetches() {
     return fetches;
   }
 

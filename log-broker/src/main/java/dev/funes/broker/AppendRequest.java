@@ -1,0 +1,22 @@
+package dev.funes.broker;
+
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/**
+ * One record batch for one partition.
+ *
+ * @param batch supplies the batch once the partition is known to exist, and may throw {@link
+ *     BrokerException}. The broker keeps the buffer, so the listener must not reuse it
+ * @param expectedOffset if present, the append fails unless the partition ends at this offset
+ * @param anotherFollows true if the client sends another request immediately
+ * @param sizeBytes the size of the request as received, for the in-flight limits
+ */
+public record AppendRequest(
+    String topic,
+    int partition,
+    Supplier<ByteBuffer> batch,
+    OptionalLong expectedOffset,
+    boolean anotherFollows,
+    int sizeBytes) {}

@@ -1,0 +1,35 @@
+package dev.funes.broker;
+
+import dev.funes.broker.quota.BrokerLimits;
+
+/**
+ * The operations of one node, for every protocol.
+ *
+ * <p>Operations are thread-safe and never block. An operation rejects a request by throwing a
+ * {@link BrokerException} or by failing its future; {@link Errors#from} handles both. A request
+ * that belongs to another node is forwarded there, at most once.
+ */
+public interface Broker {
+  /**
+   * Registers a connection. The listener closes the result when the connection ends.
+   *
+   * @param listener the name of the listener that accepted it
+   * @param host the remote address; empty if there is none
+   */
+  Connection connect(String listener, String host);
+
+  LogApi log();
+
+  TopicApi topics();
+
+  GroupApi groups();
+
+  OffsetApi offsets();
+
+  ClusterApi cluster();
+
+  BrokerLimits limits();
+
+  /** True while this node knows a leader of the metadata Raft group. */
+  boolean isServing();
+}

@@ -1,0 +1,51 @@
+package dev.funes.broker;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a request failed. {@link Errors} creates these, and each listener maps them to its protocol.
+ *
+ * @param field the request field or setting at fault; empty if none
+ * @param limit the limit that was exceeded, or the end offset in an offset conflict; otherwise 0
+ * @param retryAfterMillis how long to wait before a retry; 0 if unspecified
+ * @param leader where to retry, if known
+ */
+public record BrokerError(
+    ErrorCode code,
+    String message,
+    String field,
+    long limit,
+    long retryAfterMillis,
+    @Nullable LeaderHint leader) {
+  // Written out because javac drops @Nullable from the implicit constructor.
+  public BrokerError(
+      ErrorCode code,
+      String message,
+      String field,
+      long limit,
+      long retryAfterMillis,
+      @Nullable LeaderHint leader) {
+    this.code = code;
+    this.message = message;
+    this.field = field;
+    this.limit = limit;
+    this.retryAfterMillis = retryAfterMillis;
+    this.leader = leader;
+  }
+
+  public BrokerError withField(String name) {
+    return new BrokerError(code, message, name, limit, retryAfterMillis, leader);
+  }
+
+  public BrokerError withLimit(long value) {
+    return new BrokerError(code, message, field, value, retryAfterMillis, leader);
+  }
+
+  public BrokerError withRetryAfterMillis(long millis) {
+    return new BrokerError(code, message, field, limit, millis, leader);
+  }
+
+  public BrokerError withLeader(@Nullable LeaderHint hint) {
+    return new BrokerError(code, message, field, limit, retryAfterMillis, hint);
+  }
+}

@@ -1,0 +1,20 @@
+package dev.funes.broker;
+
+import dev.funes.broker.quota.ConnectionQuota;
+
+/**
+ * The broker's state for one network connection.
+ *
+ * @param listener the name of the listener that accepted it
+ * @param host the remote address; empty if there is none
+ * @param peers carries the requests of this connection alone, so that per-connection limits also
+ *     apply on the node that they are forwarded to
+ */
+public record Connection(String listener, String host, ConnectionQuota quota, PeerClient peers)
+    implements AutoCloseable {
+  @Override
+  public void close() {
+    peers.close();
+    quota.close();
+  }
+}

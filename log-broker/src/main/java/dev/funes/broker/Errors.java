@@ -1,0 +1,153 @@
+package dev.funes.broker;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.log.Damage;
+import dev.funes.raft.FatalErrors;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.state.StateClosedException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the errors that all protocols report. */
+public final class Errors {
+  private static final Logger LOG = LoggerFactory.getLogger(Errors.class);
+
+  /** Most elections end between two attempts at this interval. */
+  private static final long RETRY_AFTER_MILLIS = 100;
+
+  /** Connections are long-lived, so a slot rarely becomes free sooner. */
+  private static final long CONNECTION_RETRY_MILLIS = 1_000;
+
+  /** The interval at which free disk space is checked. */
+  private static final long DISK_RETRY_MILLIS = 1_000;
+
+  private Errors() {}
+
+  public static BrokerError invalid(String field, String message) {
+    return of(ErrorCode.INVALID_ARGUMENT, message).withField(field);
+  }
+
+  public static BrokerError overLimit(ErrorCode code, String field, String message, long limit) {
+    return of(code, message).withField(field).withLimit(limit);
+  }
+
+  public static BrokerError unknownTopic(String topic) {
+    return of(ErrorCode.UNKNOWN_TOPIC, "topic " + topic + " does not exist").withField("topic");
+  }
+
+  public static BrokerError topicRecreated(ErrorCode code, String topic) {
+    String message =
+        "topic " + topic + " was deleted and re-created; the offset belongs to the deleted topic";
+    return of(code, message).withField("expected_topic_id");
+  }
+
+  public static BrokerError unknownPartition(String topic, int partition, int partitionCount) {
+    String message =
+        "partition %d of topic %s does not exist; it has partitions 0 to %d"
+            .formatted(partition, topic, partitionCount - 1);
+    return of(ErrorCode.UNKNOWN_PARTITION, message).withField("partition");
+  }
+
+  public static BrokerError offsetConflict(
+      String topic, int partition, long endOffset, long expectedOffset) {
+    return overLimit(
+        ErrorCode.OFFSET_CONFLICT,
+        "expected_offset",
+        "partition %d of topic %s ends at offset %d, not at the expected %d; nothing was written"
+            .formatted(partition, topic, endOffset, expectedOffset),
+        endOffset);
+  }
+
+  public static BrokerError unknownGroup(String group) {
+    return of(ErrorCode.UNKNOWN_GROUP, "group " + group + " has no stored offsets")
+        .withField("group");
+  }
+
+  public static BrokerError unknownBookmark(String group, String name) {
+    String message = "group %s has no bookmark %s".formatted(group, name);
+    return of(ErrorCode.UNKNOWN_BOOKMARK, message).withField("bookmark");
+  }
+
+  public static BrokerError bookmarkExists(String group, String name) {
+    String message = "group %s has a bookmark %s already".formatted(group, name);
+    return of(ErrorCode.BOOKMARK_EXISTS, message).withField("name");
+  }
+
+  public static BrokerError notLeader(Placement placement, @Nullable NodeId leader) {
+    if (leader == null) {
+      return unavailable("no leader is known at the moment");
+    }
+    return of(ErrorCode.NOT_LEADER, "this node does not lead; node " + leader + " does")
+        .withLeader(LeaderHint.of(placement, leader));
+  }
+
+  public static BrokerError retry(String message, long retryAfterMillis) {
+    return of(ErrorCode.RETRY, message).withRetryAfterMillis(retryAfterMillis);
+  }
+
+  public static BrokerError diskFull(DiskReserve.Shortage shortage) {
+    String message =
+        "node %s has %d bytes of disk free, less than its reserve (disk-reserve-bytes) of %d; nothing was written"
+            .formatted(
+                shortage.node(), shortage.state().freeBytes(), shortage.state().reserveBytes());
+    return overLimit(
+            ErrorCode.DISK_FULL, "disk-reserve-bytes", message, shortage.state().reserveBytes())
+        .withRetryAfterMillis(DISK_RETRY_MILLIS);
+  }
+
+  public static BrokerError tooManyConnections(int connectionsMax) {
+    String message =
+        "this node serves %d connections, as many as connections-max allows; close some, or ask another node"
+            .formatted(connectionsMax);
+    return retry(message, CONNECTION_RETRY_MILLIS)
+        .withField("connections-max")
+        .withLimit(connectionsMax);
+  }
+
+  public static BrokerError unknownOutcome(String why) {
+    return of(ErrorCode.UNKNOWN_OUTCOME, "the write may or may not have happened: " + why);
+  }
+
+  public static BrokerError unavailable(String message) {
+    return of(ErrorCode.UNAVAILABLE, message).withRetryAfterMillis(RETRY_AFTER_MILLIS);
+  }
+
+  /** Retriable: another replica can serve the request, and this one will be repaired. */
+  public static BrokerError damaged(Damage damage) {
+    return unavailable(
+        "the replica on this node is damaged at offset %d and waits for repair: %s"
+            .formatted(damage.offset(), damage.problem()));
+  }
+
+  public static BrokerError of(ErrorCode code, String message) {
+    return new BrokerError(code, message, "", 0, 0, null);
+  }
+
+  /** Returns the error to report for a failure. Logs an unexpected one and hides its details. */
+  public static BrokerError from(Throwable failure) {
+    Throwable cause = unwrap(failure);
+    if (cause instanceof BrokerException rejection) {
+      return rejection.error();
+    }
+    if (cause instanceof StateClosedException) {
+      return unavailable("this replica is just replaced by a newer copy, or stops");
+    }
+    LOG.error("a request failed unexpectedly", cause);
+    FatalErrors.raise(cause);
+    return of(ErrorCode.INTERNAL, "internal error: " + cause.getClass().getSimpleName());
+  }
+
+  /** Removes the wrappers that futures add to a failure. */
+  public static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure;
+    while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+        && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.funes.broker;
+
+import dev.funes.record.LogRecord;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * One step of a fetch, for one partition.
+ *
+ * @param topicId 0 if the topic was not resolved
+ */
+public record FetchResult(
+    String topic, int partition, long topicId, Source source, Content content) {
+  /** The state of the replica that was read. */
+  public record Source(long logStartOffset, long endOffset, boolean follower) {
+    public static final Source UNKNOWN = new Source(0, 0, false);
+  }
+
+  /** Data, or the reason why the partition has no more. */
+  public sealed interface Content {}
+
+  /** Complete batches, copied to the heap. The first may begin before the requested offset. */
+  public record Batches(ByteBuffer bytes) implements Content {}
+
+  /** Decoded records. The fetch continues at {@code nextOffset}. */
+  public record Records(List<LogRecord> records, long nextOffset) implements Content {}
+
+  /** The filter matched no record before {@code nextOffset}. */
+  public record Progress(long nextOffset) implements Content {}
+
+  /** The requested range is complete. */
+  public record EndReached(long nextOffset) implements Content {}
+
+  /** The offset is below the log start offset or beyond the end offset. */
+  public record OutOfRange(long requestedOffset) implements Content {}
+
+  /** The topic was deleted and created again, so the offset has no meaning. */
+  public record TopicRecreated() implements Content {}
+
+  /** The partition cannot be read. */
+  public record Failed(BrokerError error) implements Content {}
+
+  /** A result for a partition whose replica was not reached. */
+  public static FetchResult of(FetchRange range, Content content) {
+    return new FetchResult(range.topic(), range.partition(), 0, Source.UNKNOWN, content);
+  }
+
+  public static FetchResult failed(FetchRange range, BrokerError error) {
+    return of(range, new Failed(error));
+  }
+}

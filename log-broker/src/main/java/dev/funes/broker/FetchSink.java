@@ -1,0 +1,13 @@
+package dev.funes.broker;
+
+/** The listener's side of a {@link FetchSession}. One thread at a time calls it. */
+public interface FetchSink {
+  /** False while the client has not read earlier results. */
+  boolean isReady();
+
+  /** Sends a result without blocking and returns its encoded size in bytes. */
+  int send(FetchResult result);
+
+  /** Every partition has had its last result. */
+  void complete();
+}

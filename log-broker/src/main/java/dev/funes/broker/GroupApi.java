@@ -1,0 +1,38 @@
+package dev.funes.broker;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.DeleteGroupRequest;
+import dev.funes.proto.v1.DeleteGroupResponse;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.KickMemberRequest;
+import dev.funes.proto.v1.KickMemberResponse;
+import dev.funes.proto.v1.ListGroupsRequest;
+import dev.funes.proto.v1.ListGroupsResponse;
+import dev.funes.proto.v1.PauseGroupRequest;
+import dev.funes.proto.v1.PauseGroupResponse;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Consumer group membership and administration. The {@code .proto} files describe the messages. */
+public interface GroupApi {
+  /** Opens the stream of a member. Joining fails unless this node coordinates the group. */
+  MemberSession openMember(RequestContext context, MemberSession.Sink sink);
+
+  /** The node that probably coordinates a group; null if it is this node or unknown. */
+  @Nullable NodeId remoteCoordinator(RequestContext context, String group);
+
+  /** Reports that the presumed coordinator rejected a relayed stream or did not respond. */
+  void coordinatorFailed(String group, NodeId coordinator, BrokerError error);
+
+  CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request);
+
+  CompletableFuture<DescribeGroupResponse> describe(
+      RequestContext context, DescribeGroupRequest request);
+
+  CompletableFuture<DeleteGroupResponse> delete(RequestContext context, DeleteGroupRequest request);
+
+  CompletableFuture<PauseGroupResponse> pause(RequestContext context, PauseGroupRequest request);
+
+  CompletableFuture<KickMemberResponse> kick(RequestContext context, KickMemberRequest request);
+}

@@ -1,0 +1,26 @@
+package dev.funes.broker;
+
+import java.io.IOException;
+
+/**
+ * Serves one protocol on top of the {@link Broker}. A node finds its listeners with {@link
+ * java.util.ServiceLoader}.
+ */
+public interface Listener {
+  /** A listener that accepts connections. */
+  interface Running extends AutoCloseable {
+    /** Tells clients that the node is about to stop, if the protocol can. */
+    void announceShutdown();
+
+    /** Closes the port and all connections within a few seconds. */
+    @Override
+    void close();
+  }
+
+  /**
+   * Opens the listener's port.
+   *
+   * @throws IOException if the port cannot be bound
+   */
+  Running start(ListenerContext context) throws IOException;
+}

@@ -1,0 +1,33 @@
+package dev.funes.broker;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * What a node provides to a {@link Listener}.
+ *
+ * @param executor for work that never blocks
+ * @param timer for short periodic tasks, which end with the node
+ * @param components protocol-specific settings and parts of the node, looked up by type
+ */
+public record ListenerContext(
+    Broker broker,
+    Executor executor,
+    ScheduledExecutorService timer,
+    InstantSource clock,
+    List<Object> components) {
+  public ListenerContext {
+    components = List.copyOf(components);
+  }
+
+  /** Returns the component of this type; throws IllegalStateException if the node has none. */
+  public <T> T component(Class<T> type) {
+    return components.stream()
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("expected a component " + type.getName()));
+  }
+}

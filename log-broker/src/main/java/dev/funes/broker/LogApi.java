@@ -1,0 +1,20 @@
+package dev.funes.broker;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Appends to partitions and reads from them. */
+public interface LogApi {
+  /** Opens an ordered stream of appends. */
+  Appender openAppender(RequestContext context);
+
+  /** Validates a fetch and returns its session, which sends nothing until it is started. */
+  FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink);
+
+  /** Looks up offsets on the partition leaders. Returns one result per query, in order. */
+  CompletableFuture<List<OffsetResult>> listOffsets(
+      RequestContext context, List<OffsetQuery> queries);
+
+  /** Allocates an id for an idempotent producer. */
+  CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context);
+}

@@ -1,0 +1,48 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.DeleteBookmarkRequest;
+import dev.funes.proto.v1.DeleteBookmarkResponse;
+import dev.funes.proto.v1.DeleteOffsetsRequest;
+import dev.funes.proto.v1.DeleteOffsetsResponse;
+import dev.funes.proto.v1.FetchOffsetsRequest;
+import dev.funes.proto.v1.FetchOffsetsResponse;
+import dev.funes.proto.v1.ListBookmarksRequest;
+import dev.funes.proto.v1.ListBookmarksResponse;
+import dev.funes.proto.v1.OffsetHistoryRequest;
+import dev.funes.proto.v1.OffsetHistoryResponse;
+import dev.funes.proto.v1.PutBookmarkRequest;
+import dev.funes.proto.v1.PutBookmarkResponse;
+import dev.funes.proto.v1.ResetOffsetsRequest;
+import dev.funes.proto.v1.ResetOffsetsResponse;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The committed offsets of consumer groups, with their history and bookmarks. The {@code .proto}
+ * files describe the messages.
+ */
+public interface OffsetApi {
+  /** Commits all of the offsets or none, for a client that is not a member of the group. */
+  CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> offsets);
+
+  CompletableFuture<FetchOffsetsResponse> fetch(
+      RequestContext context, FetchOffsetsRequest request);
+
+  CompletableFuture<DeleteOffsetsResponse> delete(
+      RequestContext context, DeleteOffsetsRequest request);
+
+  CompletableFuture<ResetOffsetsResponse> reset(
+      RequestContext context, ResetOffsetsRequest request);
+
+  CompletableFuture<OffsetHistoryResponse> history(
+      RequestContext context, OffsetHistoryRequest request);
+
+  CompletableFuture<PutBookmarkResponse> putBookmark(
+      RequestContext context, PutBookmarkRequest request);
+
+  CompletableFuture<ListBookmarksResponse> listBookmarks(
+      RequestContext context, ListBookmarksRequest request);
+
+  CompletableFuture<DeleteBookmarkResponse> deleteBookmark(
+      RequestContext context, DeleteBookmarkRequest request);
+}

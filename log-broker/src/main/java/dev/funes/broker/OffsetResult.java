@@ -1,0 +1,28 @@
+package dev.funes.broker;
+
+import java.util.OptionalLong;
+
+/** The outcome of an {@link OffsetQuery}. */
+public sealed interface OffsetResult {
+  /** Returns the offset; throws {@link BrokerException} if the lookup failed. */
+  long offset();
+
+  /**
+   * The lookup succeeded.
+   *
+   * @param timestampMillis of the record at the offset, if the lookup read one
+   */
+  record Found(long offset, OptionalLong timestampMillis) implements OffsetResult {
+    public Found(long offset) {
+      this(offset, OptionalLong.empty());
+    }
+  }
+
+  /** The lookup failed for this partition. */
+  record Failed(BrokerError error) implements OffsetResult {
+    @Override
+    public long offset() {
+      throw new BrokerException(error);
+    }
+  }
+}

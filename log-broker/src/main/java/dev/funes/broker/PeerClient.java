@@ -1,0 +1,84 @@
+package dev.funes.broker;
+
+import com.google.protobuf.Message;
+import dev.funes.cluster.NodeId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to other nodes. Thread-safe. A future fails with a {@link BrokerException}, which
+ * holds the other node's error if it responded.
+ */
+public interface PeerClient extends AutoCloseable {
+  /** The default time limit of a call. */
+  int CALL_MILLIS_MAX = 10_000;
+
+  /** An ordered stream of appends to one node. One thread at a time sends. */
+  interface AppendStream {
+    /** Never fails: if the stream breaks, the outcome of every append in flight is unknown. */
+    CompletableFuture<AppendResult> send(AppendRequest request);
+
+    boolean isBroken();
+
+    void close();
+  }
+
+  /** A fetch from one node. It receives the next result only after the last one was taken. */
+  interface RemoteFetch {
+    /** Returns null if no result has arrived. */
+    @Nullable FetchResult next();
+
+    boolean isDone();
+
+    void close();
+  }
+
+  /** Receives the events of a {@link RemoteFetch}, on network threads. */
+  interface FetchEvents {
+    /** A result has arrived, or the fetch has ended. */
+    void changed();
+
+    void failed(String topic, int partition, BrokerError error);
+  }
+
+  /** Throws {@link BrokerException} if the node is not in the cluster. */
+  AppendStream openAppendStream(NodeId node);
+
+  /** Throws {@link BrokerException} if the node is not in the cluster. */
+  RemoteFetch fetch(NodeId node, FetchSpec spec, FetchEvents events);
+
+  CompletableFuture<List<OffsetResult>> listOffsets(NodeId node, List<OffsetQuery> queries);
+
+  CompletableFuture<ProducerGrant> allocateProducerId(NodeId node);
+
+  CompletableFuture<Void> commitOffsets(NodeId node, String group, List<OffsetCommit> offsets);
+
+  /**
+   * Makes an administrative call. The type of the request selects the operation.
+   *
+   * @param noResponse creates the error if the node does not respond
+   */
+  <R extends Message> CompletableFuture<R> call(
+      NodeId node,
+      Message request,
+      Class<R> response,
+      int millisMax,
+      Function<String, BrokerError> noResponse);
+
+  /** Makes a call that changes nothing, so it is safe to retry if the node does not respond. */
+  default <R extends Message> CompletableFuture<R> read(
+      NodeId node, Message request, Class<R> response) {
+    return call(node, request, response, CALL_MILLIS_MAX, Errors::unavailable);
+  }
+
+  /** Makes a call whose outcome is unknown if the node does not respond. */
+  default <R extends Message> CompletableFuture<R> write(
+      NodeId node, Message request, Class<R> response) {
+    return call(node, request, response, CALL_MILLIS_MAX, Errors::unknownOutcome);
+  }
+
+  @Override
+  void close();
+}
