@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalHandler;
@@ -8,8 +9,7 @@ import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.ApiLimits;
-import dev.funes.server.grpc.GrpcPeerNetwork;
-import dev.funes.server.grpc.LocalBroker;
+import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

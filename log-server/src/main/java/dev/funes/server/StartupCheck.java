@@ -2,8 +2,8 @@ package dev.funes.server;
 
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
-import dev.funes.server.grpc.FirstContact;
-import dev.funes.server.grpc.FirstContact.Known;
+import dev.funes.server.grpc.peer.FirstContact;
+import dev.funes.server.grpc.peer.FirstContact.Known;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

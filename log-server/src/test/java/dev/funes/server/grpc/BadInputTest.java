@@ -36,6 +36,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -8,6 +8,7 @@ import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -16,6 +16,7 @@ import dev.funes.proto.v1.Record;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.FunesNode;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;

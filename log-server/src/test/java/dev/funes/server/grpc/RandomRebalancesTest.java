@@ -13,6 +13,7 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.proto.v1.ResetTopic;
 import dev.funes.server.FunesNode;
+import dev.funes.server.grpc.transport.FutureObserver;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;

@@ -3,6 +3,7 @@ package dev.funes.server.grpc;
 import dev.funes.broker.Errors;
 import dev.funes.proto.v1.Error;
 import dev.funes.proto.v1.ErrorCode;
+import dev.funes.server.grpc.transport.ErrorMapping;
 
 /** Reads the errors of failed calls. */
 public final class Statuses {

@@ -1,0 +1,243 @@
+package dev.funes.broker.cluster;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.NodeDuty;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.AddNodeRequest;
+import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.BalanceRequest;
+import dev.funes.proto.v1.BalanceResponse;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.DrainNodeRequest;
+import dev.funes.proto.v1.DrainNodeResponse;
+import dev.funes.proto.v1.RegisterNodeRequest;
+import dev.funes.proto.v1.RegisterNodeResponse;
+import dev.funes.proto.v1.RemoveNodeRequest;
+import dev.funes.proto.v1.RemoveNodeResponse;
+import dev.funes.proto.v1.ReplaceNodeRequest;
+import dev.funes.proto.v1.ReplaceNodeResponse;
+import dev.funes.proto.v1.StartScrubRequest;
+import dev.funes.proto.v1.StartScrubResponse;
+import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.raft.FatalHandler;
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Implements {@link ClusterApi}. */
+public final class ClusterAdmin implements ClusterApi {
+  private final Replica replica;
+  private final NodeStatus node;
+  private final ClusterStatus cluster;
+  private final ClusterChanges changes;
+  private final ScrubStarts scrubs;
+  private final PeerClient nodePeers;
+
+  public ClusterAdmin(Routing routing, PeerClient peers, String version) {
+    this.replica = routing.replica();
+    this.node = new NodeStatus(replica, version);
+    this.cluster = new ClusterStatus(replica, node, peers);
+    this.changes = new ClusterChanges(replica, routing.barriers());
+    this.scrubs = new ScrubStarts(replica, peers);
+    this.nodePeers = peers;
+  }
+
+  /** Starts the periodic tasks: disk polls, this node's registration, and replica placement. */
+  public void startTasks(ScheduledExecutorService timer, String dataId, FatalHandler fatal) {
+    new DiskPoller(replica, nodePeers).start(timer);
+    ClusterWatch.start(
+        timer,
+        new NodeRegistration(replica, dataId, changes, nodePeers, fatal),
+        new PlacementDriver(replica, cluster));
+  }
+
+  @Override
+  public CompletableFuture<DescribeClusterResponse> describe(
+      RequestContext context, DescribeClusterRequest request) {
+    return request.getLocalOnly()
+        ? CompletableFuture.completedFuture(node.describe())
+        : cluster.describe();
+  }
+
+  @Override
+  public CompletableFuture<AddNodeResponse> addNode(
+      RequestContext context, AddNodeRequest request) {
+
+    NodeEndpoint added = ClusterNodes.fromProto(request.getNode());
+    return changes.onLeader(
+        context,
+        () -> changes.add(added).thenApply(_ -> AddNodeResponse.getDefaultInstance()),
+        request.toBuilder().setForwarded(true).build(),
+        AddNodeResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<RemoveNodeResponse> removeNode(
+      RequestContext context, RemoveNodeRequest request) {
+
+    NodeId removed = ClusterNodes.id("node_id", request.getNodeId());
+    return changes.onLeader(
+        context,
+        () -> remove(removed),
+        request.toBuilder().setForwarded(true).build(),
+        RemoveNodeResponse.class);
+  }
+
+  private CompletableFuture<RemoveNodeResponse> remove(NodeId node) {
+    return cluster
+        .describe()
+        .thenCompose(
+            now -> {
+              Removals.demandNoVote(node, now);
+              return changes.remove(node);
+            })
+        .thenApply(_ -> RemoveNodeResponse.getDefaultInstance());
+  }
+
+  @Override
+  public CompletableFuture<DrainNodeResponse> drainNode(
+      RequestContext context, DrainNodeRequest request) {
+
+    NodeId drained = ClusterNodes.id("node_id", request.getNodeId());
+    NodeDuty duty = request.getUndo() ? new NodeDuty.Active() : new NodeDuty.Drained();
+    return changes.onLeader(
+        context,
+        () ->
+            changes
+                .duty(drained, duty, request.getDryRun())
+                .thenApply(
+                    moves ->
+                        DrainNodeResponse.newBuilder()
+                            .addAllMoves(ClusterNodes.toProto(moves))
+                            .build()),
+        request.toBuilder().setForwarded(true).build(),
+        DrainNodeResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ReplaceNodeResponse> replaceNode(
+      RequestContext context, ReplaceNodeRequest request) {
+
+    NodeId old = ClusterNodes.id("node_id", request.getNodeId());
+    NodeEndpoint successor = ClusterNodes.fromProto(request.getSuccessor());
+    return changes.onLeader(
+        context,
+        () ->
+            changes
+                .replace(old, successor, request.getDryRun())
+                .thenApply(
+                    moves ->
+                        ReplaceNodeResponse.newBuilder()
+                            .addAllMoves(ClusterNodes.toProto(moves))
+                            .build()),
+        request.toBuilder().setForwarded(true).build(),
+        ReplaceNodeResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<BalanceResponse> balance(
+      RequestContext context, BalanceRequest request) {
+    return changes.onLeader(
+        context,
+        () ->
+            changes
+                .balance(!request.getStop(), request.getDryRun())
+                .thenApply(
+                    moves ->
+                        BalanceResponse.newBuilder()
+                            .addAllMoves(ClusterNodes.toProto(moves))
+                            .build()),
+        request.toBuilder().setForwarded(true).build(),
+        BalanceResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<TransferLeaderResponse> transferLeader(
+      RequestContext context, TransferLeaderRequest request) {
+
+    NodeId to = ClusterNodes.id("node_id", request.getNodeId());
+    if (request.getRaftGroup() < 0) {
+      throw new BrokerException(Errors.invalid("raft_group", "raft_group must not be negative"));
+    }
+    RaftGroupId group = new RaftGroupId(request.getRaftGroup());
+    if (request.getLeadOnly()) {
+      return lead(group, to);
+    }
+    CompletableFuture<TransferLeaderResponse> preferred =
+        changes.onLeader(
+            context,
+            () ->
+                changes
+                    .prefer(group, to)
+                    .thenApply(_ -> TransferLeaderResponse.getDefaultInstance()),
+            request.toBuilder().setForwarded(true).build(),
+            TransferLeaderResponse.class);
+    return context.forwarded()
+        ? preferred
+        : preferred.thenApply(
+            answer -> {
+              askToLead(request, group, to, context.peers());
+              return answer;
+            });
+  }
+
+  /** Speeds up the transfer, which would otherwise happen some seconds later. */
+  private void askToLead(
+      TransferLeaderRequest request, RaftGroupId group, NodeId to, PeerClient peers) {
+    NodeId leader = replica.leader(group);
+    if (leader == null || leader.equals(to)) {
+      return;
+    }
+    if (leader.equals(replica.self())) {
+      var _ = lead(group, to);
+      return;
+    }
+    TransferLeaderRequest leadOnly = request.toBuilder().setLeadOnly(true).build();
+    var _ =
+        peers
+            .write(leader, leadOnly, TransferLeaderResponse.class)
+            .exceptionally(_ -> TransferLeaderResponse.getDefaultInstance());
+  }
+
+  private CompletableFuture<TransferLeaderResponse> lead(RaftGroupId group, NodeId to) {
+    if (!replica.isHere(group) || !replica.self().equals(replica.leader(group))) {
+      throw new BrokerException(Errors.notLeader(replica.placement(), replica.leader(group)));
+    }
+    return replica
+        .transferLeadership(group, to)
+        .handle((_, _) -> TransferLeaderResponse.getDefaultInstance());
+  }
+
+  @Override
+  public CompletableFuture<RegisterNodeResponse> registerNode(
+      RequestContext context, RegisterNodeRequest request) {
+
+    NodeEndpoint registered = ClusterNodes.fromProto(request.getNode());
+    if (!NodeRegistration.isDataId(request.getDataId())) {
+      throw new BrokerException(Errors.invalid("data_id", "data_id must be a UUID"));
+    }
+    return changes.onLeader(
+        context,
+        () ->
+            changes
+                .register(registered, request.getDataId())
+                .thenApply(_ -> RegisterNodeResponse.getDefaultInstance()),
+        request.toBuilder().setForwarded(true).build(),
+        RegisterNodeResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<StartScrubResponse> startScrub(
+      RequestContext context, StartScrubRequest request) {
+    return scrubs.start(request.getNodeId());
+  }
+}

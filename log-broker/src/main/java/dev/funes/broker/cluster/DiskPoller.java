@@ -1,0 +1,83 @@
+package dev.funes.broker.cluster;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.DiskStateRequest;
+import dev.funes.proto.v1.DiskStateResponse;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.node.Replica;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Polls the free disk space of followers, so that a leader rejects writes that they cannot store.
+ */
+final class DiskPoller {
+  private static final int ASK_MILLIS = 1_000;
+  private static final int ANSWER_MILLIS_MAX = 2_000;
+
+  /** What was admitted that many polls ago is taken to have reached every follower. */
+  private static final int LAG_POLLS = 5;
+
+  private final Replica replica;
+  private final PeerClient peers;
+  private final Deque<Long> marks = new ArrayDeque<>(); // the timer only
+
+  DiskPoller(Replica replica, PeerClient peers) {
+    this.replica = replica;
+    this.peers = peers;
+  }
+
+  void start(ScheduledExecutorService timer) {
+    var _ = timer.scheduleWithFixedDelay(this::poll, 0, ASK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void poll() {
+    marks.addLast(replica.diskReserve().mark());
+    if (marks.size() > LAG_POLLS) {
+      marks.removeFirst();
+    }
+    long mark = marks.getFirst();
+    followers().forEach(node -> ask(node, mark));
+  }
+
+  private Set<NodeId> followers() {
+    Placement placement = replica.placement();
+    Set<NodeId> followers = new TreeSet<>();
+    for (RaftGroupId group : placement.raftGroupsOf(replica.self())) {
+      if (replica.self().equals(replica.leader(group))) {
+        followers.addAll(placement.replicas(group));
+      }
+    }
+    followers.remove(replica.self());
+    return followers;
+  }
+
+  private void ask(NodeId node, long mark) {
+    var _ =
+        peers
+            .call(
+                node,
+                DiskStateRequest.getDefaultInstance(),
+                DiskStateResponse.class,
+                ANSWER_MILLIS_MAX,
+                Errors::unavailable)
+            .thenAccept(
+                answer ->
+                    replica
+                        .diskReserve()
+                        .heard(
+                            node,
+                            new DiskReserve.State(
+                                answer.getFreeBytes(), answer.getReserveBytes(), answer.getShort()),
+                            mark))
+            .exceptionally(_ -> null); // an older node, or none: it is asked again
+  }
+}

@@ -1,0 +1,144 @@
+package dev.funes.broker.cluster;
+
+import dev.funes.broker.PeerClient;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.RegisterNodeRequest;
+import dev.funes.proto.v1.RegisterNodeResponse;
+import dev.funes.raft.FatalHandler;
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sees to it that the cluster knows where this node is and which data directory it has; and ends
+ * the node when the cluster knows it with another directory, because then this one is not what the
+ * others have counted on. Looks come on one thread.
+ */
+final class NodeRegistration {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
+  private static final Pattern DATA_ID =
+      Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
+
+  private final Replica replica;
+  private final String dataId;
+  private final ClusterChanges changes;
+  private final PeerClient peers;
+  private final FatalHandler fatal;
+  private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
+  private volatile boolean asking;
+  private boolean isSaid;
+  private boolean isOver;
+
+  NodeRegistration(
+      Replica replica,
+      String dataId,
+      ClusterChanges changes,
+      PeerClient peers,
+      FatalHandler fatal) {
+    this.replica = replica;
+    this.dataId = dataId;
+    this.changes = changes;
+    this.peers = peers;
+    this.fatal = fatal;
+  }
+
+  static boolean isDataId(String text) {
+    return DATA_ID.matcher(text).matches();
+  }
+
+  void look() {
+    ClusterView view = replica.view();
+    if (isOver || asking || !view.members().founded()) {
+      return;
+    }
+    NodeId self = replica.self();
+    NodeEndpoint known = view.placement().node(self);
+    if (known == null) {
+      if (view.members().retired().contains(self)) {
+        isOver = true;
+        LOG.warn("node {} was removed from the cluster; it can be stopped", self);
+      } else if (!isSaid) {
+        isSaid = true;
+        LOG.info("node {} waits to be added: funes cluster add-node --id {} ...", self, self);
+      }
+      return;
+    }
+    String knownId = view.members().dataId(self);
+    if (!knownId.isEmpty() && !knownId.equals(dataId)) {
+      isOver = true;
+      fatal.fatal(
+          "the cluster knows node %s with another data directory; a lost one is replaced under a new node id: funes cluster replace-node %s ..."
+              .formatted(self, self),
+          null);
+      return;
+    }
+    if (knownId.isEmpty() || !known.equals(replica.endpoint())) {
+      warnOfAnotherAddress(known);
+      register();
+    }
+  }
+
+  /** Then it may hear of no leader, and stay behind without a word of anybody. */
+  private void warnOfAnotherAddress(NodeEndpoint known) {
+    String address = replica.endpoint().raftAddress();
+    if (!isSaid && !known.raftAddress().equals(address)) {
+      isSaid = true;
+      LOG.warn(
+          "the other nodes look for node {} at {} and not at {}: host and raft-port of a node"
+              + " cannot be changed; give it its old ones, or replace it by a node with another"
+              + " id: funes cluster replace-node {} ...",
+          known.id(),
+          known.raftAddress(),
+          address,
+          known.id());
+    }
+  }
+
+  private void register() {
+    asking = true;
+    CompletableFuture<?> answer;
+    try {
+      answer = ask();
+    } catch (RuntimeException e) {
+      answer = CompletableFuture.failedFuture(e);
+    }
+    var _ =
+        answer.whenComplete(
+            (_, failure) -> {
+              asking = false; // the view tells whether it has come through
+              if (failure != null) {
+                tell(failure);
+              }
+            });
+  }
+
+  private void tell(Throwable failure) {
+    String warning = warnings.failed(replica.endpoint(), failure);
+    if (warning == null) {
+      LOG.debug("this node is not registered yet", failure);
+    } else {
+      LOG.warn(warning);
+    }
+  }
+
+  private CompletableFuture<?> ask() {
+    if (replica.metadata().leads()) {
+      return changes.register(replica.endpoint(), dataId);
+    }
+    NodeId leader = replica.metadata().leader();
+    if (leader == null || leader.equals(replica.self())) {
+      return CompletableFuture.completedFuture(null);
+    }
+    RegisterNodeRequest request =
+        RegisterNodeRequest.newBuilder()
+            .setNode(ClusterNodes.toProto(replica.endpoint()))
+            .setDataId(dataId)
+            .setForwarded(true)
+            .build();
+    return peers.write(leader, request, RegisterNodeResponse.class);
+  }
+}

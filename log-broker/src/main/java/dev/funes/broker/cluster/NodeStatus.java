@@ -1,0 +1,158 @@
+package dev.funes.broker.cluster;
+
+import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.CheckpointCopy;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.NodeAddress;
+import dev.funes.proto.v1.NodeScrub;
+import dev.funes.proto.v1.RaftGroup;
+import dev.funes.proto.v1.RaftReplica;
+import dev.funes.raft.RaftGroupStatus;
+import dev.funes.replication.checkpoint.CopyProgress;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.membership.Movement;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.scrub.ScrubStatus;
+import dev.funes.replication.stall.Stalls;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+
+/** How this node fares, and its replicas of raft groups. */
+final class NodeStatus {
+  private final Replica replica;
+  private final String version;
+
+  NodeStatus(Replica replica, String version) {
+    this.replica = replica;
+    this.version = version;
+  }
+
+  /** This node alone, and the raft groups that it replicates with this replica of each. */
+  DescribeClusterResponse describe() {
+    Placement placement = replica.placement();
+    DescribeClusterResponse.Builder response =
+        DescribeClusterResponse.newBuilder()
+            .setClusterId(placement.clusterId())
+            .setNodeId(replica.self().value())
+            .addNodes(node())
+            .setHealthy(true);
+    for (RaftGroupId group : placement.raftGroups()) {
+      RaftGroup described = raftGroup(group);
+      if (described.getReplicasCount() == 0 && described.getState().isEmpty()) {
+        continue; // it has nothing to do with this node
+      }
+      response.addRaftGroups(described);
+      if (described.getReplicasCount() > 0 && !described.getReplicas(0).getStall().isEmpty()) {
+        response
+            .setHealthy(false)
+            .addProblems(stalled(group, replica.self(), described.getReplicas(0).getStall()));
+      }
+      if (!described.hasLeader()) {
+        response
+            .setHealthy(false)
+            .addProblems("raft group " + group + " has no leader that this node knows");
+      }
+    }
+    ClusterNodes.describe(replica.view(), response);
+    return response.build();
+  }
+
+  /** The problem line for a stalled replica. */
+  static String stalled(RaftGroupId group, NodeId node, String reason) {
+    return "raft group " + group + ": node " + node + " is stalled: " + reason;
+  }
+
+  private Node node() {
+    Runtime runtime = Runtime.getRuntime();
+    DiskReserve.State disk = replica.diskReserve().own();
+    return Node.newBuilder()
+        .setAddress(address())
+        .setReachable(true)
+        .setVersion(version)
+        .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())
+        .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
+        .setHeapMaxBytes(runtime.maxMemory())
+        .setDirectUsedBytes(directBytes())
+        .setDataBytesFree(disk.freeBytes())
+        .setDiskReserveBytes(disk.reserveBytes())
+        .setDiskShort(disk.isShort())
+        .setScrub(scrub(replica.scrubber().status()))
+        .build();
+  }
+
+  private static NodeScrub scrub(ScrubStatus status) {
+    return NodeScrub.newBuilder()
+        .setRunning(status.running())
+        .setPassDoneBytes(status.passDoneBytes())
+        .setPassTotalBytes(status.passTotalBytes())
+        .setPasses(status.passes())
+        .setScrubbedBytes(status.scrubbedBytes())
+        .setCorruptBatches(status.corruptBatches())
+        .setRepairedBatches(status.repairedBatches())
+        .setRepairedIndexes(status.repairedIndexes())
+        .setDamagedSegments(status.damagedSegments())
+        .setProblem(status.problem())
+        .build();
+  }
+
+  private NodeAddress address() {
+    return NodeAddresses.of(replica.endpoint());
+  }
+
+  private static long directBytes() {
+    return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+        .filter(pool -> pool.getName().equals("direct"))
+        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+        .sum();
+  }
+
+  /**
+   * Without a replica when there is none here. The lag is that behind the commit that this replica
+   * knows of.
+   */
+  private RaftGroup raftGroup(RaftGroupId group) {
+    Movement movement = replica.movement(group);
+    RaftGroup.Builder described =
+        RaftGroup.newBuilder().setRaftGroup(group.value()).setState(movement.doing());
+    RaftGroupStatus status;
+    try {
+      status = replica.status(group);
+    } catch (IllegalArgumentException e) {
+      return described.build(); // it is not here, or not any more
+    }
+    RaftReplica.Builder here =
+        RaftReplica.newBuilder()
+            .setAddress(address())
+            .setAppliedIndex(status.appliedIndex())
+            .setLagEntries(Math.max(0, status.committedIndex() - status.appliedIndex()));
+    Stalls stalls = replica.stalls(group);
+    if (stalls.own() != null) {
+      here.setStall(stalls.own());
+    }
+    stalls.followers().forEach((node, why) -> described.putStalledFollowers(node.value(), why));
+    CopyProgress copying = replica.copying(group);
+    if (copying != null) {
+      here.setCopying(
+          CheckpointCopy.newBuilder()
+              .setFromNodeId(copying.from().value())
+              .setDoneBytes(copying.doneBytes())
+              .setTotalBytes(copying.totalBytes()));
+    }
+    described
+        .setTerm(status.term())
+        .setPartitionCount((int) replica.view().partitionsOf(group).count())
+        .addReplicas(here);
+    if (status.leaderReady()) {
+      described.addAllVoters(ClusterNodes.values(movement.voters()));
+      if (!movement.settled() && movement.doing().isEmpty()) {
+        described.setState("changing its voters");
+      }
+    }
+    NodeAddress leader = NodeAddresses.of(replica.placement(), status.leader());
+    return leader == null ? described.build() : described.setLeader(leader).build();
+  }
+}

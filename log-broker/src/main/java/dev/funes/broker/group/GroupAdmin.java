@@ -1,0 +1,142 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.routing.GroupRouting;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.DeleteGroupRequest;
+import dev.funes.proto.v1.DeleteGroupResponse;
+import dev.funes.proto.v1.GroupSummary;
+import dev.funes.proto.v1.KickMemberRequest;
+import dev.funes.proto.v1.KickMemberResponse;
+import dev.funes.proto.v1.ListGroupsRequest;
+import dev.funes.proto.v1.ListGroupsResponse;
+import dev.funes.proto.v1.PauseGroupRequest;
+import dev.funes.proto.v1.PauseGroupResponse;
+import dev.funes.replication.node.Replica;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Lists consumer groups, and does to them what operators ask for. */
+final class GroupAdmin {
+  private final Replica replica;
+  private final Coordinator coordinator;
+  private final GroupRouting routing;
+  private final GroupStates states;
+
+  GroupAdmin(Replica replica, Coordinator coordinator, GroupRouting routing, GroupStates states) {
+    this.replica = replica;
+    this.coordinator = coordinator;
+    this.routing = routing;
+    this.states = states;
+  }
+
+  /** Every raft group's leader knows its consumer groups. */
+  CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request) {
+    List<CompletableFuture<List<GroupSummary>>> parts =
+        replica.placement().dataRaftGroups().stream()
+            .filter(group -> !context.forwarded() || group.value() == request.getRaftGroup())
+            .map(
+                group ->
+                    routing.route(
+                        group,
+                        context.forwarded(),
+                        () -> summaries(group),
+                        leader -> summaries(group, leader, context.peers())))
+            .toList();
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            _ -> {
+              TreeMap<String, GroupSummary> byName = new TreeMap<>();
+              for (CompletableFuture<List<GroupSummary>> part : parts) {
+                part.join().forEach(group -> byName.put(group.getGroup(), group));
+              }
+              return ListGroupsResponse.newBuilder().addAllGroups(byName.values()).build();
+            });
+  }
+
+  private static CompletableFuture<List<GroupSummary>> summaries(
+      RaftGroupId group, NodeId leader, PeerClient peers) {
+    ListGroupsRequest request =
+        ListGroupsRequest.newBuilder().setForwarded(true).setRaftGroup(group.value()).build();
+    return peers
+        .read(leader, request, ListGroupsResponse.class)
+        .thenApply(ListGroupsResponse::getGroupsList);
+  }
+
+  private CompletableFuture<List<GroupSummary>> summaries(RaftGroupId raftGroup) {
+    return states
+        .current(raftGroup)
+        .thenApply(
+            state ->
+                state.groups().stream()
+                    .map(group -> GroupMessages.summary(state, replica.view(), group))
+                    .toList());
+  }
+
+  CompletableFuture<DeleteGroupResponse> delete(
+      RequestContext context, DeleteGroupRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () -> here(coordinator.delete(request.getGroup()), DeleteGroupResponse::getDefaultInstance),
+        leader ->
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DeleteGroupResponse.class));
+  }
+
+  CompletableFuture<PauseGroupResponse> pause(RequestContext context, PauseGroupRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () ->
+            here(
+                coordinator.pause(request.getGroup(), request.getPaused()),
+                PauseGroupResponse::getDefaultInstance),
+        leader ->
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    PauseGroupResponse.class));
+  }
+
+  CompletableFuture<KickMemberResponse> kick(RequestContext context, KickMemberRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    if (request.getMemberId().isEmpty()) {
+      throw new BrokerException(
+          Errors.invalid("member_id", "member_id must be a member id or an instance id"));
+    }
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () ->
+            here(
+                coordinator.kick(request.getGroup(), request.getMemberId()),
+                KickMemberResponse::getDefaultInstance),
+        leader ->
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    KickMemberResponse.class));
+  }
+
+  private <T> CompletableFuture<T> here(CompletableFuture<Void> done, Supplier<T> answer) {
+    return GroupProblems.mapped(replica.placement(), done).thenApply(_ -> answer.get());
+  }
+}

@@ -1,0 +1,206 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupSnapshot;
+import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.group.Held;
+import dev.funes.group.Member;
+import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.GroupPartition;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.GroupOffset;
+import dev.funes.state.KeyedState;
+import dev.funes.state.StoredOffset;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a consumer group: its members, and how far it is in which partition. */
+final class GroupDescriptions {
+  /** What is asked of the leader of each partition: where it begins, ends, and what comes next. */
+  private static final int QUERIES = 3;
+
+  private record Row(Topic topic, int partition) {
+    PartitionId id() {
+      return topic.partition(partition);
+    }
+  }
+
+  /** A consumer group at one moment. */
+  private record Scene(
+      GroupSnapshot snapshot,
+      Map<PartitionId, StoredOffset> stored,
+      Map<PartitionId, Map.Entry<Member, Held>> holders,
+      CommitRates rates) {}
+
+  private final Replica replica;
+  private final Coordinator coordinator;
+  private final GroupRouting routing;
+  private final GroupStates states;
+  private final OffsetLookup lookup;
+  private final InstantSource clock;
+  private final Executor executor;
+
+  GroupDescriptions(
+      Replica replica,
+      Coordinator coordinator,
+      GroupRouting routing,
+      GroupStates states,
+      OffsetLookup lookup,
+      InstantSource clock,
+      Executor executor) {
+    this.replica = replica;
+    this.coordinator = coordinator;
+    this.routing = routing;
+    this.states = states;
+    this.lookup = lookup;
+    this.clock = clock;
+    this.executor = executor;
+  }
+
+  CompletableFuture<DescribeGroupResponse> describe(
+      RequestContext context, DescribeGroupRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () -> here(request.getGroup(), context.peers()),
+        leader ->
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DescribeGroupResponse.class));
+  }
+
+  private CompletableFuture<DescribeGroupResponse> here(String group, PeerClient peers) {
+    CompletableFuture<KeyedState> current = states.current(group);
+    return current
+        .thenCompose(_ -> GroupProblems.mapped(replica.placement(), coordinator.describe(group)))
+        .thenComposeAsync(
+            snapshot -> {
+              Scene scene = scene(group, snapshot, current.join());
+              List<Row> rows = rows(scene);
+              return lookup
+                  .list(queries(rows, scene), false, peers)
+                  .thenApply(answers -> response(group, scene, rows, answers));
+            },
+            executor);
+  }
+
+  private Scene scene(String group, GroupSnapshot snapshot, KeyedState state) {
+    Map<PartitionId, StoredOffset> stored = new HashMap<>();
+    for (GroupOffset each : state.offsets(group)) {
+      stored.put(new PartitionId(each.topicId(), each.partition()), each.offset());
+    }
+    Map<PartitionId, Map.Entry<Member, Held>> holders = new HashMap<>();
+    for (Member member : snapshot.record().members()) {
+      member.held().forEach((partition, held) -> holders.put(partition, Map.entry(member, held)));
+    }
+    return new Scene(snapshot, stored, holders, CommitRates.of(state, group, clock.millis()));
+  }
+
+  private List<Row> rows(Scene scene) {
+    Set<PartitionId> partitions = new HashSet<>(scene.snapshot.subscribed());
+    partitions.addAll(scene.stored.keySet());
+    List<Row> rows = new ArrayList<>();
+    for (PartitionId partition : partitions) {
+      Topic topic = states.topic(partition.topicId());
+      if (topic != null && topic.hasPartition(partition.partition())) {
+        rows.add(new Row(topic, partition.partition()));
+      }
+    }
+    rows.sort(
+        Comparator.<Row, String>comparing(row -> row.topic.name())
+            .thenComparingInt(Row::partition));
+    return rows;
+  }
+
+  private static List<OffsetQuery> queries(List<Row> rows, Scene scene) {
+    List<OffsetQuery> queries = new ArrayList<>(rows.size() * QUERIES);
+    for (Row row : rows) {
+      StoredOffset stored = scene.stored.get(row.id());
+      OffsetQuery latest = OffsetQuery.latest(row.topic.name(), row.partition);
+      queries.add(OffsetQuery.earliest(row.topic.name(), row.partition));
+      queries.add(latest);
+      queries.add(
+          stored == null
+              ? latest
+              : OffsetQuery.atOffset(row.topic.name(), row.partition, stored.offset()));
+    }
+    return queries;
+  }
+
+  private DescribeGroupResponse response(
+      String group, Scene scene, List<Row> rows, List<OffsetResult> answers) {
+    DescribeGroupResponse.Builder response =
+        GroupMessages.description(replica.placement(), replica.self(), group, scene.snapshot);
+    for (int i = 0; i < rows.size(); i++) {
+      List<OffsetResult> found = answers.subList(i * QUERIES, (i + 1) * QUERIES);
+      response.addPartitions(partition(rows.get(i), scene, found));
+    }
+    return response.build();
+  }
+
+  private GroupPartition partition(Row row, Scene scene, List<OffsetResult> found) {
+    GroupPartition.Builder partition =
+        GroupPartition.newBuilder()
+            .setTopic(row.topic.name())
+            .setPartition(row.partition)
+            .setRecordsPerSecond(scene.rates.perSecond(row.id()));
+    Map.Entry<Member, Held> holder = scene.holders.get(row.id());
+    if (holder != null) {
+      partition.setMemberId(holder.getKey().id()).setRevoking(holder.getValue().revoking());
+    }
+    boolean isKnown =
+        found.get(0) instanceof OffsetResult.Found && found.get(1) instanceof OffsetResult.Found;
+    @Nullable PartitionLog log = isKnown ? null : replica.log(row.id());
+    // A partition without a leader is shown as this node last knew it, and without a lag.
+    partition
+        .setLogStartOffset(isKnown ? found.get(0).offset() : log == null ? 0 : log.logStartOffset())
+        .setEndOffset(isKnown ? found.get(1).offset() : log == null ? 0 : log.endOffset());
+    StoredOffset stored = scene.stored.get(row.id());
+    if (stored == null) {
+      return partition.build();
+    }
+    partition
+        .setStoredOffset(stored.offset())
+        .setCommitTimeMillis(stored.commitTimeMillis())
+        .setMetadata(stored.metadata());
+    if (isKnown) {
+      setLag(partition, found.get(2));
+    }
+    return partition.build();
+  }
+
+  private void setLag(GroupPartition.Builder partition, OffsetResult next) {
+    long from = Math.max(partition.getStoredOffset(), partition.getLogStartOffset());
+    long lag = Math.max(0, partition.getEndOffset() - from);
+    partition.setLagRecords(lag);
+    if (lag == 0) {
+      partition.setLagMillis(0);
+    } else if (next instanceof OffsetResult.Found(long _, OptionalLong timestamp)
+        && timestamp.isPresent()) {
+      partition.setLagMillis(Math.max(0, clock.millis() - timestamp.getAsLong()));
+    }
+  }
+}

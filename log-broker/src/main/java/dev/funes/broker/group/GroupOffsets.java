@@ -1,0 +1,106 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.DeleteOffsetsRequest;
+import dev.funes.proto.v1.DeleteOffsetsResponse;
+import dev.funes.proto.v1.FetchOffsetsRequest;
+import dev.funes.proto.v1.FetchOffsetsResponse;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.GroupOffset;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Shows and forgets stored offsets; where they live, behind a read barrier. */
+final class GroupOffsets {
+  private final Replica replica;
+  private final GroupRouting routing;
+  private final GroupStates states;
+
+  GroupOffsets(Replica replica, GroupRouting routing, GroupStates states) {
+    this.replica = replica;
+    this.routing = routing;
+    this.states = states;
+  }
+
+  CompletableFuture<FetchOffsetsResponse> fetch(
+      RequestContext context, FetchOffsetsRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () ->
+            states
+                .current(request.getGroup())
+                .thenApply(
+                    state -> existing(PastOffsets.at(state, request), request.getTopicsList()))
+                .thenApply(
+                    offsets ->
+                        FetchOffsetsResponse.newBuilder()
+                            .addAllOffsets(states.messages(offsets))
+                            .build()),
+        leader ->
+            context
+                .peers()
+                .read(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    FetchOffsetsResponse.class));
+  }
+
+  CompletableFuture<DeleteOffsetsResponse> delete(
+      RequestContext context, DeleteOffsetsRequest request) {
+    GroupRouting.requireName(request.getGroup());
+    return routing.route(
+        request.getGroup(),
+        context.forwarded(),
+        () ->
+            states
+                .current(request.getGroup())
+                .thenApply(
+                    state -> existing(state.offsets(request.getGroup()), request.getTopicsList()))
+                .thenCompose(offsets -> delete(request.getGroup(), offsets)),
+        leader ->
+            context
+                .peers()
+                .write(
+                    leader,
+                    request.toBuilder().setForwarded(true).build(),
+                    DeleteOffsetsResponse.class));
+  }
+
+  /** Of the topics that still exist; only of these names when there are any. */
+  private List<GroupOffset> existing(Collection<GroupOffset> offsets, List<String> names) {
+    return offsets.stream()
+        .filter(
+            offset -> {
+              Topic topic = states.topic(offset.topicId());
+              return topic != null && (names.isEmpty() || names.contains(topic.name()));
+            })
+        .toList();
+  }
+
+  private CompletableFuture<DeleteOffsetsResponse> delete(String group, List<GroupOffset> offsets) {
+    if (offsets.isEmpty()) {
+      throw new BrokerException(Errors.unknownGroup(group));
+    }
+    List<PartitionId> partitions =
+        offsets.stream()
+            .map(offset -> new PartitionId(offset.topicId(), offset.partition()))
+            .toList();
+    return replica
+        .consumerGroups()
+        .deleteOffsets(group, partitions)
+        .thenApply(
+            outcome -> {
+              OutcomeMapping.requireDone(replica.placement(), group, outcome);
+              return DeleteOffsetsResponse.newBuilder().setDeletedCount(partitions.size()).build();
+            });
+  }
+}

@@ -1,0 +1,94 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.GroupApi;
+import dev.funes.broker.MemberSession;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.DeleteGroupRequest;
+import dev.funes.proto.v1.DeleteGroupResponse;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.KickMemberRequest;
+import dev.funes.proto.v1.KickMemberResponse;
+import dev.funes.proto.v1.ListGroupsRequest;
+import dev.funes.proto.v1.ListGroupsResponse;
+import dev.funes.proto.v1.PauseGroupRequest;
+import dev.funes.proto.v1.PauseGroupResponse;
+import dev.funes.replication.node.Replica;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link GroupApi}. */
+public final class GroupOperations implements GroupApi {
+  private final Replica replica;
+  private final Coordinator coordinator;
+  private final GroupRouting routing;
+  private final OffsetCommits commits;
+  private final GroupAdmin admin;
+  private final GroupDescriptions descriptions;
+
+  public GroupOperations(
+      Routing routes, Coordinator coordinator, InstantSource clock, Executor executor) {
+    this.replica = routes.replica();
+    this.coordinator = coordinator;
+    this.routing = routes.groups();
+    this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
+    GroupStates states = new GroupStates(replica, routes.barriers());
+    this.admin = new GroupAdmin(replica, coordinator, routing, states);
+    this.descriptions =
+        new GroupDescriptions(
+            replica, coordinator, routing, states, routes.offsets(), clock, executor);
+  }
+
+  @Override
+  public MemberSession openMember(RequestContext context, MemberSession.Sink sink) {
+    return new CoordinatedMember(
+        coordinator, commits, routing, replica::placement, context.connection(), sink);
+  }
+
+  @Override
+  public @Nullable NodeId remoteCoordinator(RequestContext context, String group) {
+    return routing.remoteCoordinator(group);
+  }
+
+  @Override
+  public void coordinatorFailed(String group, NodeId node, BrokerError error) {
+    routing.learn(group, node, error);
+  }
+
+  @Override
+  public CompletableFuture<ListGroupsResponse> list(
+      RequestContext context, ListGroupsRequest request) {
+    return admin.list(context, request);
+  }
+
+  @Override
+  public CompletableFuture<DescribeGroupResponse> describe(
+      RequestContext context, DescribeGroupRequest request) {
+    return descriptions.describe(context, request);
+  }
+
+  @Override
+  public CompletableFuture<DeleteGroupResponse> delete(
+      RequestContext context, DeleteGroupRequest request) {
+    return admin.delete(context, request);
+  }
+
+  @Override
+  public CompletableFuture<PauseGroupResponse> pause(
+      RequestContext context, PauseGroupRequest request) {
+    return admin.pause(context, request);
+  }
+
+  @Override
+  public CompletableFuture<KickMemberResponse> kick(
+      RequestContext context, KickMemberRequest request) {
+    return admin.kick(context, request);
+  }
+}

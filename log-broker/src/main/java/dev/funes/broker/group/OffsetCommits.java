@@ -1,0 +1,179 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.GroupOffset;
+import dev.funes.state.StoredOffset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks and stores offsets of a consumer group: all of a request, by one command, or nothing. */
+final class OffsetCommits {
+  private static final int METADATA_BYTES_MAX = 4_096;
+  private static final int OFFSETS_MAX = 10_000;
+
+  private final Replica replica;
+  private final Topics topics;
+  private final GroupRouting routing;
+  private final OffsetLookup lookup;
+
+  OffsetCommits(Replica replica, Topics topics, GroupRouting routing, OffsetLookup lookup) {
+    this.replica = replica;
+    this.topics = topics;
+    this.routing = routing;
+    this.lookup = lookup;
+  }
+
+  CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> asked) {
+    GroupRouting.requireName(group);
+    // The node that forwarded the request has already checked the end offsets.
+    return check(asked, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
+        .thenCompose(
+            offsets ->
+                routing.route(
+                    group,
+                    context.forwarded(),
+                    () -> store(group, "", 0, offsets),
+                    leader -> context.peers().commitOffsets(leader, group, asked)));
+  }
+
+  /** What a member asks to store, once it has been checked; fails with {@link BrokerException}. */
+  CompletableFuture<List<GroupOffset>> check(List<OffsetCommit> asked, PeerClient peers) {
+    try {
+      // To a member, a partition of a deleted topic is one that it has lost.
+      return check(asked, true, ErrorCode.NOT_OWNER, peers);
+    } catch (BrokerException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<List<GroupOffset>> check(
+      List<OffsetCommit> asked, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
+    requireCount(asked);
+    return findTopics(asked)
+        .thenCompose(
+            found -> {
+              List<GroupOffset> offsets = offsets(asked, found, ifRecreated);
+              return withinLogs
+                  ? requireWithinLogs(asked, found, peers).thenApply(_ -> offsets)
+                  : CompletableFuture.completedFuture(offsets);
+            });
+  }
+
+  /** Stores what a member asked for, on the node that coordinates its consumer group. */
+  CompletableFuture<Void> store(
+      String group, String memberId, long generation, List<GroupOffset> offsets) {
+    return replica
+        .consumerGroups()
+        .commitOffsets(group, memberId, generation, offsets)
+        .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), group, outcome));
+  }
+
+  private CompletableFuture<List<Topic>> findTopics(List<OffsetCommit> asked) {
+    List<CompletableFuture<Topic>> found =
+        asked.stream()
+            .map(offset -> topics.find(offset.topic(), offset.expectedTopicId()))
+            .toList();
+    return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> found.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static void requireCount(List<OffsetCommit> asked) {
+    int count = asked.size();
+    if (count == 0 || count > OFFSETS_MAX) {
+      throw new BrokerException(
+          Errors.invalid("offsets", "offsets must have 1 to " + OFFSETS_MAX + ", has " + count));
+    }
+  }
+
+  private static List<GroupOffset> offsets(
+      List<OffsetCommit> all, List<Topic> found, ErrorCode ifRecreated) {
+    List<GroupOffset> offsets = new ArrayList<>();
+    Set<PartitionId> seen = new HashSet<>();
+    for (int i = 0; i < all.size(); i++) {
+      OffsetCommit asked = all.get(i);
+      String field = "offsets[" + i + "]";
+      if (Topics.isRecreated(found.get(i), asked.expectedTopicId())) {
+        throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.topic()));
+      }
+      PartitionId partition = Topics.partition(found.get(i), asked.partition());
+      require(seen.add(partition), field, field + " names a partition again");
+      require(
+          asked.offset() >= 0,
+          field + ".offset",
+          field + ".offset must be 0 or more, was " + asked.offset());
+      int metadataBytes = asked.metadata().getBytes(StandardCharsets.UTF_8).length;
+      require(
+          metadataBytes <= METADATA_BYTES_MAX,
+          field + ".metadata",
+          "%s.metadata must have at most %d bytes, has %d"
+              .formatted(field, METADATA_BYTES_MAX, metadataBytes));
+      offsets.add(
+          new GroupOffset(
+              partition.topicId(),
+              partition.partition(),
+              new StoredOffset(asked.offset(), asked.leaderEpoch(), asked.metadata(), 0)));
+    }
+    return offsets;
+  }
+
+  /** Asks leaders only about offsets that the replica here has not got to yet. */
+  private CompletableFuture<Void> requireWithinLogs(
+      List<OffsetCommit> all, List<Topic> found, PeerClient peers) {
+    List<Integer> ahead = new ArrayList<>();
+    List<OffsetQuery> queries = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      OffsetCommit asked = all.get(i);
+      PartitionLog log = replica.log(found.get(i).partition(asked.partition()));
+      if (asked.offset() > (log == null ? 0 : log.endOffset())) {
+        ahead.add(i);
+        queries.add(OffsetQuery.latest(asked.topic(), asked.partition()));
+      }
+    }
+    if (queries.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return lookup
+        .list(queries, false, peers)
+        .thenAccept(
+            answers -> {
+              for (int i = 0; i < answers.size(); i++) {
+                requireWithin(all, ahead.get(i), answers.get(i));
+              }
+            });
+  }
+
+  private static void requireWithin(List<OffsetCommit> all, int index, OffsetResult end) {
+    OffsetCommit asked = all.get(index);
+    String field = "offsets[" + index + "].offset";
+    require(
+        asked.offset() <= end.offset(),
+        field,
+        "%s is %d, beyond the end of partition %d of %s, which is %d"
+            .formatted(field, asked.offset(), asked.partition(), asked.topic(), end.offset()));
+  }
+
+  private static void require(boolean holds, String field, String message) {
+    if (!holds) {
+      throw new BrokerException(Errors.invalid(field, message));
+    }
+  }
+}

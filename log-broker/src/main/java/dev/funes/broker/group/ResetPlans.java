@@ -1,0 +1,140 @@
+package dev.funes.broker.group;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.group.ResetPlan.Aim;
+import dev.funes.broker.group.ResetPlan.Move;
+import dev.funes.broker.group.ResetPlan.Target;
+import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.OffsetTarget;
+import dev.funes.proto.v1.ResetOffset;
+import dev.funes.proto.v1.ResetOffsetsRequest;
+import dev.funes.proto.v1.ResetTopic;
+import dev.funes.state.KeyedState;
+import dev.funes.state.OffsetCause;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Works out what a reset is to do: from what is stored, and from where the logs begin and end,
+ * which their leaders are asked.
+ */
+final class ResetPlans {
+  private static final int QUERIES_EACH = 3;
+  private static final Comparator<Target> BY_PARTITION =
+      Comparator.<Target, String>comparing(target -> target.topic().name())
+          .thenComparingInt(Target::partition);
+
+  private final Topics topics;
+  private final GroupStates states;
+  private final OffsetLookup lookup;
+
+  ResetPlans(Topics topics, GroupStates states, OffsetLookup lookup) {
+    this.topics = topics;
+    this.states = states;
+    this.lookup = lookup;
+  }
+
+  CompletableFuture<ResetPlan> plan(
+      ResetOffsetsRequest request, KeyedState state, PeerClient peers) {
+    return named(request)
+        .thenCompose(
+            named -> {
+              ResetTargets chosen = new ResetTargets(states, state, request, named);
+              long undoneId = request.hasUndo() ? chosen.undone().id() : 0;
+              List<Target> targets = chosen.targets().stream().sorted(BY_PARTITION).toList();
+              return moves(targets, peers)
+                  .thenApply(moves -> new ResetPlan(cause(request), undoneId, moves));
+            });
+  }
+
+  private static OffsetCause cause(ResetOffsetsRequest request) {
+    return switch (request.getCause()) {
+      case OFFSET_CAUSE_IMPORT -> OffsetCause.IMPORT;
+      case OFFSET_CAUSE_COPY -> OffsetCause.COPY;
+      default -> request.hasUndo() ? OffsetCause.UNDO : OffsetCause.RESET;
+    };
+  }
+
+  /**
+   * The topics that the request names; fails with {@link BrokerException} when one is not there.
+   */
+  private CompletableFuture<Map<String, Topic>> named(ResetOffsetsRequest request) {
+    Set<String> names = new TreeSet<>();
+    request.getTopicsList().stream().map(ResetTopic::getTopic).forEach(names::add);
+    request.getTargets().getTargetsList().stream().map(OffsetTarget::getTopic).forEach(names::add);
+    List<CompletableFuture<Topic>> found = names.stream().map(topics::find).toList();
+    return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            _ ->
+                found.stream()
+                    .map(CompletableFuture::join)
+                    .collect(Collectors.toMap(Topic::name, topic -> topic)));
+  }
+
+  private CompletableFuture<List<Move>> moves(List<Target> targets, PeerClient peers) {
+    List<OffsetQuery> queries = new ArrayList<>();
+    for (Target target : targets) {
+      String topic = target.topic().name();
+      OffsetQuery latest = OffsetQuery.latest(topic, target.partition());
+      queries.add(OffsetQuery.earliest(topic, target.partition()));
+      queries.add(latest);
+      queries.add(
+          target.aim() instanceof Aim.AtTime(long millis)
+              ? OffsetQuery.atTime(topic, target.partition(), millis)
+              : latest);
+    }
+    return lookup
+        .list(queries, false, peers)
+        .thenApply(
+            answers -> {
+              List<Move> moves = new ArrayList<>();
+              for (int i = 0; i < targets.size(); i++) {
+                int at = i * QUERIES_EACH;
+                moves.add(move(targets.get(i), answers.subList(at, at + QUERIES_EACH)));
+              }
+              return moves;
+            });
+  }
+
+  private static Move move(Target target, List<OffsetResult> found) {
+    long start = found.get(0).offset();
+    long end = Math.max(start, found.get(1).offset());
+    ResetOffset.Builder answer =
+        ResetOffset.newBuilder()
+            .setTopic(target.topic().name())
+            .setPartition(target.partition())
+            .setLogStartOffset(start)
+            .setLogEndOffset(end);
+    if (target.from() != null) {
+      answer.setFromOffset(target.from());
+    }
+    switch (target.aim()) {
+      case Aim.Start() -> answer.setToOffset(start);
+      case Aim.End() -> answer.setToOffset(end);
+      case Aim.AtTime(long _) -> answer.setToOffset(Math.clamp(found.get(2).offset(), start, end));
+      case Aim.Near(long offset) -> {
+        answer.setToOffset(Math.clamp(offset, start, end));
+        if (answer.getToOffset() != offset) {
+          answer.setAskedOffset(offset);
+        }
+      }
+      case Aim.Exactly exactly -> {
+        if (exactly.offset() != null) {
+          answer.setToOffset(exactly.offset());
+        }
+      }
+    }
+    return new Move(target.topic().topicId(), answer.build());
+  }
+}

@@ -1,0 +1,83 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchSpec;
+import dev.funes.cluster.TopicName;
+import dev.funes.filter.Filter;
+import dev.funes.filter.InvalidFilterException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Validates a {@link FetchSpec}. */
+final class FetchSpecs {
+  private static final int RESPONSE_BYTES_DEFAULT = 1 << 20;
+  private static final int RESPONSE_BYTES_MAX = 16 << 20;
+  private static final int PARTITIONS_MAX = 10_000;
+
+  private FetchSpecs() {}
+
+  /** Returns the form of the results; throws {@link BrokerException} that names the field. */
+  static FetchPump.Form validate(FetchSpec spec) {
+    List<FetchRange> ranges = spec.ranges();
+    require(!ranges.isEmpty(), "partitions", "partitions must have at least one");
+    require(
+        ranges.size() <= PARTITIONS_MAX,
+        "partitions",
+        "partitions must have at most " + PARTITIONS_MAX);
+    require(
+        spec.responseBytesMax() >= 0,
+        "response_bytes_max",
+        "response_bytes_max must be 0 or more, was " + spec.responseBytesMax());
+    Set<Map.Entry<String, Integer>> seen = new HashSet<>();
+    for (int i = 0; i < ranges.size(); i++) {
+      validate("partitions[" + i + "]", ranges.get(i), seen);
+    }
+    return new FetchPump.Form(responseBytesMax(spec), spec.decoded(), filter(spec));
+  }
+
+  private static void validate(
+      String field, FetchRange range, Set<Map.Entry<String, Integer>> seen) {
+    String problem = TopicName.problem(range.topic());
+    require(problem == null, field + ".topic", String.valueOf(problem));
+    require(
+        range.offset() >= 0,
+        field + ".offset",
+        field + ".offset must be 0 or more, was " + range.offset());
+    require(
+        range.untilOffset() >= range.offset(),
+        field + ".until_offset",
+        field + ".until_offset must not lie before the offset");
+    require(
+        seen.add(Map.entry(range.topic(), range.partition())),
+        field,
+        field + " names partition " + range.partition() + " of " + range.topic() + " again");
+  }
+
+  static int responseBytesMax(FetchSpec spec) {
+    int bytes = spec.responseBytesMax();
+    return bytes == 0 ? RESPONSE_BYTES_DEFAULT : Math.min(bytes, RESPONSE_BYTES_MAX);
+  }
+
+  private static @Nullable Filter filter(FetchSpec spec) {
+    if (spec.filter().isEmpty()) {
+      return null;
+    }
+    require(spec.decoded(), "filter", "filter needs the format FETCH_FORMAT_RECORDS");
+    try {
+      return Filter.compile(spec.filter());
+    } catch (InvalidFilterException e) {
+      throw new BrokerException(Errors.invalid("filter", "filter " + e.getMessage()));
+    }
+  }
+
+  private static void require(boolean holds, String field, String message) {
+    if (!holds) {
+      throw new BrokerException(Errors.invalid(field, message));
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.broker.routing.Topics;
+import dev.funes.record.BatchValidator;
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.Executor;
+
+/**
+ * What the appends and fetches of a node share.
+ *
+ * @param executor for work that never blocks; not an apply thread
+ */
+record LogContext(
+    Replica replica,
+    Topics topics,
+    Leaders leaders,
+    OffsetLookup offsets,
+    BatchValidator validator,
+    Executor executor) {}

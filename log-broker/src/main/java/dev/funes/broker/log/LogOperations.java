@@ -1,0 +1,60 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.Appender;
+import dev.funes.broker.FetchSession;
+import dev.funes.broker.FetchSink;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.ProducerGrant;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.routing.Routing;
+import dev.funes.record.BatchValidator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Implements {@link LogApi}. */
+public final class LogOperations implements LogApi {
+  private final LogContext log;
+  private final FetchContext fetches;
+  private final ProducerIds producerIds;
+
+  public LogOperations(
+      Routing routing, BrokerLimits limits, FetchContext fetches, Executor executor) {
+    this.log =
+        new LogContext(
+            routing.replica(),
+            routing.topics(),
+            routing.leaders(),
+            routing.offsets(),
+            new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
+            executor);
+    this.fetches = fetches;
+    this.producerIds = new ProducerIds(log.replica(), limits);
+  }
+
+  @Override
+  public Appender openAppender(RequestContext context) {
+    return new RoutingAppender(log, context.connection());
+  }
+
+  @Override
+  public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
+    FetchPump pump = new FetchPump(log.replica(), sink, fetches, FetchSpecs.validate(spec));
+    return new RoutingFetch(log, context, spec, pump);
+  }
+
+  @Override
+  public CompletableFuture<List<OffsetResult>> listOffsets(
+      RequestContext context, List<OffsetQuery> queries) {
+    return log.offsets().list(queries, context.forwarded(), context.peers());
+  }
+
+  @Override
+  public CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context) {
+    return producerIds.allocate(context);
+  }
+}

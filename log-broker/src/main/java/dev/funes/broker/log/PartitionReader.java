@@ -1,0 +1,291 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.filter.Filter;
+import dev.funes.filter.FilterCostException;
+import dev.funes.log.Damage;
+import dev.funes.log.LogScrub;
+import dev.funes.log.PartitionLog;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.record.LogRecord;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.node.Replica;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one partition of a fetch from the local replica. Only the {@link FetchPump} calls it. */
+final class PartitionReader {
+  static final BrokerError MOVED =
+      Errors.unavailable("the replica of the partition has left this node");
+
+  private final Replica replica;
+  private final FetchRange range;
+  private final PartitionId id;
+  private final Runnable wake;
+  private long offset;
+  private long until;
+  private final Elsewhere elsewhere;
+  private @Nullable PartitionLog log;
+  private @Nullable Rest rest;
+  private boolean done;
+
+  /** The offset at which what was read made no sense, and everything is checked again. */
+  private long doubted = -1;
+
+  /** Who has other replicas of a partition; null when nobody has, or may be asked. */
+  @FunctionalInterface
+  interface Elsewhere {
+    @Nullable NodeId node(PartitionId id);
+  }
+
+  /** What is left of a partition, and where it can be had. */
+  record Rest(NodeId node, FetchRange partition) {}
+
+  /**
+   * @param wake called on the apply thread when there may be more
+   * @param elsewhere where to read on when the replica here is damaged or gone
+   */
+  PartitionReader(
+      Replica replica, FetchRange range, PartitionId id, Runnable wake, Elsewhere elsewhere) {
+    this.replica = replica;
+    this.range = range;
+    this.id = id;
+    this.offset = range.offset();
+    this.until = range.untilOffset();
+    this.wake = wake;
+    this.elsewhere = elsewhere;
+  }
+
+  boolean isDone() {
+    return done;
+  }
+
+  /** No further than here, although the log may grow. */
+  void stopAt(long endOffset) {
+    until = Math.min(until, endOffset);
+  }
+
+  /** What another node is to go on with where this one has ended; null when there is nothing. */
+  @Nullable Rest rest() {
+    return rest;
+  }
+
+  /** Its last word: the partition cannot be read. */
+  FetchResult fail(BrokerError error) {
+    return last(new FetchResult.Failed(error));
+  }
+
+  FetchResult outOfRange() {
+    return last(new FetchResult.OutOfRange(offset));
+  }
+
+  /**
+   * The next chunk; null when there is none now.
+   *
+   * @param filter of plain records; null: all
+   */
+  @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
+    if (offset >= until) {
+      return last(new FetchResult.EndReached(offset));
+    }
+    if (replica.view().topic(id.topicId()) == null && isDeleted()) {
+      return fail(Errors.unknownTopic(range.topic()));
+    }
+    PartitionLog open = openLog();
+    if (open == null) {
+      // Not made yet: its creation wakes the stream. Or its raft group went to other nodes.
+      return isHere() ? null : goOnElsewhere(MOVED);
+    }
+    try {
+      return next(open.fetch(offset, bytesMax), bytesMax, decoded, filter);
+    } catch (IllegalStateException closed) {
+      if (replica.log(id) != null) {
+        if (!open.isClosed()) {
+          wake.run(); // Only a segment has gone: what is left can be read at once.
+        }
+        return null; // Else a newer copy takes its place, and wakes the stream.
+      }
+      return isHere()
+          ? fail(Errors.unknownTopic(range.topic())) // dropped while it was read
+          : goOnElsewhere(MOVED);
+    } catch (UncheckedIOException e) {
+      new LogScrub(open).distrust(); // The next look at it is a careful one.
+      replica.scrubber().suspect(id, open, offset);
+      return goOnElsewhere(
+          Errors.unavailable("the replica here cannot be read: " + e.getMessage()));
+    }
+  }
+
+  /** Lets go of the log. */
+  void close() {
+    done = true;
+    if (log != null) {
+      log.removeListener(wake);
+      log = null;
+    }
+  }
+
+  private @Nullable FetchResult next(
+      PartitionLog.Fetch fetch, int bytesMax, boolean decoded, @Nullable Filter filter) {
+    return switch (fetch) {
+      case PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long nextOffset) ->
+          decoded ? records(bytes, nextOffset, bytesMax, filter) : batches(bytes, nextOffset);
+      case PartitionLog.Fetch.AtEnd _ -> null;
+      // The offset is within the leader's log, or the stream would not have come to here.
+      case PartitionLog.Fetch.BeyondEnd _ -> null;
+      case PartitionLog.Fetch.BelowStart _ -> outOfRange();
+      case PartitionLog.Fetch.Damaged(Damage damage) -> passOn(damage);
+    };
+  }
+
+  /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
+  private @Nullable FetchResult passOn(Damage damage) {
+    if (log != null) {
+      replica.scrubber().suspect(id, log, damage.offset());
+    }
+    return goOnElsewhere(Errors.damaged(damage));
+  }
+
+  /**
+   * Another replica has the rest.
+   *
+   * @param problem what to say when there is none
+   */
+  private @Nullable FetchResult goOnElsewhere(BrokerError problem) {
+    NodeId node = elsewhere.node(id);
+    if (node == null) {
+      return fail(problem);
+    }
+    rest =
+        new Rest(
+            node, new FetchRange(range.topic(), range.partition(), offset, until, range.topicId()));
+    close();
+    return null;
+  }
+
+  private FetchResult batches(ByteBuffer bytes, long nextOffset) {
+    ByteBuffer wanted = nextOffset <= until ? bytes : before(bytes, until);
+    // The mapping may close before the listener has written the response.
+    byte[] copy = new byte[wanted.remaining()];
+    wanted.get(wanted.position(), copy);
+    FetchResult response = result(new FetchResult.Batches(ByteBuffer.wrap(copy)));
+    offset = nextOffset;
+    return response;
+  }
+
+  /**
+   * Decodes as much as fills a response, and goes on within the batch the next time: what is small
+   * in the log may be a thousand times as large here.
+   */
+  private @Nullable FetchResult records(
+      ByteBuffer bytes, long nextOffset, int bytesMax, @Nullable Filter filter) {
+    RecordChunk chunk =
+        new RecordChunk(
+            new RecordChunk.Wanted(range.topic(), range.partition(), offset, until, filter),
+            bytesMax,
+            System::nanoTime);
+    long reached = nextOffset;
+    try {
+      for (RecordBatch batch : RecordBatch.split(bytes)) {
+        batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, chunk);
+        if (chunk.isFull()) {
+          reached = chunk.nextOffset();
+          break;
+        }
+      }
+    } catch (InvalidBatchException | FilterCostException e) {
+      if (chunk.nextOffset() == offset) {
+        if (e instanceof InvalidBatchException && log != null && doubted != offset) {
+          doubted = offset;
+          new LogScrub(log).distrust();
+          wake.run(); // The next look at it is a careful one.
+          return null;
+        }
+        return fail(problem(e));
+      }
+      reached = chunk.nextOffset(); // what was good goes first; the next chunk begins with the rest
+    }
+    offset = Math.min(reached, until);
+    return found(chunk.records(), filter != null);
+  }
+
+  private FetchResult found(List<LogRecord> records, boolean filtered) {
+    return result(
+        filtered && records.isEmpty()
+            ? new FetchResult.Progress(offset)
+            : new FetchResult.Records(records, offset));
+  }
+
+  private BrokerError problem(RuntimeException e) {
+    return e instanceof FilterCostException
+        ? Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "filter", String.valueOf(e.getMessage()), 0)
+        : Errors.of(ErrorCode.CORRUPT_BATCH, "at offset " + offset + ": " + e.getMessage());
+  }
+
+  /** The batches that begin before an offset. */
+  private static ByteBuffer before(ByteBuffer batches, long until) {
+    int end = batches.position();
+    while (end < batches.limit() && RecordBatch.at(batches, end).baseOffset() < until) {
+      end += RecordBatch.sizeBytesAt(batches, end);
+    }
+    return batches.slice(batches.position(), end - batches.position());
+  }
+
+  private @Nullable PartitionLog openLog() {
+    if (log != null && log.isClosed() && replica.log(id) != log) {
+      log.removeListener(wake);
+      log = null;
+    }
+    if (log == null) {
+      log = replica.log(id);
+      if (log != null) {
+        log.addListener(wake);
+      }
+    }
+    return log;
+  }
+
+  /** Whether this node has a replica of the raft group that the partition belongs to. */
+  private boolean isHere() {
+    return replica.isHere(replica.placement().raftGroupOf(id));
+  }
+
+  /** A topic that this node has not heard of yet is not a deleted one. */
+  private boolean isDeleted() {
+    return id.topicId() <= replica.view().lastTopicId();
+  }
+
+  private FetchResult last(FetchResult.Content content) {
+    FetchResult result = result(content);
+    close();
+    return result;
+  }
+
+  private FetchResult result(FetchResult.Content content) {
+    PartitionLog open = openLog();
+    FetchResult.Source source =
+        open == null
+            ? FetchResult.Source.UNKNOWN
+            : new FetchResult.Source(open.logStartOffset(), open.endOffset(), isLedElsewhere());
+    return new FetchResult(range.topic(), range.partition(), id.topicId(), source, content);
+  }
+
+  private boolean isLedElsewhere() {
+    NodeId leader = replica.leader(replica.placement().raftGroupOf(id));
+    return leader != null && !leader.equals(replica.self());
+  }
+
+  /** Where the replica here ends; 0 when the partition is not here yet. */
+  long localEnd() {
+    PartitionLog open = openLog();
+    return open == null ? 0 : open.endOffset();
+  }
+}

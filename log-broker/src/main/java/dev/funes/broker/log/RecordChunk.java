@@ -1,0 +1,127 @@
+package dev.funes.broker.log;
+
+import dev.funes.filter.Filter;
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the decoded records of one fetch result, those that match the filter if there is one,
+ * until the result is full or the filter has used its budget. Not thread-safe.
+ */
+final class RecordChunk implements Predicate<LogRecord> {
+  /** Where the records come from, and which are wanted. */
+  record Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
+    Wanted(String topic, int partition, long from, long until, @Nullable Filter filter) {
+      this.topic = topic;
+      this.partition = partition;
+      this.from = from;
+      this.until = until;
+      this.filter = filter;
+    }
+
+    boolean has(LogRecord record) {
+      return filter == null || filter.matches(topic, partition, record);
+    }
+  }
+
+  /** What a record takes in memory besides its bytes, about; and each of its headers. */
+  private static final int RECORD_BYTES = 64;
+
+  /**
+   * A filter looks at no more at a time, uncompressed. What is left of a batch is decoded again the
+   * next time, so it must not be little.
+   */
+  private static final long LOOKED_AT_BYTES_MAX = 4L << 20;
+
+  /**
+   * Nor for longer, counted from the first record that it looks at, unless it took longer to come
+   * to that one. Else, on a busy machine, each piece of a large batch would have one record.
+   */
+  static final long LOOKED_AT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+
+  private final List<LogRecord> records = new ArrayList<>();
+  private final Wanted wanted;
+  private final int bytesMax;
+  private final LongSupplier nanos;
+  private final long startedNanos;
+  private long lookUntilNanos;
+  private long bytes;
+  private long lookedAtBytes;
+  private boolean looks;
+  private boolean late;
+  private long nextOffset;
+
+  RecordChunk(Wanted wanted, int bytesMax, LongSupplier nanos) {
+    this.nanos = nanos;
+    this.startedNanos = nanos.getAsLong();
+    this.wanted = wanted;
+    this.bytesMax = bytesMax;
+    this.nextOffset = wanted.from;
+  }
+
+  /** Takes the record if it is wanted; false when it was the last one. */
+  @Override
+  public boolean test(LogRecord logged) {
+    if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
+      beginToLook();
+      if (wanted.has(logged)) {
+        records.add(logged);
+        bytes += memoryBytes(logged);
+      }
+      nextOffset = logged.offset() + 1;
+      lookedAt(logged);
+    }
+    return !isFull();
+  }
+
+  private void beginToLook() {
+    if (!looks && wanted.filter != null) {
+      looks = true;
+      long now = nanos.getAsLong();
+      lookUntilNanos = now + Math.max(LOOKED_AT_NANOS_MAX, now - startedNanos);
+    }
+  }
+
+  private void lookedAt(LogRecord logged) {
+    if (wanted.filter != null) {
+      lookedAtBytes += RECORD_BYTES + size(logged.key()) + size(logged.value());
+      late = nanos.getAsLong() - lookUntilNanos > 0;
+    }
+  }
+
+  private static long memoryBytes(LogRecord logged) {
+    long total = RECORD_BYTES + size(logged.key()) + size(logged.value());
+    for (Header header : logged.headers()) {
+      total +=
+          RECORD_BYTES
+              + size(header.name().getBytes(StandardCharsets.UTF_8))
+              + size(header.value());
+    }
+    return total;
+  }
+
+  private static long size(byte @Nullable [] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+
+  /** Whether there may be more records where the last ones came from. */
+  boolean isFull() {
+    return bytes >= bytesMax || lookedAtBytes >= LOOKED_AT_BYTES_MAX || late;
+  }
+
+  /** The offset after the last record that was looked at. */
+  long nextOffset() {
+    return nextOffset;
+  }
+
+  List<LogRecord> records() {
+    return records;
+  }
+}

@@ -1,0 +1,150 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.AppendResult.Appended;
+import dev.funes.broker.AppendResult.Failed;
+import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Connection;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.record.BatchValidator.Validation;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Outcome;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Passes each batch to the local replica if this node leads its partition, and otherwise to the
+ * leader.
+ *
+ * <p>Nothing here blocks, so listeners call it on their event loops. Every thread handoff would add
+ * a few tenths of a millisecond.
+ */
+final class RoutingAppender implements Appender {
+  /** The approximate cost of a request besides its bytes, so that many small ones also count. */
+  private static final int REQUEST_OVERHEAD_BYTES = 1 << 10;
+
+  private final LogContext log;
+  private final ConnectionQuota quota;
+  private final AppendForwarder forwarder;
+  private volatile int lastBytes;
+
+  RoutingAppender(LogContext log, Connection connection) {
+    this.log = log;
+    this.quota = connection.quota();
+    this.forwarder = new AppendForwarder(log, connection.peers());
+  }
+
+  @Override
+  public CompletableFuture<AppendResult> append(
+      RequestContext context, AppendRequest request, Runnable queued) {
+    int bytes = request.sizeBytes() + REQUEST_OVERHEAD_BYTES;
+    lastBytes = bytes;
+    quota.begin(bytes);
+    CompletableFuture<AppendResult> result = new CompletableFuture<>();
+    CompletableFuture<Topic> topic = topic(request);
+    // The listener passes no further request until the topic is known, so none can overtake this.
+    var _ =
+        topic.whenComplete(
+            (_, _) -> {
+              var _ =
+                  submit(context, request, topic)
+                      .whenComplete(
+                          (outcome, failure) -> {
+                            try {
+                              result.complete(
+                                  failure == null ? outcome : new Failed(Errors.from(failure)));
+                            } finally {
+                              quota.end(bytes);
+                            }
+                          });
+              queued.run();
+            });
+    return result;
+  }
+
+  @Override
+  public void whenCapacity(Runnable read) {
+    quota.whenCapacity(lastBytes, read);
+  }
+
+  @Override
+  public void close() {
+    forwarder.close();
+  }
+
+  private CompletableFuture<Topic> topic(AppendRequest request) {
+    try {
+      return log.topics().find(request.topic());
+    } catch (BrokerException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<AppendResult> submit(
+      RequestContext context, AppendRequest request, CompletableFuture<Topic> topic) {
+    try {
+      return route(context, request, topic.join());
+    } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CompletableFuture<AppendResult> route(
+      RequestContext context, AppendRequest request, Topic topic) {
+    RaftGroupId group = log.topics().raftGroup(Topics.partition(topic, request.partition()));
+    NodeId leader = log.leaders().of(group);
+    if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
+      return forwarder.forward(request, group, leader);
+    }
+    ByteBuffer batch = validBatch(request);
+    if (!log.leaders().isSelf(leader)) {
+      throw new BrokerException(Errors.notLeader(log.replica().placement(), leader));
+    }
+    long expected = expectedOffset(request);
+    return log.replica()
+        .append(topic, request.partition(), batch, expected, request.anotherFollows())
+        .thenApply(
+            outcome ->
+                switch (outcome) {
+                  case Outcome.Appended(long baseOffset, boolean duplicate) ->
+                      new Appended(baseOffset, duplicate, Optional.empty());
+                  case Outcome.Conflict(long endOffset) ->
+                      new Failed(
+                          Errors.offsetConflict(
+                              topic.name(), request.partition(), endOffset, expected));
+                  default ->
+                      new Failed(
+                          OutcomeMapping.error(log.replica().placement(), topic.name(), outcome));
+                });
+  }
+
+  private ByteBuffer validBatch(AppendRequest request) {
+    ByteBuffer batch = request.batch().get();
+    return switch (log.validator().validate(batch)) {
+      case Validation.Valid _ -> batch;
+      case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
+    };
+  }
+
+  private static long expectedOffset(AppendRequest request) {
+    if (request.expectedOffset().isEmpty()) {
+      return Command.Append.ANY_OFFSET;
+    }
+    long expected = request.expectedOffset().getAsLong();
+    if (expected < 0) {
+      throw new BrokerException(
+          Errors.invalid("expected_offset", "expected_offset must be 0 or more, was " + expected));
+    }
+    return expected;
+  }
+}

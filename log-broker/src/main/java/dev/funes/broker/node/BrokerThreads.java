@@ -1,0 +1,41 @@
+package dev.funes.broker.node;
+
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * The thread pools of a broker.
+ *
+ * @param requests for work that never blocks
+ * @param fetches for fetches without a filter
+ * @param filters for fetches with a filter, so that they cannot delay other fetches
+ * @param timer for short periodic tasks
+ */
+record BrokerThreads(
+    ExecutorService requests,
+    ExecutorService fetches,
+    ExecutorService filters,
+    ScheduledExecutorService timer)
+    implements AutoCloseable {
+  static BrokerThreads start() {
+    int threads = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+    return new BrokerThreads(
+        pool("funes-api", threads),
+        pool("funes-fetch", threads),
+        pool("funes-filter", Math.max(2, threads / 4)),
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("funes-health").daemon().factory()));
+  }
+
+  @Override
+  public void close() {
+    List.of(requests, fetches, filters, timer).forEach(ExecutorService::shutdownNow);
+  }
+
+  private static ExecutorService pool(String name, int threads) {
+    return Executors.newFixedThreadPool(
+        threads, Thread.ofPlatform().name(name + "-", 0).daemon().factory());
+  }
+}

@@ -1,0 +1,158 @@
+package dev.funes.broker.node;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.Connection;
+import dev.funes.broker.GroupApi;
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.OffsetApi;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.TopicApi;
+import dev.funes.broker.cluster.ClusterAdmin;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.group.GroupOperations;
+import dev.funes.broker.group.OffsetOperations;
+import dev.funes.broker.log.FetchContext;
+import dev.funes.broker.log.LogOperations;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.topic.TopicAdmin;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.FatalHandler;
+import dev.funes.replication.node.Replica;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The broker of this node. It owns the group coordinator, the request threads, the background tasks
+ * and the listeners.
+ */
+public final class LocalBroker implements Broker, AutoCloseable {
+  private final Replica replica;
+  private final BrokerLimits limits;
+  private final PeerNetwork network;
+  private final InstantSource clock;
+  private final BrokerThreads threads = BrokerThreads.start();
+  private final NodeLoad load;
+  private final PeerClient peers;
+  private final Coordinator coordinator;
+  private final LogApi log;
+  private final TopicApi topics;
+  private final GroupApi groups;
+  private final OffsetApi offsets;
+  private final ClusterAdmin cluster;
+  private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
+
+  /** The broker closes the network, but not the replica. */
+  public LocalBroker(
+      Replica replica, BrokerLimits limits, PeerNetwork network, InstantSource clock) {
+    this.replica = replica;
+    this.limits = limits;
+    this.network = network;
+    this.clock = clock;
+    this.load = new NodeLoad(limits);
+    this.peers = network.newClient();
+    this.coordinator = Coordinator.start(replica, clock);
+    Routing routing = Routing.of(replica, threads.requests());
+    this.log =
+        new LogOperations(
+            routing,
+            limits,
+            new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+            threads.requests());
+    this.topics = new TopicAdmin(routing);
+    this.groups = new GroupOperations(routing, coordinator, clock, threads.requests());
+    this.offsets = new OffsetOperations(routing, coordinator);
+    this.cluster = new ClusterAdmin(routing, peers, version());
+  }
+
+  /**
+   * Starts every listener on the class path, and then the background tasks. The caller closes the
+   * broker if this fails.
+   *
+   * @param components see {@link ListenerContext#component}
+   * @param dataId the id of this node's data directory
+   * @param fatal is called if the cluster knows this node with a different data directory
+   * @throws IOException if a listener cannot bind its port
+   */
+  public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
+    ListenerContext context =
+        new ListenerContext(this, threads.requests(), threads.timer(), clock, components);
+    for (Listener listener : ServiceLoader.load(Listener.class, Listener.class.getClassLoader())) {
+      listeners.add(listener.start(context));
+    }
+    if (listeners.isEmpty()) {
+      throw new IOException(
+          "no listener was found: the class path lacks META-INF/services/"
+              + Listener.class.getName());
+    }
+    replica.scrubber().begin(network.batches());
+    replica.copyCheckpointsFrom(network.checkpoints());
+    replica.connect(network.replicas());
+    load.start(threads.timer());
+    cluster.startTasks(threads.timer(), dataId, fatal);
+  }
+
+  @Override
+  public Connection connect(String listener, String host) {
+    return new Connection(listener, host, new ConnectionQuota(load), network.newClient());
+  }
+
+  @Override
+  public LogApi log() {
+    return log;
+  }
+
+  @Override
+  public TopicApi topics() {
+    return topics;
+  }
+
+  @Override
+  public GroupApi groups() {
+    return groups;
+  }
+
+  @Override
+  public OffsetApi offsets() {
+    return offsets;
+  }
+
+  @Override
+  public ClusterApi cluster() {
+    return cluster;
+  }
+
+  @Override
+  public BrokerLimits limits() {
+    return limits;
+  }
+
+  @Override
+  public boolean isServing() {
+    return replica.leader(RaftGroupId.METADATA) != null;
+  }
+
+  /** Ends the requests in flight within a few seconds. */
+  @Override
+  public void close() {
+    listeners.forEach(Listener.Running::announceShutdown);
+    coordinator.close(); // Before the connections close, so that members are told to move.
+    listeners.forEach(Listener.Running::close);
+    peers.close();
+    network.close();
+    threads.close();
+  }
+
+  private static String version() {
+    String version = LocalBroker.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.funes.broker.routing;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a request to where the offsets of its consumer group live. */
+public final class GroupRouting {
+  private static final int NAME_LENGTH_MAX = 249;
+
+  private final Replica replica;
+  private final Leaders leaders;
+
+  GroupRouting(Replica replica, Leaders leaders) {
+    this.replica = replica;
+    this.leaders = leaders;
+  }
+
+  RaftGroupId raftGroup(String group) {
+    return replica.placement().raftGroupOfConsumerGroup(group);
+  }
+
+  /** The node that probably coordinates the group; null when it is this node or unknown. */
+  public @Nullable NodeId remoteCoordinator(String group) {
+    NodeId leader = leaders.of(raftGroup(group));
+    return leaders.isSelf(leader) ? null : leader;
+  }
+
+  /** Records that the presumed coordinator rejected a call or did not respond. */
+  public void learn(String group, NodeId asked, BrokerError error) {
+    leaders.learn(raftGroup(group), asked, error);
+  }
+
+  /** Here when this node leads; otherwise to the leader, but not a second step. */
+  public <T> CompletableFuture<T> route(
+      String group,
+      boolean forwarded,
+      Supplier<CompletableFuture<T>> here,
+      Function<NodeId, CompletableFuture<T>> there) {
+    return route(raftGroup(group), forwarded, here, there);
+  }
+
+  /** The same for whatever else a raft group keeps. */
+  public <T> CompletableFuture<T> route(
+      RaftGroupId raftGroup,
+      boolean forwarded,
+      Supplier<CompletableFuture<T>> here,
+      Function<NodeId, CompletableFuture<T>> there) {
+    NodeId leader = leaders.of(raftGroup);
+    if (leaders.isSelf(leader)) {
+      return here.get();
+    }
+    if (leader == null || forwarded) {
+      throw new BrokerException(Errors.notLeader(replica.placement(), leader));
+    }
+    return there
+        .apply(leader)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure == null) {
+                leaders.confirmed(raftGroup, leader);
+              } else {
+                leaders.learn(raftGroup, leader, Errors.from(failure));
+              }
+            });
+  }
+
+  /** Throws {@link BrokerException} when this cannot be the name of a consumer group. */
+  public static void requireName(String group) {
+    requireName("group", group);
+  }
+
+  /** Throws {@link BrokerException} when this cannot be such a name. */
+  public static void requireName(String field, String name) {
+    if (name.isEmpty()) {
+      throw new BrokerException(Errors.invalid(field, field + " must not be empty"));
+    }
+    if (name.length() > NAME_LENGTH_MAX) {
+      throw new BrokerException(
+          Errors.invalid(
+              field,
+              "%s must have at most %d characters, has %d"
+                  .formatted(field, NAME_LENGTH_MAX, name.length())));
+    }
+    boolean allowed =
+        name.chars()
+            .allMatch(c -> c < 0x7f && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
+    if (!allowed || name.equals(".") || name.equals("..")) {
+      throw new BrokerException(
+          Errors.invalid(
+              field,
+              field
+                  + " must consist of a-z, A-Z, 0-9, '.', '_' and '-', and not be \".\" or \"..\""));
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package dev.funes.broker.routing;
+
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.Executor;
+
+/** The parts that find topics, leaders and coordinators. All operations of a node share one. */
+public record Routing(
+    Replica replica,
+    Barriers barriers,
+    Topics topics,
+    Leaders leaders,
+    GroupRouting groups,
+    OffsetLookup offsets) {
+  /**
+   * Creates the parts. The executor runs the work that follows a read barrier.
+   */
+  public static Routing of(Replica replica, Executor executor) {
+    Barriers barriers = new Barriers(replica, executor);
+    Topics topics = new Topics(replica, barriers);
+    Leaders leaders = new Leaders(replica);
+    return new Routing(
+        replica,
+        barriers,
+        topics,
+        leaders,
+        new GroupRouting(replica, leaders),
+        new OffsetLookup(replica, topics, leaders, barriers));
+  }
+}

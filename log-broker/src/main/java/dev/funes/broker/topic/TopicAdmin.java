@@ -1,0 +1,217 @@
+package dev.funes.broker.topic;
+
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.TopicApi;
+import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicName;
+import dev.funes.log.LogSettings;
+import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.proto.v1.AlterTopicResponse;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.CreateTopicResponse;
+import dev.funes.proto.v1.DeleteTopicRequest;
+import dev.funes.proto.v1.DeleteTopicResponse;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.ListTopicsRequest;
+import dev.funes.proto.v1.ListTopicsResponse;
+import dev.funes.proto.v1.TrimTopicRequest;
+import dev.funes.proto.v1.TrimTopicResponse;
+import dev.funes.replication.metadata.TopicOutcome;
+import dev.funes.replication.node.Replica;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Implements {@link TopicApi}. The leader of the metadata Raft group makes all changes. */
+public final class TopicAdmin implements TopicApi {
+  private final Replica replica;
+  private final Topics topics;
+  private final Barriers barriers;
+  private final TopicDescriptions descriptions;
+  private final PartitionReadiness readiness;
+  private final TopicDeletions deletions;
+  private final TopicTrims trims;
+  private CompletableFuture<?> lastAlteration = CompletableFuture.completedFuture(0);
+
+  public TopicAdmin(Routing routing) {
+    this.replica = routing.replica();
+    this.topics = routing.topics();
+    this.barriers = routing.barriers();
+    this.descriptions = new TopicDescriptions(replica, routing.leaders());
+    this.readiness = new PartitionReadiness(replica, barriers);
+    this.deletions = new TopicDeletions(replica);
+    this.trims = new TopicTrims(routing);
+  }
+
+  @Override
+  public CompletableFuture<CreateTopicResponse> create(
+      RequestContext context, CreateTopicRequest request) {
+
+    requireName(request.getName());
+    int partitions = request.getPartitionCount() == 0 ? 1 : request.getPartitionCount();
+    if (partitions < 0) {
+      throw new BrokerException(
+          Errors.invalid(
+              "partition_count", "partition_count must be 1 or more, was " + partitions));
+    }
+    LogSettings settings =
+        TopicSettingsMapping.apply(request.getSettings(), TopicSettingsMapping.DEFAULTS);
+    return change(
+            replica.createTopic(request.getName(), partitions, settings),
+            context,
+            TopicAdmin::created,
+            request.toBuilder().setForwarded(true).build(),
+            CreateTopicResponse.class)
+        .thenCompose(
+            response ->
+                readiness
+                    .await(response.getTopic().getName(), response.getTopic().getTopicId())
+                    .thenApply(_ -> response));
+  }
+
+  @Override
+  public CompletableFuture<AlterTopicResponse> alter(
+      RequestContext context, AlterTopicRequest request) {
+
+    requireName(request.getName());
+    return change(
+        alterInTurn(request),
+        context,
+        TopicAdmin::altered,
+        request.toBuilder().setForwarded(true).build(),
+        AlterTopicResponse.class);
+  }
+
+  /**
+   * New settings derive from the current ones, so concurrent changes would overwrite each other.
+   */
+  private synchronized CompletableFuture<TopicOutcome> alterInTurn(AlterTopicRequest request) {
+    CompletableFuture<TopicOutcome> alteration =
+        lastAlteration
+            .handle((_, _) -> request.getName())
+            .thenCompose(name -> barriers.view().thenCompose(_ -> topics.find(name)))
+            .thenCompose(
+                topic ->
+                    replica.alterTopic(
+                        topic.name(),
+                        TopicSettingsMapping.apply(request.getSettings(), topic.settings())));
+    lastAlteration = alteration;
+    return alteration;
+  }
+
+  @Override
+  public CompletableFuture<DeleteTopicResponse> delete(
+      RequestContext context, DeleteTopicRequest request) {
+
+    requireName(request.getName());
+    return change(
+            replica.deleteTopic(request.getName()),
+            context,
+            _ -> DeleteTopicResponse.getDefaultInstance(),
+            request.toBuilder().setForwarded(true).build(),
+            DeleteTopicResponse.class)
+        .thenCompose(
+            response ->
+                context.forwarded()
+                    ? CompletableFuture.completedFuture(response)
+                    : deletions
+                        .awaitHeard(request.getName(), context.peers())
+                        .thenApply(_ -> response));
+  }
+
+  @Override
+  public CompletableFuture<TrimTopicResponse> trim(
+      RequestContext context, TrimTopicRequest request) {
+
+    requireName(request.getName());
+    return trims.trim(context, request);
+  }
+
+  @Override
+  public CompletableFuture<ListTopicsResponse> list(
+      RequestContext context, ListTopicsRequest request) {
+    return barriers
+        .view()
+        .thenApply(
+            view ->
+                ListTopicsResponse.newBuilder()
+                    .addAllTopics(
+                        view.topics().stream().map(TopicSettingsMapping::toProto).toList())
+                    .build());
+  }
+
+  @Override
+  public CompletableFuture<DescribeTopicResponse> describe(
+      RequestContext context, DescribeTopicRequest request) {
+
+    requireName(request.getName());
+    return barriers
+        .viewOrStale()
+        .thenCompose(_ -> topics.find(request.getName()))
+        .thenApply(descriptions::of)
+        .thenCompose(
+            own ->
+                request.getLocal()
+                    ? CompletableFuture.completedFuture(own)
+                    : descriptions.complete(own, context.peers()));
+  }
+
+  private static void requireName(String name) {
+    String problem = TopicName.problem(name);
+    if (problem != null) {
+      throw new BrokerException(Errors.invalid("name", problem));
+    }
+  }
+
+  /** The response to a change, from the metadata leader if that is another node. */
+  private <T extends Message> CompletableFuture<T> change(
+      CompletableFuture<TopicOutcome> change,
+      RequestContext context,
+      Function<TopicOutcome, T> response,
+      Message forward,
+      Class<T> responseType) {
+    return change.thenCompose(
+        outcome -> {
+          if (outcome instanceof TopicOutcome.NotLeader(NodeId leader)
+              && leader != null
+              && !leader.equals(replica.self())
+              && !context.forwarded()) {
+            // The client must be able to read its change from this node.
+            return context
+                .peers()
+                .write(leader, forward, responseType)
+                .thenCompose(answer -> barriers.viewOrStale().thenApply(_ -> answer));
+          }
+          TopicOutcomes.requireDone(replica.placement(), outcome);
+          return CompletableFuture.completedFuture(response.apply(outcome));
+        });
+  }
+
+  private static CreateTopicResponse created(TopicOutcome outcome) {
+    return CreateTopicResponse.newBuilder()
+        .setTopic(TopicSettingsMapping.toProto(topic(outcome)))
+        .build();
+  }
+
+  private static AlterTopicResponse altered(TopicOutcome outcome) {
+    return AlterTopicResponse.newBuilder()
+        .setTopic(TopicSettingsMapping.toProto(topic(outcome)))
+        .build();
+  }
+
+  private static Topic topic(TopicOutcome outcome) {
+    return switch (outcome) {
+      case TopicOutcome.Created(Topic topic) -> topic;
+      case TopicOutcome.Altered(Topic topic) -> topic;
+      case TopicOutcome.Deleted(Topic topic) -> topic;
+      default -> throw new IllegalStateException("expected a topic, was " + outcome);
+    };
+  }
+}

@@ -1,0 +1,110 @@
+package dev.funes.broker.topic;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.NodeAddress;
+import dev.funes.proto.v1.Partition;
+import dev.funes.replication.node.Replica;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** A topic with its partitions. */
+final class TopicDescriptions {
+  /** People look at it; how far a partition goes is not worth a longer wait. */
+  private static final int ASK_MILLIS_MAX = 1_000;
+
+  private final Replica replica;
+  private final Leaders leaders;
+
+  TopicDescriptions(Replica replica, Leaders leaders) {
+    this.replica = replica;
+    this.leaders = leaders;
+  }
+
+  /** As this node sees it: how far a partition goes is open when it has no replica. */
+  DescribeTopicResponse of(Topic topic) {
+    DescribeTopicResponse.Builder response =
+        DescribeTopicResponse.newBuilder().setTopic(TopicSettingsMapping.toProto(topic));
+    topic.partitions().map(this::partition).forEach(response::addPartitions);
+    return response.build();
+  }
+
+  /** Asks the leaders of the partitions for what is open. Never fails. */
+  CompletableFuture<DescribeTopicResponse> complete(DescribeTopicResponse own, PeerClient peers) {
+    List<CompletableFuture<DescribeTopicResponse>> answers =
+        own.getPartitionsList().stream()
+            .filter(partition -> !partition.hasEndOffset() && partition.hasLeader())
+            .map(partition -> new NodeId(partition.getLeader().getNodeId()))
+            .filter(node -> !leaders.isSelf(node))
+            .distinct()
+            .map(node -> ask(node, own.getTopic().getName(), ASK_MILLIS_MAX, peers))
+            .toList();
+    return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            _ -> {
+              DescribeTopicResponse.Builder whole = own.toBuilder();
+              answers.forEach(answer -> fill(whole, answer.join()));
+              return whole.build();
+            });
+  }
+
+  /** What another node knows of a topic; an empty answer when it has none. Never fails. */
+  static CompletableFuture<DescribeTopicResponse> ask(
+      NodeId node, String name, int millisMax, PeerClient peers) {
+    DescribeTopicRequest request =
+        DescribeTopicRequest.newBuilder().setName(name).setLocal(true).build();
+    return peers
+        .call(node, request, DescribeTopicResponse.class, millisMax, Errors::unavailable)
+        .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
+  }
+
+  private static void fill(DescribeTopicResponse.Builder whole, DescribeTopicResponse answer) {
+    if (answer.getTopic().getTopicId() != whole.getTopic().getTopicId()) {
+      return; // It has no answer, or there is another topic of that name now.
+    }
+    for (Partition there : answer.getPartitionsList()) {
+      Partition here = whole.getPartitions(there.getPartition());
+      if (!here.hasEndOffset() && there.hasEndOffset()) {
+        whole.setPartitions(
+            there.getPartition(),
+            here.toBuilder()
+                .setLogStartOffset(there.getLogStartOffset())
+                .setEndOffset(there.getEndOffset())
+                .setSizeBytes(there.getSizeBytes()));
+      }
+    }
+  }
+
+  private Partition partition(PartitionId id) {
+    RaftGroupId group = replica.placement().raftGroupOf(id);
+    Partition.Builder partition =
+        Partition.newBuilder().setPartition(id.partition()).setRaftGroup(group.value());
+    NodeAddress leader = NodeAddresses.of(replica.placement(), leaders.of(group));
+    if (leader != null) {
+      partition.setLeader(leader);
+    }
+    for (NodeId node : replica.placement().replicas(group)) {
+      NodeAddress address = NodeAddresses.of(replica.placement(), node);
+      if (address != null) {
+        partition.addReplicas(address);
+      }
+    }
+    PartitionLog log = replica.log(id);
+    if (log != null) {
+      partition
+          .setLogStartOffset(log.logStartOffset())
+          .setEndOffset(log.endOffset())
+          .setSizeBytes(log.sizeBytes());
+    }
+    return partition.build();
+  }
+}

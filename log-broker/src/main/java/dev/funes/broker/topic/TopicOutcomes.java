@@ -1,0 +1,44 @@
+package dev.funes.broker.topic;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.Topic;
+import dev.funes.replication.metadata.TopicOutcome;
+
+/** What the API says when a change to the topics was not made. */
+final class TopicOutcomes {
+  private TopicOutcomes() {}
+
+  /** Throws {@link BrokerException} unless the change was made. */
+  static void requireDone(Placement placement, TopicOutcome outcome) {
+    switch (outcome) {
+      case TopicOutcome.Created _, TopicOutcome.Altered _, TopicOutcome.Deleted _ -> {}
+      case TopicOutcome.TopicExists(Topic topic) ->
+          throw new BrokerException(
+              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " exists")
+                  .withField("name"));
+      case TopicOutcome.UnknownTopic(String name) ->
+          throw new BrokerException(Errors.unknownTopic(name));
+      case TopicOutcome.LimitExceeded(long partitionsMax) ->
+          throw new BrokerException(
+              Errors.overLimit(
+                  ErrorCode.LIMIT_EXCEEDED,
+                  "partition_count",
+                  "the cluster would have more than " + partitionsMax + " partitions",
+                  partitionsMax));
+      case TopicOutcome.Invalid(String field, String why) ->
+          throw new BrokerException(Errors.invalid(field, why));
+      case TopicOutcome.NotLeader(var leader) ->
+          throw new BrokerException(Errors.notLeader(placement, leader));
+      case TopicOutcome.Busy(long retryAfterMillis) ->
+          throw new BrokerException(
+              Errors.retry("the metadata takes no changes now", Math.max(1, retryAfterMillis)));
+      case TopicOutcome.DiskFull(var shortage) ->
+          throw new BrokerException(Errors.diskFull(shortage));
+      case TopicOutcome.UnknownOutcome(String why) ->
+          throw new BrokerException(Errors.unknownOutcome(why));
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.funes.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class RegistrationWarningsTest {
+  private static final NodeEndpoint SELF = new NodeEndpoint(new NodeId(3), "here", 7070, 7080);
+
+  // Anywhere: the clock of a JVM may begin below zero.
+  private final AtomicLong nanos = new AtomicLong(-TimeUnit.MINUTES.toNanos(5));
+  private final RegistrationWarnings warnings = new RegistrationWarnings(nanos::get);
+
+  @Test
+  void tellsTheFirstFailureWithItsReasonAndWhatToDo() {
+    BrokerException refused =
+        new BrokerException(Errors.unavailable("node 1 did not answer: gone"));
+
+    assertThat(warnings.failed(SELF, new CompletionException(refused)))
+        .startsWith(
+            "node 3 cannot register as here:7070 with the cluster (try 1): node 1 did not answer: gone.")
+        .contains("funes cluster describe", "'id', 'host'")
+        .doesNotContain("\n");
+  }
+
+  @Test
+  void tellsItAgainAfterAMinuteAndNotBefore() {
+    assertThat(warnings.failed(SELF, new IllegalStateException()))
+        .contains("IllegalStateException");
+
+    nanos.addAndGet(TimeUnit.SECONDS.toNanos(60) - 1);
+    assertThat(warnings.failed(SELF, new IllegalStateException("b"))).isNull();
+
+    nanos.addAndGet(1);
+    assertThat(warnings.failed(SELF, new IllegalStateException("c"))).contains("(try 3): c.");
+    assertThat(warnings.failed(SELF, new IllegalStateException("d"))).isNull();
+  }
+}

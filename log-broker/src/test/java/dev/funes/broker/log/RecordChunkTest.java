@@ -1,0 +1,51 @@
+package dev.funes.broker.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.filter.Filter;
+import dev.funes.record.LogRecord;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class RecordChunkTest {
+
+  private static final long LIMIT = RecordChunk.LOOKED_AT_NANOS_MAX;
+
+  private final AtomicLong nanos = new AtomicLong(5);
+  private final RecordChunk piece =
+      new RecordChunk(
+          new RecordChunk.Wanted("t", 0, 10, 1_000, Filter.compile("offset == 999")),
+          1 << 20,
+          nanos::get);
+
+  @Test
+  void looksForAsLongAsItMay() {
+    assertThat(piece.test(record(10))).isTrue();
+    nanos.addAndGet(LIMIT);
+    assertThat(piece.test(record(11))).isTrue();
+    nanos.addAndGet(1);
+
+    assertThat(piece.test(record(12))).isFalse();
+    assertThat(piece.nextOffset()).isEqualTo(13);
+  }
+
+  /** Else a piece would have one record, and the next one would have to be decoded as far again. */
+  @Test
+  void looksForAsLongAsItTookToComeToTheFirstRecord() {
+    for (int offset = 0; offset < 10; offset++) {
+      nanos.addAndGet(LIMIT);
+      assertThat(piece.test(record(offset))).isTrue();
+    }
+    assertThat(piece.test(record(10))).isTrue();
+    nanos.addAndGet(10 * LIMIT);
+    assertThat(piece.test(record(11))).isTrue();
+    nanos.addAndGet(1);
+
+    assertThat(piece.test(record(12))).isFalse();
+  }
+
+  private static LogRecord record(long offset) {
+    return new LogRecord(offset, -1, null, new byte[] {1}, List.of());
+  }
+}

@@ -1,0 +1,36 @@
+package dev.funes.server.grpc.peer;
+
+import dev.funes.proto.v1.DiskServiceGrpc;
+import dev.funes.proto.v1.DiskStateRequest;
+import dev.funes.proto.v1.DiskStateResponse;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+
+/** Reports this node's free disk space to the leaders of its replicas. */
+public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
+  private final Replica replica;
+  private final Unary unary;
+
+  public DiskService(Replica replica, Unary unary) {
+    this.replica = replica;
+    this.unary = unary;
+  }
+
+  @Override
+  public void diskState(DiskStateRequest request, StreamObserver<DiskStateResponse> responses) {
+    unary.answer(
+        responses,
+        () -> {
+          DiskReserve.State own = replica.diskReserve().own();
+          return CompletableFuture.completedFuture(
+              DiskStateResponse.newBuilder()
+                  .setFreeBytes(own.freeBytes())
+                  .setReserveBytes(own.reserveBytes())
+                  .setShort(own.isShort())
+                  .build());
+        });
+  }
+}

@@ -1,0 +1,107 @@
+package dev.funes.server.grpc.peer;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.PeerClient;
+import dev.funes.proto.v1.FetchRequest;
+import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.server.grpc.transport.ErrorMapping;
+import dev.funes.server.grpc.transport.FetchMessages;
+import io.grpc.Channel;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** One Fetch stream to another node. gRPC's threads add results, and the broker takes them. */
+final class FetchProxy
+    implements PeerClient.RemoteFetch, ClientResponseObserver<FetchRequest, FetchResponse> {
+  private final FetchSpec spec;
+  private final PeerClient.FetchEvents events;
+  private final Queue<FetchResult> arrived = new ArrayDeque<>();
+  private @Nullable ClientCallStreamObserver<FetchRequest> call;
+  private boolean ended;
+
+  private FetchProxy(FetchSpec spec, PeerClient.FetchEvents events) {
+    this.spec = spec;
+    this.events = events;
+  }
+
+  static FetchProxy open(FetchSpec spec, Channel channel, PeerClient.FetchEvents events) {
+    FetchProxy proxy = new FetchProxy(spec, events);
+    LogServiceGrpc.newStub(channel).fetch(FetchMessages.forwarded(spec), proxy);
+    return proxy;
+  }
+
+  @Override
+  public synchronized @Nullable FetchResult next() {
+    FetchResult response = arrived.poll();
+    if (response != null && arrived.isEmpty() && !ended && call != null) {
+      call.request(1);
+    }
+    return response;
+  }
+
+  @Override
+  public synchronized boolean isDone() {
+    return ended && arrived.isEmpty();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (!ended && call != null) {
+      call.cancel("the client left", null);
+    }
+    ended = true;
+    arrived.clear();
+  }
+
+  @Override
+  public void beforeStart(ClientCallStreamObserver<FetchRequest> stream) {
+    synchronized (this) {
+      call = stream;
+    }
+    stream.disableAutoRequestWithInitial(1);
+  }
+
+  @Override
+  public void onNext(FetchResponse response) {
+    FetchResult result = FetchMessages.decode(response);
+    if (result.content() instanceof FetchResult.Failed(BrokerError error)) {
+      events.failed(result.topic(), result.partition(), error);
+    }
+    synchronized (this) {
+      arrived.add(result);
+    }
+    events.changed();
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    BrokerError carried = ErrorMapping.carried(failure);
+    BrokerError error =
+        carried != null
+            ? carried
+            : Errors.unavailable("the replica did not answer: " + failure.getMessage());
+    spec.ranges().forEach(range -> events.failed(range.topic(), range.partition(), error));
+    synchronized (this) {
+      if (!ended) {
+        spec.ranges().forEach(range -> arrived.add(FetchResult.failed(range, error)));
+      }
+      ended = true;
+    }
+    events.changed();
+  }
+
+  @Override
+  public void onCompleted() {
+    synchronized (this) {
+      ended = true;
+    }
+    events.changed();
+  }
+}

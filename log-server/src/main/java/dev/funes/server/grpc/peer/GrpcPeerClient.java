@@ -1,0 +1,169 @@
+package dev.funes.server.grpc.peer;
+
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.ProducerGrant;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.AddressServiceGrpc;
+import dev.funes.proto.v1.AllocateProducerIdRequest;
+import dev.funes.proto.v1.AllocateProducerIdResponse;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.CommitOffsetsRequest;
+import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.DiskServiceGrpc;
+import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.ListOffsetsRequest;
+import dev.funes.proto.v1.ListOffsetsResponse;
+import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.ScrubServiceGrpc;
+import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.server.grpc.transport.ErrorMapping;
+import dev.funes.server.grpc.transport.FutureObserver;
+import dev.funes.server.grpc.transport.OffsetMessages;
+import dev.funes.server.grpc.transport.Peers;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.stub.ClientCalls;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Implements {@link PeerClient} with calls to the gRPC API of other nodes. */
+public final class GrpcPeerClient implements PeerClient {
+  /** Every call has a request type of its own. */
+  private static final Map<Class<?>, MethodDescriptor<?, ?>> METHODS =
+      Stream.of(
+              LogServiceGrpc.getServiceDescriptor(),
+              TopicServiceGrpc.getServiceDescriptor(),
+              GroupServiceGrpc.getServiceDescriptor(),
+              OffsetServiceGrpc.getServiceDescriptor(),
+              ClusterServiceGrpc.getServiceDescriptor(),
+              ScrubServiceGrpc.getServiceDescriptor(),
+              DiskServiceGrpc.getServiceDescriptor(),
+              AddressServiceGrpc.getServiceDescriptor(),
+              RaftGroupServiceGrpc.getServiceDescriptor())
+          .flatMap(service -> service.getMethods().stream())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  method ->
+                      ((PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessageClass(),
+                  method -> method));
+
+  private final Peers peers;
+
+  public GrpcPeerClient(Peers peers) {
+    this.peers = peers;
+  }
+
+  @Override
+  public AppendStream openAppendStream(NodeId node) {
+    return new ProduceForward(node, peers.channel(node));
+  }
+
+  @Override
+  public RemoteFetch fetch(NodeId node, FetchSpec spec, FetchEvents events) {
+    return FetchProxy.open(spec, peers.channel(node), events);
+  }
+
+  @Override
+  public CompletableFuture<List<OffsetResult>> listOffsets(NodeId node, List<OffsetQuery> queries) {
+    ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder().setForwarded(true);
+    queries.forEach(query -> request.addPartitions(OffsetMessages.encode(query)));
+    // Not cancelled with the client's call: a wide fetch makes one lookup per partition, and
+    // cancelling them all would exceed the other node's limit on stream resets.
+    Context detached = Context.current().fork();
+    Context previous = detached.attach();
+    try {
+      return read(node, request.build(), ListOffsetsResponse.class)
+          .thenApply(
+              response -> response.getOffsetsList().stream().map(OffsetMessages::decode).toList());
+    } finally {
+      detached.detach(previous);
+    }
+  }
+
+  @Override
+  public CompletableFuture<ProducerGrant> allocateProducerId(NodeId node) {
+    AllocateProducerIdRequest request =
+        AllocateProducerIdRequest.newBuilder().setForwarded(true).build();
+    return read(node, request, AllocateProducerIdResponse.class)
+        .thenApply(
+            response ->
+                new ProducerGrant(
+                    response.getProducerId(),
+                    response.getProducerEpoch(),
+                    response.getBatchBytesMax()));
+  }
+
+  @Override
+  public CompletableFuture<Void> commitOffsets(
+      NodeId node, String group, List<OffsetCommit> offsets) {
+    CommitOffsetsRequest.Builder request =
+        CommitOffsetsRequest.newBuilder().setGroup(group).setForwarded(true);
+    offsets.forEach(offset -> request.addOffsets(OffsetMessages.encode(offset)));
+    return write(node, request.build(), CommitOffsetsResponse.class).thenApply(_ -> null);
+  }
+
+  @Override
+  public <R extends Message> CompletableFuture<R> call(
+      NodeId node,
+      Message request,
+      Class<R> response,
+      int millisMax,
+      Function<String, BrokerError> noResponse) {
+    Channel channel;
+    try {
+      channel = peers.channel(node);
+    } catch (BrokerException e) {
+      return CompletableFuture.failedFuture(e); // The node has left the cluster.
+    }
+    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
+    return FutureObserver.<Message>call(
+            observer ->
+                ClientCalls.asyncUnaryCall(
+                    channel.newCall(method(request), options), request, observer))
+        .handle(
+            (message, failure) -> {
+              if (failure == null) {
+                return response.cast(message);
+              }
+              Throwable cause = Errors.unwrap(failure);
+              BrokerError carried = ErrorMapping.carried(cause);
+              throw new BrokerException(
+                  carried != null
+                      ? carried
+                      : noResponse.apply(
+                          "node " + node + " did not answer: " + cause.getMessage()));
+            });
+  }
+
+  @Override
+  public void close() {
+    peers.close();
+  }
+
+  @SuppressWarnings("unchecked") // The method was found by the class of the request.
+  private static MethodDescriptor<Message, Message> method(Message request) {
+    MethodDescriptor<?, ?> method = METHODS.get(request.getClass());
+    if (method == null) {
+      throw new IllegalArgumentException("expected a request, was " + request.getClass().getName());
+    }
+    return (MethodDescriptor<Message, Message>) method;
+  }
+}

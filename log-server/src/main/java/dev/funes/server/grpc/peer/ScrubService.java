@@ -1,0 +1,80 @@
+package dev.funes.server.grpc.peer;
+
+import com.google.protobuf.ByteString;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.Damage;
+import dev.funes.log.LogScrub;
+import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.ReadStoredBatchesRequest;
+import dev.funes.proto.v1.ReadStoredBatchesResponse;
+import dev.funes.proto.v1.ScrubServiceGrpc;
+import dev.funes.proto.v1.StartScrubRequest;
+import dev.funes.proto.v1.StartScrubResponse;
+import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+
+/** Starts scrubs, and serves stored batches to nodes that repair their segments. */
+public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
+
+  private static final int BYTES_MAX = 1 << 20;
+
+  private final Replica replica;
+  private final ClusterApi cluster;
+  private final Unary unary;
+
+  public ScrubService(Replica replica, ClusterApi cluster, Unary unary) {
+    this.replica = replica;
+    this.cluster = cluster;
+    this.unary = unary;
+  }
+
+  @Override
+  public void startScrub(StartScrubRequest request, StreamObserver<StartScrubResponse> responses) {
+    unary.call(responses, false, context -> cluster.startScrub(context, request));
+  }
+
+  @Override
+  public void readStoredBatches(
+      ReadStoredBatchesRequest request, StreamObserver<ReadStoredBatchesResponse> responses) {
+    unary.answer(responses, () -> CompletableFuture.completedFuture(read(request)));
+  }
+
+  private ReadStoredBatchesResponse read(ReadStoredBatchesRequest request) {
+    if (request.getTopicId() < 0 || request.getPartition() < 0 || request.getOffset() < 0) {
+      throw new BrokerException(
+          Errors.invalid("offset", "topic_id, partition and offset must be 0 or more"));
+    }
+    PartitionId id = new PartitionId(request.getTopicId(), request.getPartition());
+    PartitionLog log = replica.log(id);
+    if (log == null) {
+      throw new BrokerException(Errors.unavailable("it has no replica of the partition"));
+    }
+    int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
+    return switch (new LogScrub(log).stored(request.getOffset(), bytes)) {
+      case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _)
+          when first == request.getOffset() ->
+          ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
+      case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _) ->
+          throw new BrokerException(
+              Errors.unavailable("its batch begins at offset " + first + ", not at this one"));
+      case PartitionLog.Fetch.AtEnd(long end) -> throw behind(end);
+      case PartitionLog.Fetch.BeyondEnd(long end) -> throw behind(end);
+      case PartitionLog.Fetch.BelowStart _ ->
+          throw new BrokerException(Errors.unavailable("it has deleted the segment"));
+      case PartitionLog.Fetch.Damaged(Damage damage) -> {
+        replica.scrubber().suspect(id, log, damage.offset());
+        throw new BrokerException(Errors.damaged(damage));
+      }
+    };
+  }
+
+  private static BrokerException behind(long end) {
+    return new BrokerException(Errors.unavailable("its replica ends at offset " + end));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.ClusterApi;
+import dev.funes.proto.v1.AddNodeRequest;
+import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.BalanceRequest;
+import dev.funes.proto.v1.BalanceResponse;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.DrainNodeRequest;
+import dev.funes.proto.v1.DrainNodeResponse;
+import dev.funes.proto.v1.RegisterNodeRequest;
+import dev.funes.proto.v1.RegisterNodeResponse;
+import dev.funes.proto.v1.RemoveNodeRequest;
+import dev.funes.proto.v1.RemoveNodeResponse;
+import dev.funes.proto.v1.ReplaceNodeRequest;
+import dev.funes.proto.v1.ReplaceNodeResponse;
+import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+
+/** Adapts the cluster service to {@link ClusterApi}. */
+final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
+  private final ClusterApi cluster;
+  private final Unary unary;
+
+  ClusterService(ClusterApi cluster, Unary unary) {
+    this.cluster = cluster;
+    this.unary = unary;
+  }
+
+  @Override
+  public void describeCluster(
+      DescribeClusterRequest request, StreamObserver<DescribeClusterResponse> responses) {
+    unary.call(responses, false, context -> cluster.describe(context, request));
+  }
+
+  @Override
+  public void addNode(AddNodeRequest request, StreamObserver<AddNodeResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.addNode(context, request));
+  }
+
+  @Override
+  public void removeNode(RemoveNodeRequest request, StreamObserver<RemoveNodeResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.removeNode(context, request));
+  }
+
+  @Override
+  public void drainNode(DrainNodeRequest request, StreamObserver<DrainNodeResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.drainNode(context, request));
+  }
+
+  @Override
+  public void replaceNode(
+      ReplaceNodeRequest request, StreamObserver<ReplaceNodeResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.replaceNode(context, request));
+  }
+
+  @Override
+  public void registerNode(
+      RegisterNodeRequest request, StreamObserver<RegisterNodeResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> cluster.registerNode(context, request));
+  }
+
+  @Override
+  public void balance(BalanceRequest request, StreamObserver<BalanceResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.balance(context, request));
+  }
+
+  @Override
+  public void transferLeader(
+      TransferLeaderRequest request, StreamObserver<TransferLeaderResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> cluster.transferLeader(context, request));
+  }
+}

@@ -1,0 +1,155 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.PeerClient;
+import dev.funes.proto.RotatingChannel;
+import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.ApiAddresses;
+import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.peer.DiskService;
+import dev.funes.server.grpc.peer.GrpcPeerClient;
+import dev.funes.server.grpc.peer.RaftGroupService;
+import dev.funes.server.grpc.peer.ScrubService;
+import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.MalformedRequests;
+import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.RecordMessages;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
+import io.grpc.ServerInterceptors;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the native gRPC API, and the calls between nodes, on the node's client port. */
+public final class GrpcListener implements Listener {
+  private static final int METADATA_BYTES_MAX = 16 << 10;
+
+  /**
+   * The unread bytes that a connection may hold in direct memory. gRPC raises the window, up to 8
+   * MiB, for connections that fill it.
+   */
+  private static final int FLOW_CONTROL_BYTES = 512 << 10;
+
+  /** What a request may carry besides its batch: names, ids and framing. */
+  private static final int MESSAGE_SLACK_BYTES = 64 << 10;
+
+  private static final int CLOSE_MILLIS_MAX = 2_000;
+
+  @Override
+  public Running start(ListenerContext context) throws IOException {
+    Broker broker = context.broker();
+    Replica replica = context.component(Replica.class);
+    ApiAddresses addresses = context.component(ApiAddresses.class);
+    PeerClient peers = new GrpcPeerClient(new Peers(replica::placement));
+    ExecutorService blocking =
+        Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("funes-checkpoint-sender-", 0).daemon().factory());
+    Unary unary = new Unary(context.executor());
+    HealthReporter health = new HealthReporter(broker);
+    AdvertisedAddresses advertised =
+        new AdvertisedAddresses(replica, peers, addresses.advertised());
+    NettyServerBuilder builder =
+        transport(
+                addresses.bindHosts(),
+                replica.endpoint().clientPort(),
+                context.component(ApiLimits.class))
+            .executor(context.executor())
+            .callExecutor(produceOnEventLoop())
+            .addTransportFilter(ClientConnection.filter(broker, replica::placement))
+            .intercept(ClientConnection.interceptor(broker.limits()))
+            .addService(health.service())
+            .addService(ProtoReflectionServiceV1.newInstance())
+            .addService(new DiskService(replica, unary))
+            .addService(advertised);
+    AddressRewriter rewriter = new AddressRewriter(advertised);
+    for (BindableService service :
+        List.of(
+            new LogService(
+                broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
+            new TopicService(broker.topics(), unary),
+            new OffsetService(broker.offsets(), unary),
+            new GroupService(broker.groups(), unary, context.executor()),
+            new ClusterService(broker.cluster(), unary),
+            new ScrubService(replica, broker.cluster(), unary),
+            new RaftGroupService(replica, peers, unary, blocking))) {
+      builder.addService(
+          MalformedRequests.refused(() -> ServerInterceptors.intercept(service, rewriter)));
+    }
+    Server server = builder.build().start();
+    health.start(context.timer());
+    advertised.start(context.timer());
+    return new Running() {
+      @Override
+      public void announceShutdown() {
+        health.stop();
+      }
+
+      @Override
+      public void close() {
+        stop(server);
+        peers.close();
+        blocking.shutdownNow();
+      }
+    };
+  }
+
+  private static NettyServerBuilder transport(List<String> hosts, int port, ApiLimits limits) {
+    NettyServerBuilder builder =
+        NettyServerBuilder.forAddress(new InetSocketAddress(hosts.getFirst(), port));
+    hosts.stream()
+        .skip(1)
+        .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));
+    return builder
+        .maxConcurrentCallsPerConnection(limits.connectionStreamsMax())
+        // A batch of up to twice the limit gets an error response; a larger one ends its stream.
+        .maxInboundMessageSize(2 * limits.batchBytesMax() + MESSAGE_SLACK_BYTES)
+        .maxInboundMetadataSize(METADATA_BYTES_MAX)
+        .initialFlowControlWindow(FLOW_CONTROL_BYTES)
+        .maxRstFramesPerWindow(RotatingChannel.RESETS_MAX, RotatingChannel.RESET_WINDOW_SECONDS)
+        .keepAliveTime(30, TimeUnit.SECONDS)
+        .keepAliveTimeout(10, TimeUnit.SECONDS)
+        .permitKeepAliveTime(5, TimeUnit.SECONDS)
+        .permitKeepAliveWithoutCalls(true);
+  }
+
+  /** {@link ProduceCall} never blocks, so it needs no thread of its own. */
+  private static ServerCallExecutorSupplier produceOnEventLoop() {
+    String produce = LogServiceGrpc.getProduceMethod().getFullMethodName();
+    Executor direct = Runnable::run;
+    return new ServerCallExecutorSupplier() {
+      @Override
+      public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        return method.equals(produce) ? direct : null;
+      }
+    };
+  }
+
+  private static void stop(Server server) {
+    server.shutdown();
+    try {
+      if (!server.awaitTermination(CLOSE_MILLIS_MAX / 10, TimeUnit.MILLISECONDS)) {
+        server.shutdownNow(); // A fetch that follows a log never ends by itself.
+        server.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException e) {
+      server.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

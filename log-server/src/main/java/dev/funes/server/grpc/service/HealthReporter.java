@@ -1,0 +1,41 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.Broker;
+import io.grpc.BindableService;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.protobuf.services.HealthStatusManager;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Reports {@link Broker#isServing} through the standard gRPC health service. */
+final class HealthReporter {
+  private static final int POLL_MILLIS = 200;
+
+  private final Broker broker;
+  private final HealthStatusManager health = new HealthStatusManager();
+
+  HealthReporter(Broker broker) {
+    this.broker = broker;
+    health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
+  }
+
+  BindableService service() {
+    return health.getHealthService();
+  }
+
+  void start(ScheduledExecutorService timer) {
+    var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Reports NOT_SERVING from now on, so that clients move before the node closes. */
+  void stop() {
+    health.enterTerminalState();
+  }
+
+  private void poll() {
+    boolean serves = broker.isServing();
+    health.setStatus(
+        HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
+        serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.GroupApi;
+import dev.funes.broker.MemberSession;
+import dev.funes.broker.coordinator.Assigned;
+import dev.funes.proto.v1.AssignedPartition;
+import dev.funes.proto.v1.Assignment;
+import dev.funes.proto.v1.HeartbeatAnswer;
+import dev.funes.proto.v1.Joined;
+import dev.funes.proto.v1.MemberCommit;
+import dev.funes.proto.v1.MemberCommitted;
+import dev.funes.proto.v1.MemberRequest;
+import dev.funes.proto.v1.MemberResponse;
+import dev.funes.proto.v1.ReleasePartitions;
+import dev.funes.proto.v1.Removed;
+import dev.funes.proto.v1.TopicPartition;
+import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.ErrorMapping;
+import dev.funes.server.grpc.transport.OffsetMessages;
+import dev.funes.server.grpc.transport.Outbox;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Adapts one Member stream to a {@link MemberSession}. */
+final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
+  private final ServerCallStreamObserver<MemberResponse> responses;
+  private final Outbox<MemberResponse> outbox;
+  private final AtomicBoolean wantsMore = new AtomicBoolean();
+  private final MemberSession session;
+
+  MemberCall(
+      GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Executor executor) {
+    this.responses = responses;
+    this.outbox = new Outbox<>(responses, executor);
+    this.session = groups.openMember(ClientConnection.current().context(false), this);
+  }
+
+  @Override
+  public void onNext(MemberRequest request) {
+    switch (request.getRequestCase()) {
+      case JOIN -> session.join(request.getJoin());
+      case HEARTBEAT -> session.heartbeat();
+      case RELEASE -> session.release(ids(request.getRelease()));
+      case COMMIT -> {
+        MemberCommit commit = request.getCommit();
+        session.commit(
+            commit.getCorrelationId(),
+            commit.getGeneration(),
+            OffsetMessages.decodeCommits(commit.getOffsetsList()));
+      }
+      case LEAVE -> session.leave();
+      case REQUEST_NOT_SET ->
+          session.reject(
+              Errors.invalid(
+                  "request",
+                  "request must be join, heartbeat, release, commit or leave, was none"));
+    }
+  }
+
+  private static Set<Assigned.Revoked> ids(ReleasePartitions release) {
+    Set<Assigned.Revoked> partitions = new HashSet<>();
+    for (TopicPartition each : release.getPartitionsList()) {
+      partitions.add(new Assigned.Revoked(each.getTopic(), each.getPartition()));
+    }
+    return partitions;
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    session.disconnect();
+  }
+
+  @Override
+  public void onCompleted() {
+    session.finish();
+  }
+
+  @Override
+  public void joined(String id, int heartbeatMillis) {
+    send(
+        MemberResponse.newBuilder()
+            .setJoined(Joined.newBuilder().setMemberId(id).setHeartbeatMillis(heartbeatMillis)));
+  }
+
+  @Override
+  public void assigned(Assigned assigned) {
+    Assignment.Builder assignment =
+        Assignment.newBuilder().setGeneration(assigned.generation()).setPaused(assigned.paused());
+    for (Assigned.Granted each : assigned.granted()) {
+      AssignedPartition.Builder partition =
+          AssignedPartition.newBuilder()
+              .setTopic(each.topic())
+              .setPartition(each.partition())
+              .setTopicId(each.topicId())
+              .setGrantedGeneration(each.grantedGeneration());
+      Long stored = each.storedOffset();
+      if (stored != null) {
+        partition.setStoredOffset(stored);
+      }
+      assignment.addPartitions(partition);
+    }
+    for (Assigned.Revoked each : assigned.revoked()) {
+      assignment.addRevoked(
+          TopicPartition.newBuilder().setTopic(each.topic()).setPartition(each.partition()));
+    }
+    send(MemberResponse.newBuilder().setAssignment(assignment));
+  }
+
+  @Override
+  public void heartbeat(long generation) {
+    send(
+        MemberResponse.newBuilder()
+            .setHeartbeat(HeartbeatAnswer.newBuilder().setGeneration(generation)));
+  }
+
+  @Override
+  public void committed(long correlationId, @Nullable BrokerError error) {
+    MemberCommitted.Builder committed =
+        MemberCommitted.newBuilder().setCorrelationId(correlationId);
+    if (error != null) {
+      committed.setError(ErrorMapping.encode(error));
+    }
+    send(MemberResponse.newBuilder().setCommitted(committed));
+  }
+
+  @Override
+  public void removed(BrokerError reason) {
+    send(
+        MemberResponse.newBuilder()
+            .setRemoved(Removed.newBuilder().setError(ErrorMapping.encode(reason))));
+    outbox.complete();
+  }
+
+  @Override
+  public void failed(BrokerError error) {
+    outbox.fail(ErrorMapping.status(error));
+  }
+
+  @Override
+  public void completed() {
+    outbox.complete();
+  }
+
+  @Override
+  public void readNext() {
+    wantsMore.set(true);
+    onReady();
+  }
+
+  @Override
+  public void onReady() {
+    if (responses.isReady() && wantsMore.compareAndSet(true, false)) {
+      responses.request(1);
+    }
+  }
+
+  private void send(MemberResponse.Builder response) {
+    outbox.send(response.build());
+  }
+}

@@ -1,0 +1,103 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.Appender;
+import dev.funes.broker.LogApi;
+import dev.funes.proto.v1.ProduceRequest;
+import dev.funes.proto.v1.ProduceResponse;
+import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.Outbox;
+import dev.funes.server.grpc.transport.ProduceMessages;
+import dev.funes.server.grpc.transport.RecordMessages;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Adapts one Produce stream to an {@link Appender}. It reads the next request when the last one is
+ * queued, the broker has capacity, and the client is reading its responses.
+ *
+ * <p>gRPC calls the observer methods one at a time on the connection's event loop, so they must not
+ * block. Responses complete on any thread.
+ */
+final class ProduceCall implements StreamObserver<ProduceRequest> {
+  private final ClientConnection connection;
+  private final Appender appender;
+  private final RecordMessages records;
+  private final ServerCallStreamObserver<ProduceResponse> responses;
+  private final Outbox<ProduceResponse> outbox;
+  private final AtomicBoolean wantsMore = new AtomicBoolean();
+
+  /** The requests in flight, plus one until the client ends the stream. */
+  private final AtomicInteger open = new AtomicInteger(1);
+
+  private ProduceCall(
+      LogApi log, RecordMessages records, ServerCallStreamObserver<ProduceResponse> responses) {
+    this.connection = ClientConnection.current();
+    this.appender = log.openAppender(connection.context(false));
+    this.records = records;
+    this.responses = responses;
+    this.outbox = new Outbox<>(responses, Runnable::run); // It only queues for the event loop.
+  }
+
+  static StreamObserver<ProduceRequest> open(
+      LogApi log, RecordMessages records, ServerCallStreamObserver<ProduceResponse> responses) {
+    ProduceCall call = new ProduceCall(log, records, responses);
+    responses.disableAutoRequest();
+    responses.setOnReadyHandler(call::requestMore);
+    responses.setOnCancelHandler(call.appender::close);
+    call.wantMore();
+    return call;
+  }
+
+  @Override
+  public void onNext(ProduceRequest request) {
+    open.incrementAndGet();
+    long id = request.getCorrelationId();
+    var _ =
+        appender
+            .append(
+                connection.context(request.getForwarded()),
+                ProduceMessages.decode(request, records),
+                this::wantMore)
+            .thenAccept(result -> respond(id, result));
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    appender.close();
+  }
+
+  @Override
+  public void onCompleted() {
+    countDown();
+  }
+
+  private void respond(long correlationId, AppendResult result) {
+    try {
+      outbox.send(ProduceMessages.encode(correlationId, result));
+    } finally {
+      countDown();
+    }
+  }
+
+  private void countDown() {
+    if (open.decrementAndGet() == 0) {
+      appender.close();
+      outbox.complete();
+    }
+  }
+
+  private void wantMore() {
+    wantsMore.set(true);
+    requestMore();
+  }
+
+  private void requestMore() {
+    // Once per request: a stream that waited twice would take another stream's turn.
+    if (responses.isReady() && wantsMore.compareAndSet(true, false)) {
+      appender.whenCapacity(() -> responses.request(1));
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Turns the single answer of a call to another node into a future. */
+public final class FutureObserver<T> implements StreamObserver<T> {
+  private final CompletableFuture<T> answer = new CompletableFuture<>();
+
+  private FutureObserver() {}
+
+  public static <T> CompletableFuture<T> call(Consumer<StreamObserver<T>> call) {
+    FutureObserver<T> observer = new FutureObserver<>();
+    call.accept(observer);
+    return observer.answer;
+  }
+
+  @Override
+  public void onNext(T value) {
+    answer.complete(value);
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    answer.completeExceptionally(failure);
+  }
+
+  @Override
+  public void onCompleted() {
+    answer.completeExceptionally(
+        new BrokerException(Errors.unavailable("the other node answered nothing")));
+  }
+}

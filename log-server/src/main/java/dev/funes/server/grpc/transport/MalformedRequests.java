@@ -1,0 +1,84 @@
+package dev.funes.server.grpc.transport;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.Errors;
+import io.grpc.BindableService;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.InputStream;
+
+/**
+ * Answers bytes that are not the message they should be with an error that says so. gRPC alone
+ * would answer that the application failed, and log a stack trace for each.
+ */
+public final class MalformedRequests implements ServerInterceptor {
+  private MalformedRequests() {}
+
+  /** The service, taking raw bytes, so that parsing happens where it can be caught. */
+  public static ServerServiceDefinition refused(BindableService service) {
+    return ServerInterceptors.intercept(
+        ServerInterceptors.useMarshalledMessages(service.bindService(), new AsTheyAre()),
+        new MalformedRequests());
+  }
+
+  /** gRPC's own for streams copies each answer once more. */
+  private static final class AsTheyAre implements MethodDescriptor.Marshaller<InputStream> {
+    @Override
+    public InputStream stream(InputStream message) {
+      return message;
+    }
+
+    @Override
+    public InputStream parse(InputStream message) {
+      return message;
+    }
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+      private boolean refused;
+
+      @Override
+      public void onMessage(Q message) {
+        try {
+          if (!refused) {
+            super.onMessage(message);
+          }
+        } catch (StatusRuntimeException e) {
+          if (!(e.getCause() instanceof InvalidProtocolBufferException malformed)) {
+            throw e;
+          }
+          refused = true;
+          refuse(call, malformed);
+        }
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (!refused) {
+          super.onHalfClose();
+        }
+      }
+    };
+  }
+
+  private static void refuse(ServerCall<?, ?> call, InvalidProtocolBufferException malformed) {
+    StatusRuntimeException refusal =
+        ErrorMapping.status(
+            Errors.invalid(
+                "request",
+                "the request is not a well-formed protobuf message: " + malformed.getMessage()));
+    Metadata trailers = Status.trailersFromThrowable(refusal);
+    call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.proto.v1.ListOffsetsPartition;
+import dev.funes.proto.v1.ListedOffset;
+import dev.funes.proto.v1.StoredOffset;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the messages of offset lookups and commits and the broker's types. */
+public final class OffsetMessages {
+  private OffsetMessages() {}
+
+  /** Returns null if the message has no position. */
+  public static @Nullable OffsetQuery decode(ListOffsetsPartition message) {
+    String topic = message.getTopic();
+    int partition = message.getPartition();
+    return switch (message.getPositionCase()) {
+      case EARLIEST -> OffsetQuery.earliest(topic, partition);
+      case LATEST -> OffsetQuery.latest(topic, partition);
+      case TIMESTAMP_MILLIS -> OffsetQuery.atTime(topic, partition, message.getTimestampMillis());
+      case OFFSET -> OffsetQuery.atOffset(topic, partition, message.getOffset());
+      case POSITION_NOT_SET -> null;
+    };
+  }
+
+  public static OffsetResult decode(ListedOffset message) {
+    return message.hasError()
+        ? new OffsetResult.Failed(ErrorMapping.decode(message.getError()))
+        : new OffsetResult.Found(
+            message.getOffset(),
+            message.hasTimestampMillis()
+                ? OptionalLong.of(message.getTimestampMillis())
+                : OptionalLong.empty());
+  }
+
+  public static List<OffsetCommit> decodeCommits(List<StoredOffset> messages) {
+    return messages.stream()
+        .map(
+            each ->
+                new OffsetCommit(
+                    each.getTopic(),
+                    each.getPartition(),
+                    each.getOffset(),
+                    each.hasLeaderEpoch() ? each.getLeaderEpoch() : OffsetCommit.EPOCH_UNKNOWN,
+                    each.getMetadata(),
+                    each.getExpectedTopicId()))
+        .toList();
+  }
+
+  public static ListOffsetsPartition encode(OffsetQuery query) {
+    ListOffsetsPartition.Builder message =
+        ListOffsetsPartition.newBuilder().setTopic(query.topic()).setPartition(query.partition());
+    switch (query.position()) {
+      case OffsetQuery.Earliest() -> message.setEarliest(true);
+      case OffsetQuery.Latest() -> message.setLatest(true);
+      case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
+      case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
+    }
+    return message.build();
+  }
+
+  public static ListedOffset encode(ListOffsetsPartition query, OffsetResult result) {
+    ListedOffset.Builder message =
+        ListedOffset.newBuilder().setTopic(query.getTopic()).setPartition(query.getPartition());
+    switch (result) {
+      case OffsetResult.Found(long offset, OptionalLong timestamp) -> {
+        message.setOffset(offset);
+        timestamp.ifPresent(message::setTimestampMillis);
+      }
+      case OffsetResult.Failed(BrokerError error) -> message.setError(ErrorMapping.encode(error));
+    }
+    return message.build();
+  }
+
+  public static StoredOffset encode(OffsetCommit commit) {
+    StoredOffset.Builder message =
+        StoredOffset.newBuilder()
+            .setTopic(commit.topic())
+            .setPartition(commit.partition())
+            .setOffset(commit.offset())
+            .setMetadata(commit.metadata())
+            .setExpectedTopicId(commit.expectedTopicId());
+    if (commit.leaderEpoch() != OffsetCommit.EPOCH_UNKNOWN) {
+      message.setLeaderEpoch(commit.leaderEpoch());
+    }
+    return message.build();
+  }
+}

@@ -1,0 +1,82 @@
+package dev.funes.server.grpc.transport;
+
+import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.LeaderHint;
+import dev.funes.proto.ByteViews;
+import dev.funes.proto.v1.Appended;
+import dev.funes.proto.v1.ProduceRequest;
+import dev.funes.proto.v1.ProduceResponse;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Converts between the messages of the Produce call and the broker's types. */
+public final class ProduceMessages {
+  private ProduceMessages() {}
+
+  public static AppendRequest decode(ProduceRequest request, RecordMessages records) {
+    return new AppendRequest(
+        request.getTopic(),
+        request.getPartition(),
+        () -> batch(request, records),
+        request.hasExpectedOffset()
+            ? OptionalLong.of(request.getExpectedOffset())
+            : OptionalLong.empty(),
+        request.getOneFollows(),
+        request.getSerializedSize());
+  }
+
+  public static AppendResult decode(ProduceResponse response) {
+    Optional<LeaderHint> leader =
+        response.hasLeader()
+            ? Optional.of(ErrorMapping.decode(response.getLeader()))
+            : Optional.empty();
+    if (!response.hasAppended()) {
+      return new AppendResult.Failed(ErrorMapping.decode(response.getError()), leader);
+    }
+    Appended appended = response.getAppended();
+    return new AppendResult.Appended(appended.getBaseOffset(), appended.getDuplicate(), leader);
+  }
+
+  /** The request for the leader. The batch is not copied. */
+  public static ProduceRequest forwarded(long correlationId, AppendRequest request) {
+    ProduceRequest.Builder message =
+        ProduceRequest.newBuilder()
+            .setCorrelationId(correlationId)
+            .setTopic(request.topic())
+            .setPartition(request.partition())
+            .setBatch(UnsafeByteOperations.unsafeWrap(request.batch().get()))
+            .setOneFollows(request.anotherFollows())
+            .setForwarded(true);
+    request.expectedOffset().ifPresent(message::setExpectedOffset);
+    return message.build();
+  }
+
+  public static ProduceResponse encode(long correlationId, AppendResult result) {
+    ProduceResponse.Builder response = ProduceResponse.newBuilder().setCorrelationId(correlationId);
+    switch (result) {
+      case AppendResult.Appended appended ->
+          response.setAppended(
+              Appended.newBuilder()
+                  .setBaseOffset(appended.baseOffset())
+                  .setDuplicate(appended.duplicate()));
+      case AppendResult.Failed failed -> response.setError(ErrorMapping.encode(failed.error()));
+    }
+    result.leader().ifPresent(leader -> response.setLeader(ErrorMapping.encode(leader)));
+    return response.build();
+  }
+
+  private static ByteBuffer batch(ProduceRequest request, RecordMessages records) {
+    return switch (request.getPayloadCase()) {
+      case BATCH -> ByteViews.of(request.getBatch());
+      case RECORDS -> records.toBatch(request.getRecords());
+      case PAYLOAD_NOT_SET ->
+          throw new BrokerException(
+              Errors.invalid("payload", "payload must be a batch or records, was neither"));
+    };
+  }
+}

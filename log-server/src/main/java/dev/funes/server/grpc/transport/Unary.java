@@ -1,0 +1,52 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Responds to calls that have one request and one response, on the executor. */
+public final class Unary {
+  private final Executor executor;
+
+  public Unary(Executor executor) {
+    this.executor = executor;
+  }
+
+  /** Runs a broker operation in the context of the current connection. */
+  public <T> void call(
+      StreamObserver<T> responses,
+      boolean forwarded,
+      Function<RequestContext, CompletableFuture<T>> operation) {
+    RequestContext context = ClientConnection.current().context(forwarded);
+    answer(responses, () -> operation.apply(context));
+  }
+
+  /** An exception or a failed future becomes the status of the call. */
+  public <T> void answer(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    if (responses instanceof ServerCallStreamObserver<T> server) {
+      server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
+    }
+    CompletableFuture<T> answer;
+    try {
+      answer = call.get();
+    } catch (RuntimeException e) {
+      answer = CompletableFuture.failedFuture(e);
+    }
+    var _ =
+        answer.whenCompleteAsync(
+            (response, failure) -> {
+              if (failure != null) {
+                responses.onError(ErrorMapping.status(Errors.from(failure)));
+              } else {
+                responses.onNext(response);
+                responses.onCompleted();
+              }
+            },
+            executor);
+  }
+}

@@ -1,0 +1,69 @@
+package dev.funes.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.broker.PeerClient;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.replication.node.Replica;
+import dev.funes.server.FunesNode;
+import dev.funes.server.grpc.peer.GrpcPeerNetwork;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What the answers of three nodes say together. */
+class ClusterStatusTest {
+  private static final int RAFT_GROUP = 1;
+
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
+
+  @Test
+  void isNotHealthyWhileAVoterHasNoReplica() {
+    Replica replica = CLUSTER.node(1).replica();
+    try (PeerClient peers = new GrpcPeerNetwork(replica).newClient()) {
+      ClusterStatus status = new ClusterStatus(replica, new NodeStatus(replica, "test"), peers);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() -> assertThat(status.merge(answers(0)).getProblemsList()).isEmpty());
+
+      int follower = follower(status.merge(answers(0)));
+      DescribeClusterResponse described = status.merge(answers(follower));
+
+      assertThat(described.getHealthy()).isFalse();
+      assertThat(described.getProblemsList())
+          .containsExactly("raft group 1 has no replica yet on nodes [" + follower + "]");
+    }
+  }
+
+  /** What each node says of itself, but for one that does not know of the raft group. */
+  private static Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers(
+      int without) {
+    Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
+    for (FunesNode node : CLUSTER.nodes()) {
+      DescribeClusterResponse.Builder said =
+          new NodeStatus(node.replica(), "test").describe().toBuilder();
+      NodeId id = node.config().self();
+      if (id.value() == without) {
+        for (int i = said.getRaftGroupsCount() - 1; i >= 0; i--) {
+          if (said.getRaftGroups(i).getRaftGroup() == RAFT_GROUP) {
+            said.removeRaftGroups(i);
+          }
+        }
+      }
+      answers.put(id, CompletableFuture.completedFuture(Optional.of(said.build())));
+    }
+    return answers;
+  }
+
+  private static int follower(DescribeClusterResponse cluster) {
+    int leader = cluster.getRaftGroups(RAFT_GROUP).getLeader().getNodeId();
+    return leader == 1 ? 2 : 1;
+  }
+}
