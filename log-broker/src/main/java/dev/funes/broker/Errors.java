@@ -2,7 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.log.Damage;
+import dev.funes.log.Corruption;
 import dev.funes.raft.FatalErrors;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.state.StateClosedException;
@@ -117,10 +117,10 @@ public final class Errors {
   }
 
   /** Retriable: another replica can serve the request, and this one will be repaired. */
-  public static BrokerError damaged(Damage damage) {
+  public static BrokerError damaged(Corruption corruption) {
     return unavailable(
         "the replica on this node is damaged at offset %d and waits for repair: %s"
-            .formatted(damage.offset(), damage.problem()));
+            .formatted(corruption.offset(), corruption.problem()));
   }
 
   public static BrokerError of(ErrorCode code, String message) {

@@ -21,23 +21,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteBack {
   /** Smaller pieces wait, so that thousands of partitions do not make thousands of small writes. */
-  public static final int PIECE_BYTES = 512 << 10;
+  public static final int CHUNK_BYTES = 512 << 10;
 
-  private static final int PIECES_MAX = 1_024;
+  private static final int CHUNKS_MAX = 1_024;
 
   private static final @Nullable WriteBack RUNNING = start();
 
-  private record Piece(Path file, int from, int to) {}
+  private record Chunk(Path file, int from, int to) {}
 
   private final SystemCalls calls;
-  private final BlockingQueue<Piece> pieces = new ArrayBlockingQueue<>(PIECES_MAX);
+  private final BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(CHUNKS_MAX);
 
   /** Files that the disk did not take; the node stops soon after the first. */
   private static final Set<Path> FAILED = ConcurrentHashMap.newKeySet();
 
   private static final long WAIT_NANOS = 100_000;
 
-  private static volatile @Nullable Piece underWay;
+  private static volatile @Nullable Chunk inFlight;
 
   private WriteBack(SystemCalls calls) {
     this.calls = calls;
@@ -57,7 +57,7 @@ public final class WriteBack {
   public static void ask(Path file, int from, int to) {
     WriteBack running = RUNNING;
     if (running != null) {
-      var _ = running.pieces.offer(new Piece(file, from, to));
+      var _ = running.chunks.offer(new Chunk(file, from, to));
     }
   }
 
@@ -66,8 +66,8 @@ public final class WriteBack {
    * the disk has failed. Waits for the piece of it that is under way.
    */
   public static void requireWritten(Path file) throws IOException {
-    Piece now = underWay;
-    while (now != null && now.file.equals(file) && now.equals(underWay)) {
+    Chunk now = inFlight;
+    while (now != null && now.file.equals(file) && now.equals(inFlight)) {
       LockSupport.parkNanos(WAIT_NANOS);
     }
     if (FAILED.contains(file)) {
@@ -81,19 +81,19 @@ public final class WriteBack {
 
   private void run() {
     while (true) {
-      Piece piece;
+      Chunk chunk;
       try {
-        piece = pieces.take();
+        chunk = chunks.take();
       } catch (InterruptedException e) {
         return;
       }
-      int descriptor = calls.open(piece.file);
+      int descriptor = calls.open(chunk.file);
       if (descriptor != SystemCalls.NONE) { // Else it was deleted meanwhile.
-        underWay = piece;
-        if (!calls.writeBack(descriptor, piece.from, piece.to - piece.from)) {
-          failed(piece.file);
+        inFlight = chunk;
+        if (!calls.writeBack(descriptor, chunk.from, chunk.to - chunk.from)) {
+          failed(chunk.file);
         }
-        underWay = null;
+        inFlight = null;
         calls.close(descriptor);
       }
     }

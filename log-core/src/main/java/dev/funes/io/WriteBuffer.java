@@ -29,7 +29,8 @@ public final class WriteBuffer {
   }
 
   /** Writes the next bytes to a position of a file, each time from the start of the buffer. */
-  public void write(Pieces source, int bytes, FileChannel file, long position) throws IOException {
+  public void write(BufferChain source, int bytes, FileChannel file, long position)
+      throws IOException {
     for (int done = 0; done < bytes; done += buffer.limit()) {
       buffer.clear();
       source.take(Math.min(bytes - done, BYTES)).forEach(buffer::put);

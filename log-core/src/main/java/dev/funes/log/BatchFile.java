@@ -1,6 +1,6 @@
 package dev.funes.log;
 
-import dev.funes.io.PastCache;
+import dev.funes.io.DirectIo;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
@@ -52,10 +52,10 @@ final class BatchFile implements AutoCloseable {
    * Reads what is on the disk, where the file system lets us: the page cache may have known better
    * for weeks, and what was read for this does not drive out what others need.
    */
-  static BatchFile openPastCache(Path file) throws IOException {
-    int blockBytes = PastCache.blockBytes(file);
+  static BatchFile openDirect(Path file) throws IOException {
+    int blockBytes = DirectIo.blockBytes(file);
     FileChannel channel =
-        blockBytes == PastCache.NO_BLOCKS ? null : PastCache.open(file, StandardOpenOption.READ);
+        blockBytes == DirectIo.NO_BLOCKS ? null : DirectIo.open(file, StandardOpenOption.READ);
     return channel == null ? open(file) : new BatchFile(file, channel, blockBytes);
   }
 

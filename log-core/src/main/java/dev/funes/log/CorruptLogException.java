@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Damage below what a checkpoint recorded: these bytes were once durable, so this is no torn tail
- * and nothing may be cut. The node must not serve the file; the cure is a copy from another
+ * Corruption below what a checkpoint recorded: these bytes were once durable, so this is no torn
+ * tail and nothing may be cut. The node must not serve the file; the cure is a copy from another
  * replica.
  */
 public final class CorruptLogException extends IOException {

@@ -1,8 +1,8 @@
 package dev.funes.log;
 
+import dev.funes.io.BufferChain;
+import dev.funes.io.DirectIo;
 import dev.funes.io.Directories;
-import dev.funes.io.PastCache;
-import dev.funes.io.Pieces;
 import dev.funes.io.SystemCalls;
 import dev.funes.io.WriteBack;
 import dev.funes.io.WriteBuffer;
@@ -61,7 +61,9 @@ public final class DirectWriter implements AutoCloseable {
     Path file = SegmentFiles.log(partition, place.segment());
     synchronized (SegmentFiles.lengthLock(file)) {
       FileChannel channel = begin(partition, place, file);
-      buffer().write(new Pieces(batches), Pieces.sizeBytes(batches), channel, place.position());
+      buffer()
+          .write(
+              new BufferChain(batches), BufferChain.sizeBytes(batches), channel, place.position());
     }
   }
 
@@ -72,15 +74,15 @@ public final class DirectWriter implements AutoCloseable {
   public void writeUncached(Path partition, AppendPlace place, List<ByteBuffer> batches)
       throws IOException {
     Path file = SegmentFiles.log(partition, place.segment());
-    int bytes = Pieces.sizeBytes(batches);
+    int bytes = BufferChain.sizeBytes(batches);
     synchronized (SegmentFiles.lengthLock(file)) {
       FileChannel channel = begin(partition, place, file);
-      try (FileChannel pastCache = openPastCache(file)) {
-        if (pastCache == null) {
-          buffer().write(new Pieces(batches), bytes, channel, place.position());
+      try (FileChannel directChannel = openDirect(file)) {
+        if (directChannel == null) {
+          buffer().write(new BufferChain(batches), bytes, channel, place.position());
           toEvict.add(new Range(file, place.position(), bytes));
         } else {
-          writeBlocks(new Pieces(batches), bytes, place.position(), channel, pastCache);
+          writeBlocks(new BufferChain(batches), bytes, place.position(), channel, directChannel);
         }
       }
     }
@@ -88,25 +90,23 @@ public final class DirectWriter implements AutoCloseable {
 
   /** The first and the last block are shared with other batches, and go through the page cache. */
   private void writeBlocks(
-      Pieces batches, int bytes, long position, FileChannel cached, FileChannel pastCache)
+      BufferChain batches, int bytes, long position, FileChannel cached, FileChannel directChannel)
       throws IOException {
     int head = Math.min(bytes, Math.floorMod(-position, blockBytes));
     int tail = (bytes - head) % blockBytes;
     buffer().write(batches, head, cached, position);
-    buffer().write(batches, bytes - head - tail, pastCache, position + head);
+    buffer().write(batches, bytes - head - tail, directChannel, position + head);
     buffer().write(batches, tail, cached, position + bytes - tail);
   }
 
   /**
    * Null where it cannot be had, or does not pay: from small pages a disk may take half as much.
    */
-  private @Nullable FileChannel openPastCache(Path file) {
+  private @Nullable FileChannel openDirect(Path file) {
     if (blockBytes == NOT_KNOWN) {
-      blockBytes = buffer().isHugePage() ? PastCache.blockBytes(file) : PastCache.NO_BLOCKS;
+      blockBytes = buffer().isHugePage() ? DirectIo.blockBytes(file) : DirectIo.NO_BLOCKS;
     }
-    return blockBytes == PastCache.NO_BLOCKS
-        ? null
-        : PastCache.open(file, StandardOpenOption.WRITE);
+    return blockBytes == DirectIo.NO_BLOCKS ? null : DirectIo.open(file, StandardOpenOption.WRITE);
   }
 
   private WriteBuffer buffer() {

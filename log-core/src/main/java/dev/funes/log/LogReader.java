@@ -78,11 +78,11 @@ final class LogReader {
     int start = check.index().start(unit);
     int readable = check.readableEnd(unit, (long) start + bytesMax);
     if (offset >= check.readableOffset()) {
-      return damaged(check);
+      return corrupt(check);
     }
     ByteBuffer bytes = holder.bytes();
     int from = positionOf(bytes, start, offset);
-    if (check.damage() == null && (long) from + bytesMax >= readable) {
+    if (check.corruption() == null && (long) from + bytesMax >= readable) {
       readable = check.readableEnd(unit, (long) from + bytesMax);
     }
     ByteBuffer whole = bytes.slice(0, readable);
@@ -93,12 +93,12 @@ final class LogReader {
     return new Fetch.Batches(firstOffset, whole.slice(from, to - from), nextOffset);
   }
 
-  private static Fetch damaged(ReadCheck check) {
-    Damage damage = check.damage();
-    if (damage == null) {
+  private static Fetch corrupt(ReadCheck check) {
+    Corruption corruption = check.corruption();
+    if (corruption == null) {
       throw new IllegalStateException("expected the offset before the end of its unit");
     }
-    return new Fetch.Damaged(damage);
+    return new Fetch.Corrupt(corruption);
   }
 
   /** Where the batch starts that holds an offset, from a batch before it on. */
@@ -163,8 +163,8 @@ final class LogReader {
         }
         position += batch.sizeBytes();
       }
-      if (check.damage() != null) {
-        throw new DamagedLogException(check.damage());
+      if (check.corruption() != null) {
+        throw new CorruptSegmentException(check.corruption());
       }
       unit = check.index().unitAtPosition(position);
     }

@@ -25,7 +25,7 @@ public final class LogScrub {
   }
 
   /** A segment as far as it was published when somebody looked. */
-  private record Look(Segment segment, int end, long nextOffset, boolean active) {}
+  private record SegmentSnapshot(Segment segment, int end, long nextOffset, boolean active) {}
 
   /** Base offsets of the segments there are. */
   public List<Long> segments() {
@@ -60,8 +60,8 @@ public final class LogScrub {
 
   /** Bytes of batches in a segment; 0 when it is gone. */
   public long bytes(long baseOffset) {
-    Look look = look(baseOffset);
-    return look == null ? 0 : look.end;
+    SegmentSnapshot snapshot = snapshot(baseOffset);
+    return snapshot == null ? 0 : snapshot.end;
   }
 
   /**
@@ -72,44 +72,46 @@ public final class LogScrub {
    */
   public SegmentFinding check(long baseOffset, boolean fromDisk, Pace pace)
       throws IOException, InterruptedException {
-    Look look = look(baseOffset);
-    if (look == null) {
+    SegmentSnapshot snapshot = snapshot(baseOffset);
+    if (snapshot == null) {
       return new SegmentFinding.Gone();
     }
-    List<Damage> damages = damages(look, fromDisk, pace);
-    if (isGone(look)) {
+    List<Corruption> corruptions = corruptions(snapshot, fromDisk, pace);
+    if (isGone(snapshot)) {
       return new SegmentFinding.Gone();
     }
-    if (!damages.isEmpty()) {
-      return new SegmentFinding.Damaged(look.segment.file(), look.end, damages);
+    if (!corruptions.isEmpty()) {
+      return new SegmentFinding.Corrupt(snapshot.segment.file(), snapshot.end, corruptions);
     }
-    return new SegmentFinding.Whole(look.end, !look.active && look.segment.repairIndex());
+    return new SegmentFinding.Intact(
+        snapshot.end, !snapshot.active && snapshot.segment.repairIndex());
   }
 
-  private static List<Damage> damages(Look look, boolean fromDisk, Pace pace)
+  private static List<Corruption> corruptions(SegmentSnapshot snapshot, boolean fromDisk, Pace pace)
       throws IOException, InterruptedException {
-    Segment segment = look.segment;
-    List<Damage> damages = new ArrayList<>();
+    Segment segment = snapshot.segment;
+    List<Corruption> corruptions = new ArrayList<>();
     try (BatchFile file =
-        fromDisk ? BatchFile.openPastCache(segment.file()) : BatchFile.open(segment.file())) {
+        fromDisk ? BatchFile.openDirect(segment.file()) : BatchFile.open(segment.file())) {
       int position = 0;
       long offset = segment.baseOffset();
-      while (position < look.end && damages.size() < SegmentFinding.Damaged.DAMAGES_MAX) {
-        String problem = file.problem(position, look.end, offset, segment.epochs());
+      while (position < snapshot.end
+          && corruptions.size() < SegmentFinding.Corrupt.CORRUPTIONS_MAX) {
+        String problem = file.problem(position, snapshot.end, offset, segment.epochs());
         int next;
         if (problem == null) {
           RecordBatch batch = file.batch();
           next = position + batch.sizeBytes();
           offset = batch.nextOffset();
         } else {
-          damages.add(new Damage(segment.file(), position, offset, problem));
+          corruptions.add(new Corruption(segment.file(), position, offset, problem));
           if (segment.isClosed()) {
             break;
           }
           OffsetIndex index = segment.index();
           int unit = index.unitAtPosition(position) + 1;
-          if (unit > index.count() || index.start(unit) >= look.end) {
-            pace.spent(look.end - position);
+          if (unit > index.count() || index.start(unit) >= snapshot.end) {
+            pace.spent(snapshot.end - position);
             break;
           }
           next = index.start(unit);
@@ -118,12 +120,13 @@ public final class LogScrub {
         pace.spent(next - position);
         position = next;
       }
-      if (damages.isEmpty() && offset != look.nextOffset) {
-        damages.add(
-            new Damage(segment.file(), position, offset, "it has to end at " + look.nextOffset));
+      if (corruptions.isEmpty() && offset != snapshot.nextOffset) {
+        corruptions.add(
+            new Corruption(
+                segment.file(), position, offset, "it has to end at " + snapshot.nextOffset));
       }
     }
-    return damages;
+    return corruptions;
   }
 
   /**
@@ -135,62 +138,63 @@ public final class LogScrub {
    */
   public SegmentRepair repair(long baseOffset, BatchSource source, Path work, Pace pace)
       throws InterruptedException {
-    Look look = look(baseOffset);
-    if (look == null) {
+    SegmentSnapshot snapshot = snapshot(baseOffset);
+    if (snapshot == null) {
       return new SegmentRepair.Gone();
     }
     try {
-      SegmentRepair outcome = repair(look, source, work, pace);
-      return isGone(look) ? new SegmentRepair.Gone() : outcome;
+      SegmentRepair outcome = repair(snapshot, source, work, pace);
+      return isGone(snapshot) ? new SegmentRepair.Gone() : outcome;
     } catch (IOException e) {
-      return isGone(look) ? new SegmentRepair.Gone() : new SegmentRepair.Failed(e.toString());
+      return isGone(snapshot) ? new SegmentRepair.Gone() : new SegmentRepair.Failed(e.toString());
     }
   }
 
-  private SegmentRepair repair(Look look, BatchSource source, Path work, Pace pace)
+  private SegmentRepair repair(SegmentSnapshot snapshot, BatchSource source, Path work, Pace pace)
       throws IOException, InterruptedException {
     Files.deleteIfExists(work);
-    try (BatchFile old = BatchFile.open(look.segment.file());
-        SegmentRewrite rewrite = new SegmentRewrite(work, look.segment, look.end, pace)) {
+    try (BatchFile old = BatchFile.open(snapshot.segment.file());
+        SegmentRewrite rewrite = new SegmentRewrite(work, snapshot.segment, snapshot.end, pace)) {
       rewrite.fill(old, source);
-      Look now = look;
+      SegmentSnapshot now = snapshot;
       for (int i = 0; now.active && i < CATCH_UPS_MAX; i++) {
         // Appends wait for what is copied and forced last, so it should be little.
         rewrite.force();
-        Look grown = look(look.segment.baseOffset());
+        SegmentSnapshot grown = snapshot(snapshot.segment.baseOffset());
         if (grown == null || grown.end - now.end < TAIL_BYTES_MAX) {
           break;
         }
         now = grown;
         rewrite.fillTo(now.end, old, source);
       }
-      if (rewrite.offset() != now.nextOffset || !look.segment.replaceFile(rewrite, log.files())) {
+      if (rewrite.offset() != now.nextOffset
+          || !snapshot.segment.replaceFile(rewrite, log.files())) {
         return new SegmentRepair.Failed("what was put together has other batches");
       }
-      if (!look.active) {
-        look.segment.repairIndex();
+      if (!snapshot.active) {
+        snapshot.segment.repairIndex();
       }
-      return new SegmentRepair.Done(rewrite.fetched(), look.end);
+      return new SegmentRepair.Done(rewrite.fetched(), snapshot.end);
     } finally {
       Files.deleteIfExists(work);
     }
   }
 
-  private @Nullable Look look(long baseOffset) {
+  private @Nullable SegmentSnapshot snapshot(long baseOffset) {
     LogView view = log.view();
     List<Segment> segments = log.isClosed() ? List.of() : view.segments();
     for (int i = 0; i < segments.size(); i++) {
       if (segments.get(i).baseOffset() == baseOffset) {
-        return new Look(
+        return new SegmentSnapshot(
             segments.get(i), view.endPosition(i), view.nextOffset(i), i == segments.size() - 1);
       }
     }
     return null;
   }
 
-  private boolean isGone(Look look) {
+  private boolean isGone(SegmentSnapshot snapshot) {
     return log.isClosed()
-        || look.segment.isClosed()
-        || !log.view().segments().contains(look.segment);
+        || snapshot.segment.isClosed()
+        || !log.view().segments().contains(snapshot.segment);
   }
 }

@@ -68,7 +68,7 @@ public final class PartitionLog implements AutoCloseable {
     record BeyondEnd(long endOffset) implements Fetch {}
 
     /** The batch that holds the offset is not what was written: only another replica has it. */
-    record Damaged(Damage damage) implements Fetch {}
+    record Corrupt(Corruption corruption) implements Fetch {}
   }
 
   /** A record and its time. */
@@ -264,7 +264,7 @@ public final class PartitionLog implements AutoCloseable {
   /**
    * The first record at or after a time, in offset order; null when there is none. Any thread.
    *
-   * @throws DamagedLogException when it may be in a batch that is damaged
+   * @throws CorruptSegmentException when it may be in a batch that is damaged
    */
   public @Nullable TimestampHit findByTimestamp(long timestampMillis) {
     return this.<@Nullable TimestampHit>read(reader -> reader.find(timestampMillis));

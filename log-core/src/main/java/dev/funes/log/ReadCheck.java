@@ -14,7 +14,7 @@ final class ReadCheck {
   private final int end;
   private final long nextOffset;
   private final long ageMillis;
-  private @Nullable Damage damage;
+  private @Nullable Corruption corruption;
   private long readableOffset;
 
   /**
@@ -33,8 +33,8 @@ final class ReadCheck {
   }
 
   /** What the last check came upon; null when nothing. */
-  @Nullable Damage damage() {
-    return damage;
+  @Nullable Corruption corruption() {
+    return corruption;
   }
 
   /** The offset of what begins at the last {@link #readableEnd}. */
@@ -55,9 +55,9 @@ final class ReadCheck {
     if (old <= last) {
       check(old, last, now);
     }
-    if (damage != null) {
-      readableOffset = damage.offset();
-      return (int) damage.position();
+    if (corruption != null) {
+      readableOffset = corruption.offset();
+      return (int) corruption.position();
     }
     readableOffset = endOffset(last);
     return end(last);
@@ -67,8 +67,8 @@ final class ReadCheck {
     try (BatchFile file = segment.openToCheck()) {
       for (int unit = first; unit <= last; unit++) {
         if (segment.marks().firstOld(unit, unit, now, ageMillis) == unit) {
-          damage = check(file, unit);
-          if (damage != null) {
+          corruption = check(file, unit);
+          if (corruption != null) {
             return;
           }
           segment.marks().checked(unit, now);
@@ -79,21 +79,21 @@ final class ReadCheck {
     }
   }
 
-  private @Nullable Damage check(BatchFile file, int unit) throws IOException {
+  private @Nullable Corruption check(BatchFile file, int unit) throws IOException {
     int position = index.start(unit);
     long offset = segment.baseOffset() + index.relativeOffset(unit);
     int unitEnd = end(unit);
     while (position < unitEnd) {
       String problem = file.problem(position, unitEnd, offset, segment.epochs());
       if (problem != null) {
-        return new Damage(segment.file(), position, offset, problem);
+        return new Corruption(segment.file(), position, offset, problem);
       }
       position += file.batch().sizeBytes();
       offset = file.batch().nextOffset();
     }
     return offset == endOffset(unit)
         ? null
-        : new Damage(
+        : new Corruption(
             segment.file(),
             index.start(unit),
             segment.baseOffset() + index.relativeOffset(unit),

@@ -164,7 +164,7 @@ final class Segment {
     marks.written(growing.count());
     maxTimestampMillis = Math.max(maxTimestampMillis, header.maxTimestamp());
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
-    writeBack(WriteBack.PIECE_BYTES);
+    writeBack(WriteBack.CHUNK_BYTES);
   }
 
   /** As {@link PartitionLog#appendWritten}, at the segment's end. */

@@ -42,14 +42,14 @@ public final class SegmentDump {
      * @param inCheckpoint false for one behind the checkpoint: the node knows more of it than its
      *     segments do, and it may never have been committed
      */
-    record Whole(Path file, long position, ByteBuffer batch, boolean inCheckpoint)
+    record Intact(Path file, long position, ByteBuffer batch, boolean inCheckpoint)
         implements Finding {}
 
     /**
      * Bytes that are no such batch, or a gap before the file; nothing behind them in the file is
      * looked at.
      */
-    record Damaged(Path file, long position, String problem) implements Finding {}
+    record Corrupt(Path file, long position, String problem) implements Finding {}
 
     /** The rest of the file is no part of the log. */
     record Unused(Path file, long position, long bytes) implements Finding {}
@@ -122,7 +122,7 @@ public final class SegmentDump {
         visitor.accept(new Finding.Unused(part.file, 0, Files.size(part.file)));
         return;
       }
-      damaged(
+      corrupt(
           part,
           0,
           "the segment before ends before offset " + nextOffset + ", not " + part.baseOffset);
@@ -130,7 +130,7 @@ public final class SegmentDump {
     try (BatchFile batches = BatchFile.open(part.file)) {
       walk(part, batches, batches.size(Integer.MAX_VALUE));
     } catch (NoSuchFileException e) {
-      damaged(part, 0, "the file is missing");
+      corrupt(part, 0, "the file is missing");
       nextOffset = NONE;
     }
   }
@@ -146,20 +146,20 @@ public final class SegmentDump {
       }
       boolean inCheckpoint = checkpoint == null || position < part.listedBytes;
       ByteBuffer batch = walk.advance().bytes();
-      visitor.accept(new Finding.Whole(part.file, position, batch, inCheckpoint));
+      visitor.accept(new Finding.Intact(part.file, position, batch, inCheckpoint));
     }
     nextOffset = walk.nextOffset();
     int end = walk.position();
     if (end < part.listedBytes) {
-      damaged(part, end, problem != null ? problem : "the file ends at byte " + size);
+      corrupt(part, end, problem != null ? problem : "the file ends at byte " + size);
     } else if (checkpoint == null && problem != null && !batches.isZero(end, size)) {
-      damaged(part, end, problem);
+      corrupt(part, end, problem);
     } else if (end < size) {
       visitor.accept(new Finding.Unused(part.file, end, size - end));
     }
   }
 
-  private void damaged(Part part, long position, String problem) {
-    visitor.accept(new Finding.Damaged(part.file, position, problem));
+  private void corrupt(Part part, long position, String problem) {
+    visitor.accept(new Finding.Corrupt(part.file, position, problem));
   }
 }

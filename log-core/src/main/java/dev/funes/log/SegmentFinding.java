@@ -14,20 +14,20 @@ public sealed interface SegmentFinding {
    * @param bytes how much was read
    * @param indexRebuilt whether the index file was missing or damaged, and was written anew
    */
-  record Whole(long bytes, boolean indexRebuilt) implements SegmentFinding {}
+  record Intact(long bytes, boolean indexRebuilt) implements SegmentFinding {}
 
   /**
    * Some batch is not. Where the next good one begins is not always known, so there may be more of
    * them than are listed.
    *
-   * @param damages in the order of the file; at least one, at most {@value #DAMAGES_MAX}
+   * @param corruptions in the order of the file; at least one, at most {@value #CORRUPTIONS_MAX}
    */
-  record Damaged(Path file, long bytes, List<Damage> damages) implements SegmentFinding {
-    static final int DAMAGES_MAX = 1_000;
+  record Corrupt(Path file, long bytes, List<Corruption> corruptions) implements SegmentFinding {
+    static final int CORRUPTIONS_MAX = 1_000;
 
     /** Copies the list. */
-    public Damaged {
-      damages = List.copyOf(damages);
+    public Corrupt {
+      corruptions = List.copyOf(corruptions);
     }
   }
 }

@@ -28,7 +28,7 @@ public final class Changes implements AutoCloseable {
   }
 
   /** Sets what a consumer group committed for a partition. */
-  public void putOffset(String group, long topicId, int partition, StoredOffset offset) {
+  public void putOffset(String group, long topicId, int partition, CommittedOffset offset) {
     collect(() -> groups.putOffset(group, topicId, partition, offset));
   }
 
@@ -38,7 +38,7 @@ public final class Changes implements AutoCloseable {
   }
 
   /** What a consumer group committed for a partition, these changes included; null when nothing. */
-  public @Nullable StoredOffset offset(String group, long topicId, int partition) {
+  public @Nullable CommittedOffset offset(String group, long topicId, int partition) {
     return groups.offset(group, topicId, partition);
   }
 

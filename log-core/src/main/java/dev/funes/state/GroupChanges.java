@@ -19,7 +19,7 @@ final class GroupChanges {
 
   private final WriteBatch batch;
   private final GroupReads written;
-  private final Map<OffsetKey, Optional<StoredOffset>> offsets = new HashMap<>();
+  private final Map<OffsetKey, Optional<CommittedOffset>> offsets = new HashMap<>();
   private final Map<String, HistoryBounds> bounds = new HashMap<>();
   private final Set<String> deleted = new HashSet<>();
   private final Set<String> collected = new HashSet<>(); // groups of which the batch has any put
@@ -29,15 +29,15 @@ final class GroupChanges {
     this.written = written;
   }
 
-  @Nullable StoredOffset offset(String group, long topicId, int partition) {
-    Optional<StoredOffset> changed = offsets.get(new OffsetKey(group, topicId, partition));
+  @Nullable CommittedOffset offset(String group, long topicId, int partition) {
+    Optional<CommittedOffset> changed = offsets.get(new OffsetKey(group, topicId, partition));
     if (changed != null) {
       return changed.orElse(null);
     }
     return deleted.contains(group) ? null : written.offset(group, topicId, partition);
   }
 
-  void putOffset(String group, long topicId, int partition, StoredOffset offset)
+  void putOffset(String group, long topicId, int partition, CommittedOffset offset)
       throws RocksDBException {
     collect(group, Keys.offset(group, topicId, partition), Values.encode(offset));
     offsets.put(new OffsetKey(group, topicId, partition), Optional.of(offset));

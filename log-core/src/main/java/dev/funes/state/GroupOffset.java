@@ -1,4 +1,4 @@
 package dev.funes.state;
 
 /** One partition of a topic and what a consumer group committed for it. */
-public record GroupOffset(long topicId, int partition, StoredOffset offset) {}
+public record GroupOffset(long topicId, int partition, CommittedOffset offset) {}

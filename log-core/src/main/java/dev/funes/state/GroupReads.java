@@ -47,7 +47,7 @@ final class GroupReads {
     return found;
   }
 
-  @Nullable StoredOffset offset(String group, long topicId, int partition) {
+  @Nullable CommittedOffset offset(String group, long topicId, int partition) {
     byte[] value = database.get(Keys.offset(group, topicId, partition));
     return value == null ? null : Values.offset(value);
   }

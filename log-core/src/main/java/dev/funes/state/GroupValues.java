@@ -107,7 +107,7 @@ final class GroupValues {
           new GroupOffset(
               topicId,
               partition,
-              new StoredOffset(offset, leaderEpoch, readText(in), commitTimeMillis)));
+              new CommittedOffset(offset, leaderEpoch, readText(in), commitTimeMillis)));
     }
     return new Bookmark(name, timeMillis, offsets);
   }

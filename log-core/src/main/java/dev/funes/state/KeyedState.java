@@ -200,7 +200,7 @@ public final class KeyedState implements AutoCloseable {
   }
 
   /** What a consumer group committed for a partition; null when nothing. */
-  public @Nullable StoredOffset offset(String group, long topicId, int partition) {
+  public @Nullable CommittedOffset offset(String group, long topicId, int partition) {
     return groups.offset(group, topicId, partition);
   }
 

@@ -16,7 +16,7 @@ final class Values {
 
   private Values() {}
 
-  static byte[] encode(StoredOffset offset) {
+  static byte[] encode(CommittedOffset offset) {
     byte[] metadata = offset.metadata().getBytes(UTF_8);
     return ByteBuffer.allocate(OFFSET_BYTES + metadata.length)
         .put(VERSION)
@@ -27,13 +27,13 @@ final class Values {
         .array();
   }
 
-  static StoredOffset offset(byte[] value) {
+  static CommittedOffset offset(byte[] value) {
     ByteBuffer in = open(value);
     long offset = in.getLong();
     int leaderEpoch = in.getInt();
     long commitTimeMillis = in.getLong();
     String metadata = new String(value, in.position(), in.remaining(), UTF_8);
-    return new StoredOffset(offset, leaderEpoch, metadata, commitTimeMillis);
+    return new CommittedOffset(offset, leaderEpoch, metadata, commitTimeMillis);
   }
 
   static byte[] encode(ProducerState state) {

@@ -73,16 +73,16 @@ class WriteBackTest {
         new LogSettings(BYTES, 60_000, LogSettings.UNLIMITED, LogSettings.UNLIMITED);
     Path logs = directory.resolve("orders-0.1");
     try (PartitionLog log = PartitionLog.create(logs, settings)) {
-      String value = "v".repeat(WriteBack.PIECE_BYTES / 2);
+      String value = "v".repeat(WriteBack.CHUNK_BYTES / 2);
       for (int i = 0; i < 8; i++) {
         log.append(Batches.of(i, value), 1, 0);
       }
       Path file = logs.resolve("00000000000000000000.log");
-      assertThat(Files.size(file)).isGreaterThan(4 * WriteBack.PIECE_BYTES);
+      assertThat(Files.size(file)).isGreaterThan(4 * WriteBack.CHUNK_BYTES);
 
       await()
           .atMost(Duration.ofSeconds(10))
-          .until(() -> dirtyPages(file) <= WriteBack.PIECE_BYTES / PAGE_BYTES);
+          .until(() -> dirtyPages(file) <= WriteBack.CHUNK_BYTES / PAGE_BYTES);
     }
   }
 

@@ -297,7 +297,7 @@ class DirectWriterTest {
 
     assertThat(append(second, false)).isTrue();
 
-    assertThat(log.fetch(1, MIB)).isInstanceOf(Fetch.Damaged.class);
+    assertThat(log.fetch(1, MIB)).isInstanceOf(Fetch.Corrupt.class);
   }
 
   @Test

@@ -115,16 +115,16 @@ class LogScrubTest {
 
       assertReadsAreRightOrDamaged(what);
       SegmentFinding found = scrub.check(base, random.nextBoolean(), Pace.UNLIMITED);
-      assertThat(found).as(what).isInstanceOf(SegmentFinding.Damaged.class);
+      assertThat(found).as(what).isInstanceOf(SegmentFinding.Corrupt.class);
       assertThat(repair(base, NOBODY)).as(what).isInstanceOf(SegmentRepair.Failed.class);
       assertThat(scrub.check(base, false, Pace.UNLIMITED))
           .as("it says so again: " + what)
-          .isInstanceOf(SegmentFinding.Damaged.class);
+          .isInstanceOf(SegmentFinding.Corrupt.class);
 
       assertThat(repair(base, this::fromPeer)).as(what).isInstanceOf(SegmentRepair.Done.class);
       assertThat(scrub.check(base, random.nextBoolean(), Pace.UNLIMITED))
           .as(what)
-          .isInstanceOf(SegmentFinding.Whole.class);
+          .isInstanceOf(SegmentFinding.Intact.class);
       assertThat(log.digest()).as(what).isEqualTo(peer.digest());
       append(log);
       append(peer);
@@ -186,7 +186,7 @@ class LogScrubTest {
 
   private void assertReadsAreRightOrDamaged(String what) {
     long offset = 0;
-    int damaged = 0;
+    int corrupt = 0;
     while (offset < log.endOffset()) {
       switch (log.fetch(offset, 3_000)) {
         case Fetch.Batches(long first, ByteBuffer bytes, long next) -> {
@@ -196,15 +196,15 @@ class LogScrubTest {
           assertThat(bytes.slice(0, size)).as(what).isEqualTo(right.bytes().slice(0, size));
           offset = next;
         }
-        case Fetch.Damaged(Damage damage) -> {
-          assertThat(damage.offset()).as(what).isLessThanOrEqualTo(offset);
-          damaged++;
+        case Fetch.Corrupt(Corruption corruption) -> {
+          assertThat(corruption.offset()).as(what).isLessThanOrEqualTo(offset);
+          corrupt++;
           offset = peer.fetch(offset, 1) instanceof Fetch.Batches one ? one.nextOffset() : -1;
         }
         default -> throw new AssertionError("expected something at " + offset + ", " + what);
       }
     }
-    assertThat(damaged).as(what).isPositive();
+    assertThat(corrupt).as(what).isPositive();
   }
 
   @Test
@@ -220,7 +220,7 @@ class LogScrubTest {
       flip(file, 65);
       assertThat(trusting.fetch(0, 1)).isInstanceOf(Fetch.Batches.class);
       trusting.view().segments().getFirst().marks().clear();
-      assertThat(trusting.fetch(0, 1)).isInstanceOf(Fetch.Damaged.class);
+      assertThat(trusting.fetch(0, 1)).isInstanceOf(Fetch.Corrupt.class);
       flip(file, 65);
       assertThat(trusting.fetch(0, 1)).isInstanceOf(Fetch.Batches.class);
       flip(file, 65);
@@ -232,7 +232,7 @@ class LogScrubTest {
   void doesNotBelieveATimeInADamagedBatch() throws Exception {
     flip(SegmentFiles.log(parent.resolve("log"), 0), 65);
     assertThat(catchThrowable(() -> log.findByTimestamp(0)))
-        .isInstanceOf(DamagedLogException.class)
+        .isInstanceOf(CorruptSegmentException.class)
         .hasMessageContaining("offset");
     assertThat(log.findByTimestamp(scrub.segments().get(2))).isNotNull();
   }
@@ -246,12 +246,12 @@ class LogScrubTest {
         List.of(
             () -> unchecked(() -> flip(index, 5)),
             () -> unchecked(() -> Files.delete(index)),
-            () -> unchecked(() -> DamagedFiles.cut(index, 20)));
+            () -> unchecked(() -> FileCorruption.cut(index, 20)));
     for (Runnable rot : rots) {
       rot.run();
       assertThat(scrub.check(base, true, Pace.UNLIMITED))
           .isInstanceOfSatisfying(
-              SegmentFinding.Whole.class, whole -> assertThat(whole.indexRebuilt()).isTrue());
+              SegmentFinding.Intact.class, intact -> assertThat(intact.indexRebuilt()).isTrue());
       assertThat(Files.readAllBytes(index)).isEqualTo(right);
       assertReadsAreRight();
     }
@@ -297,7 +297,7 @@ class LogScrubTest {
     done.set(true);
     appends.join();
     for (long base : scrub.segments()) {
-      assertThat(scrub.check(base, true, Pace.UNLIMITED)).isInstanceOf(SegmentFinding.Whole.class);
+      assertThat(scrub.check(base, true, Pace.UNLIMITED)).isInstanceOf(SegmentFinding.Intact.class);
     }
     assertThat(log.digest()).isEqualTo(peer.digest());
     log.force();
@@ -309,11 +309,11 @@ class LogScrubTest {
     Path file = SegmentFiles.log(parent.resolve("log"), base);
     ByteBuffer all = fromPeer(base);
     int position = 0;
-    int damaged = 0;
+    int corrupt = 0;
     for (RecordBatch batch : RecordBatch.split(all)) {
-      if (damaged == 0 || position % 2 == 0) {
+      if (corrupt == 0 || position % 2 == 0) {
         flip(file, position + RecordBatch.HEADER_BYTES);
-        damaged++;
+        corrupt++;
       }
       position += batch.sizeBytes();
     }
@@ -324,9 +324,9 @@ class LogScrubTest {
           return fromPeer(offset);
         };
 
-    assertThat(repair(base, counted)).isEqualTo(new SegmentRepair.Done(damaged, position));
+    assertThat(repair(base, counted)).isEqualTo(new SegmentRepair.Done(corrupt, position));
 
-    assertThat(damaged).isGreaterThan(1);
+    assertThat(corrupt).isGreaterThan(1);
     assertThat(questions[0]).isEqualTo(1);
     assertThat(log.digest()).isEqualTo(peer.digest());
   }
@@ -352,7 +352,7 @@ class LogScrubTest {
     long base = scrub.segments().getFirst();
     Path file = SegmentFiles.log(parent.resolve("log"), base);
     flip(file, 100);
-    byte[] damaged = Files.readAllBytes(file);
+    byte[] corrupt = Files.readAllBytes(file);
     BatchSource otherEpoch =
         offset -> {
           ByteBuffer copy = ByteBuffer.allocate(1 << 16).put(fromPeer(offset)).flip();
@@ -361,7 +361,7 @@ class LogScrubTest {
     assertThat(repair(base, otherEpoch))
         .isInstanceOfSatisfying(
             SegmentRepair.Failed.class, failed -> assertThat(failed.why()).contains("epoch"));
-    assertThat(Files.readAllBytes(file)).isEqualTo(damaged);
+    assertThat(Files.readAllBytes(file)).isEqualTo(corrupt);
   }
 
   private static void flip(Path file, int at) throws IOException {

@@ -206,7 +206,8 @@ class PartitionLogModelTest {
           assertThat(offset).isGreaterThan(end);
         }
         case Fetch.Batches fetched -> assertFetched(offset, fetched);
-        case Fetch.Damaged(Damage damage) -> throw new AssertionError(damage.toString());
+        case Fetch.Corrupt(Corruption corruption) ->
+            throw new AssertionError(corruption.toString());
       }
     }
 

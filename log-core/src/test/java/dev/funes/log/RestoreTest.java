@@ -43,7 +43,8 @@ class RestoreTest {
       atEnd = log.digest();
     }
     for (Path file : SegmentFiles.logs(original)) {
-      DamagedFiles.cut(file, 400); // Behind every batch; a whole MiB of zeros has no more to show.
+      FileCorruption.cut(
+          file, 400); // Behind every batch; a whole MiB of zeros has no more to show.
     }
   }
 
@@ -77,14 +78,14 @@ class RestoreTest {
       flip(SegmentFiles.log(flipped, active.baseOffset()), at);
       assertHeals(flipped);
       Path cut = copy();
-      DamagedFiles.cut(SegmentFiles.log(cut, active.baseOffset()), at);
+      FileCorruption.cut(SegmentFiles.log(cut, active.baseOffset()), at);
       assertHeals(cut);
     }
     Path segmentAfter = SegmentFiles.log(original, 5);
     assertThat(segmentAfter).exists();
     for (int size = 0; size < 200; size += 13) {
       Path cut = copy();
-      DamagedFiles.cut(SegmentFiles.log(cut, 5), size);
+      FileCorruption.cut(SegmentFiles.log(cut, 5), size);
       assertHeals(cut);
     }
   }
@@ -127,7 +128,7 @@ class RestoreTest {
       for (int size = 0; size < segment.positionBytes(); size++) {
         Path directory = copy();
         Path file = SegmentFiles.log(directory, segment.baseOffset());
-        DamagedFiles.cut(file, size);
+        FileCorruption.cut(file, size);
         assertRefused(directory, file, size, Verification.HEADERS);
       }
     }

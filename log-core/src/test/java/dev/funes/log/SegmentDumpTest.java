@@ -58,9 +58,9 @@ class SegmentDumpTest {
 
   @Test
   void missesWhatTheCheckpointLists() throws IOException {
-    DamagedFiles.cut(segment(2), 10);
+    FileCorruption.cut(segment(2), 10);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
-    DamagedFiles.cut(segment(2), 0);
+    FileCorruption.cut(segment(2), 0);
     assertThat(findings(null)).as("nothing says that there was more").hasSize(2);
     assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "damaged at 0");
     Files.delete(segment(0));
@@ -131,9 +131,9 @@ class SegmentDumpTest {
         finding ->
             findings.add(
                 switch (finding) {
-                  case Finding.Whole whole ->
-                      (whole.inCheckpoint() ? "whole " : "later ") + whole.batch().getLong(0);
-                  case Finding.Damaged damaged -> "damaged at " + damaged.position();
+                  case Finding.Intact intact ->
+                      (intact.inCheckpoint() ? "whole " : "later ") + intact.batch().getLong(0);
+                  case Finding.Corrupt corrupt -> "damaged at " + corrupt.position();
                   case Finding.Unused unused -> "unused at " + unused.position();
                 }));
     return findings;

@@ -38,8 +38,8 @@ class GroupStateTest {
     state.write(changes, ++index);
   }
 
-  private static StoredOffset at(long offset) {
-    return new StoredOffset(offset, -1, "café", 40);
+  private static CommittedOffset at(long offset) {
+    return new CommittedOffset(offset, -1, "café", 40);
   }
 
   private static long commit(Changes changes, String group, long timeMillis) {

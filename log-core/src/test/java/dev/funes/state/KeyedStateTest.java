@@ -31,8 +31,8 @@ class KeyedStateTest {
     return parent.resolve("saved");
   }
 
-  private static StoredOffset at(long offset) {
-    return new StoredOffset(offset, 2, "from café", 1_700_000_000_000L);
+  private static CommittedOffset at(long offset) {
+    return new CommittedOffset(offset, 2, "from café", 1_700_000_000_000L);
   }
 
   private static ProducerState producer(int lastSequence) {

@@ -214,7 +214,7 @@ public final class PlacementPlan {
     List<NodeId> byLeads =
         leads.keySet().stream().sorted(Comparator.comparingInt(this::lead)).toList();
     for (NodeId from : byLeads.reversed()) {
-      Move move = LeadPath.firstStep(placement, leads, from);
+      Move move = LeadershipPath.firstStep(placement, leads, from);
       if (move != null) {
         return move;
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     Submission.Unknown}
  * @param segmentBytes size of a file of the Raft log. About two of them are on the heap for each
  *     raft group while it is busy; a greater one means fewer files and coarser purging
- * @param checkpointMillis time between two calls of {@link RaftGroupState#takeCheckpoint}
+ * @param checkpointMillis time between two calls of {@link GroupStateMachine#takeCheckpoint}
  * @param balanceMillis how long a preferred leader must have kept up before it is given the lead; 0
  *     leaves leaders where they are
  * @param freeBytesMin a node does not start with less free space than this

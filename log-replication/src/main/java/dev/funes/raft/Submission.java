@@ -10,7 +10,7 @@ public sealed interface Submission {
   /**
    * Committed and applied on this node.
    *
-   * @param reply what {@link RaftGroupState#apply} returned, read-only
+   * @param reply what {@link GroupStateMachine#apply} returned, read-only
    */
   record Committed(ByteBuffer reply) implements Submission {}
 
@@ -25,7 +25,7 @@ public sealed interface Submission {
   record NotLeader(@Nullable NodeId leader, boolean outcomeUnknown) implements Submission {}
 
   /** Surely not written; the same command may be submitted again. */
-  record Refused(String why) implements Submission {}
+  record Rejected(String why) implements Submission {}
 
   /** May have been written or not, and may still be: a timeout, or the node closes. */
   record Unknown(String why) implements Submission {}

@@ -263,7 +263,7 @@ class ProcessClusterIT {
         partition,
         null,
         finding -> {
-          if (finding instanceof SegmentDump.Finding.Whole whole) {
+          if (finding instanceof SegmentDump.Finding.Intact whole) {
             sha256.update(whole.batch());
           }
         });

@@ -266,7 +266,7 @@ class RotTest {
             file,
             logOf(node, file).checkpoint(),
             finding ->
-                assertThat(finding).as(what).isNotInstanceOf(SegmentDump.Finding.Damaged.class));
+                assertThat(finding).as(what).isNotInstanceOf(SegmentDump.Finding.Corrupt.class));
       } else {
         assertThat(Files.size(file)).as(what).isPositive();
       }

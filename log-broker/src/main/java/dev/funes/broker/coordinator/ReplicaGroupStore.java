@@ -11,7 +11,7 @@ import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
-import dev.funes.state.StoredOffset;
+import dev.funes.state.CommittedOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,7 @@ final class ReplicaGroupStore implements GroupStore {
 
   @Override
   public @Nullable Long offset(String group, PartitionId partition) {
-    StoredOffset stored = state(group).offset(group, partition.topicId(), partition.partition());
+    CommittedOffset stored = state(group).offset(group, partition.topicId(), partition.partition());
     return stored == null ? null : stored.offset();
   }
 

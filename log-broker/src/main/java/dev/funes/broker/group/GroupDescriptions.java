@@ -19,7 +19,7 @@ import dev.funes.proto.v1.GroupPartition;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
-import dev.funes.state.StoredOffset;
+import dev.funes.state.CommittedOffset;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ final class GroupDescriptions {
   /** A consumer group at one moment. */
   private record Scene(
       GroupSnapshot snapshot,
-      Map<PartitionId, StoredOffset> stored,
+      Map<PartitionId, CommittedOffset> stored,
       Map<PartitionId, Map.Entry<Member, Held>> holders,
       CommitRates rates) {}
 
@@ -108,7 +108,7 @@ final class GroupDescriptions {
   }
 
   private Scene scene(String group, GroupSnapshot snapshot, KeyedState state) {
-    Map<PartitionId, StoredOffset> stored = new HashMap<>();
+    Map<PartitionId, CommittedOffset> stored = new HashMap<>();
     for (GroupOffset each : state.offsets(group)) {
       stored.put(new PartitionId(each.topicId(), each.partition()), each.offset());
     }
@@ -138,7 +138,7 @@ final class GroupDescriptions {
   private static List<OffsetQuery> queries(List<Row> rows, Scene scene) {
     List<OffsetQuery> queries = new ArrayList<>(rows.size() * QUERIES);
     for (Row row : rows) {
-      StoredOffset stored = scene.stored.get(row.id());
+      CommittedOffset stored = scene.stored.get(row.id());
       OffsetQuery latest = OffsetQuery.latest(row.topic.name(), row.partition);
       queries.add(OffsetQuery.earliest(row.topic.name(), row.partition));
       queries.add(latest);
@@ -178,7 +178,7 @@ final class GroupDescriptions {
     partition
         .setLogStartOffset(isKnown ? found.get(0).offset() : log == null ? 0 : log.logStartOffset())
         .setEndOffset(isKnown ? found.get(1).offset() : log == null ? 0 : log.endOffset());
-    StoredOffset stored = scene.stored.get(row.id());
+    CommittedOffset stored = scene.stored.get(row.id());
     if (stored == null) {
       return partition.build();
     }

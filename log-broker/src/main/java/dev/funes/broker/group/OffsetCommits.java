@@ -17,7 +17,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
-import dev.funes.state.StoredOffset;
+import dev.funes.state.CommittedOffset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -130,7 +130,7 @@ final class OffsetCommits {
           new GroupOffset(
               partition.topicId(),
               partition.partition(),
-              new StoredOffset(asked.offset(), asked.leaderEpoch(), asked.metadata(), 0)));
+              new CommittedOffset(asked.offset(), asked.leaderEpoch(), asked.metadata(), 0)));
     }
     return offsets;
   }

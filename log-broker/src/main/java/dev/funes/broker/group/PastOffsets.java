@@ -9,7 +9,7 @@ import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetChange;
-import dev.funes.state.StoredOffset;
+import dev.funes.state.CommittedOffset;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -147,7 +147,7 @@ final class PastOffsets {
             new GroupOffset(
                 change.topicId(),
                 change.partition(),
-                new StoredOffset(from, EPOCH_UNKNOWN, "", 0)));
+                new CommittedOffset(from, EPOCH_UNKNOWN, "", 0)));
       }
     }
   }

@@ -9,7 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
 import dev.funes.filter.FilterCostException;
-import dev.funes.log.Damage;
+import dev.funes.log.Corruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.InvalidBatchException;
@@ -142,16 +142,16 @@ final class PartitionReader {
       // The offset is within the leader's log, or the stream would not have come to here.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
       case PartitionLog.Fetch.BelowStart _ -> outOfRange();
-      case PartitionLog.Fetch.Damaged(Damage damage) -> passOn(damage);
+      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> passOn(corruption);
     };
   }
 
   /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
-  private @Nullable FetchResult passOn(Damage damage) {
+  private @Nullable FetchResult passOn(Corruption corruption) {
     if (log != null) {
-      replica.scrubber().suspect(id, log, damage.offset());
+      replica.scrubber().suspect(id, log, corruption.offset());
     }
-    return goOnElsewhere(Errors.damaged(damage));
+    return goOnElsewhere(Errors.damaged(corruption));
   }
 
   /**

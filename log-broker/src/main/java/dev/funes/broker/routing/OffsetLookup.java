@@ -12,8 +12,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
-import dev.funes.log.Damage;
-import dev.funes.log.DamagedLogException;
+import dev.funes.log.Corruption;
+import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.node.Replica;
@@ -178,16 +178,16 @@ public final class OffsetLookup {
       return hit == null
           ? new Found(log.endOffset())
           : new Found(hit.offset(), OptionalLong.of(hit.timestampMillis()));
-    } catch (DamagedLogException e) {
-      return corrupt(id, log, e.damage());
+    } catch (CorruptSegmentException e) {
+      return corrupt(id, log, e.corruption());
     }
   }
 
   private OffsetResult recordAtOffset(PartitionId id, PartitionLog log, long offset) {
     long from = Math.max(offset, log.logStartOffset());
     PartitionLog.Fetch fetch = log.fetch(from, 1);
-    if (fetch instanceof PartitionLog.Fetch.Damaged(Damage damage)) {
-      return corrupt(id, log, damage);
+    if (fetch instanceof PartitionLog.Fetch.Corrupt(Corruption corruption)) {
+      return corrupt(id, log, corruption);
     }
     if (fetch instanceof PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long _)) {
       List<Found> first = new ArrayList<>(1);
@@ -210,9 +210,9 @@ public final class OffsetLookup {
   }
 
   /** A retry succeeds once this replica is repaired or another one leads. */
-  private OffsetResult corrupt(PartitionId id, PartitionLog log, Damage damage) {
-    replica.scrubber().suspect(id, log, damage.offset());
-    return new Failed(Errors.damaged(damage));
+  private OffsetResult corrupt(PartitionId id, PartitionLog log, Corruption corruption) {
+    replica.scrubber().suspect(id, log, corruption.offset());
+    return new Failed(Errors.damaged(corruption));
   }
 
   /** Done when all are done, whichever way. */

@@ -109,7 +109,7 @@ public final class DumpCommand implements Callable<Integer> {
   private void print(Finding finding, PrintWriter out, RecordFormat recordFormat, ByteSink sink)
       throws IOException {
     switch (finding) {
-      case Finding.Whole whole -> {
+      case Finding.Intact whole -> {
         RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
         if (records) {
           printRecords(whole, batch, recordFormat, sink);
@@ -118,7 +118,7 @@ public final class DumpCommand implements Callable<Integer> {
           printBatch(whole, batch, out);
         }
       }
-      case Finding.Damaged damage -> {
+      case Finding.Corrupt damage -> {
         damaged++;
         sink.flush(); // Both write to one stream.
         printRest(damage.file(), damage.position(), "damaged", damage.problem(), out);
@@ -134,7 +134,7 @@ public final class DumpCommand implements Callable<Integer> {
   }
 
   private static void printRecords(
-      Finding.Whole whole, RecordBatch batch, RecordFormat recordFormat, ByteSink sink)
+      Finding.Intact whole, RecordBatch batch, RecordFormat recordFormat, ByteSink sink)
       throws IOException {
     PartitionFolder folder = PartitionFolder.of(whole.file());
     for (LogRecord record : batch.records(RECORDS_BYTES_MAX)) {
@@ -142,14 +142,14 @@ public final class DumpCommand implements Callable<Integer> {
     }
   }
 
-  private void printCheckpoint(Finding.Whole whole, PrintWriter out) {
+  private void printCheckpoint(Finding.Intact whole, PrintWriter out) {
     if (format.value() == OutputFormat.TABLE && !whole.inCheckpoint() && !behindCheckpoint) {
       behindCheckpoint = true;
       out.println("  after the latest checkpoint:");
     }
   }
 
-  private void printBatch(Finding.Whole whole, RecordBatch batch, PrintWriter out) {
+  private void printBatch(Finding.Intact whole, RecordBatch batch, PrintWriter out) {
     switch (format.value()) {
       case JSON ->
           JsonOut.print(

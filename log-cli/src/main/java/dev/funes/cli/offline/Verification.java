@@ -84,7 +84,7 @@ record Verification(
 
     void add(Finding finding) {
       switch (finding) {
-        case Finding.Whole whole -> {
+        case Finding.Intact whole -> {
           RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
           if (!whole.inCheckpoint()) {
             laterRecords += batch.nextOffset() - batch.baseOffset();
@@ -105,7 +105,7 @@ record Verification(
           sha256.update(batch.bytes());
           chunks.add(batch);
         }
-        case Finding.Damaged damaged ->
+        case Finding.Corrupt damaged ->
             problems.add(
                 "%s at byte %d: %s"
                     .formatted(damaged.file(), damaged.position(), damaged.problem()));

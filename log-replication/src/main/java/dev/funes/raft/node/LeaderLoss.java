@@ -132,8 +132,8 @@ final class LeaderLoss implements AutoCloseable {
     order.remove(self);
     try {
       for (int turn = 0; turn < TURNS_MAX && !closed && isLeaderless(group, gone); turn++) {
-        if (group.succession().isOurTurn(order, before - turn)) {
-          if (group.succession().ask(gone)) {
+        if (group.failover().isOurTurn(order, before - turn)) {
+          if (group.failover().ask(gone)) {
             LOG.info("raft group {}: node {} is gone, asking for its lead", group.id(), gone);
           }
           return;

@@ -65,7 +65,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   private final int proposalMillisMax;
   private final Backlogs backlogs;
   private final RatisCalls ratis;
-  private final Succession succession;
+  private final FastFailover failover;
   private final Deadlines<Submission> submissions;
   private volatile boolean left;
 
@@ -87,7 +87,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     this.proposalMillisMax = proposalMillisMax;
     this.backlogs = backlogs;
     this.ratis = new RatisCalls(id);
-    this.succession = new Succession(id, server, division);
+    this.failover = new FastFailover(id, server, division);
     this.submissions =
         new Deadlines<>(
             proposalMillisMax,
@@ -116,7 +116,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     int bytes = proposal.sizeBytes();
     if (bytes > RaftSettings.COMMAND_BYTES_MAX) {
       return CompletableFuture.completedFuture(
-          new Submission.Refused(
+          new Submission.Rejected(
               "command of "
                   + bytes
                   + " bytes is above the limit of "
@@ -226,8 +226,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
                         .build())));
   }
 
-  Succession succession() {
-    return succession;
+  FastFailover failover() {
+    return failover;
   }
 
   /** Has a checkpoint begun when one is due, then looks what of the Raft log may go. */
@@ -305,7 +305,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   @Override
   public RaftGroupStatus status() {
     DivisionInfo info = info();
-    TermIndex last = succession.lastEntry();
+    TermIndex last = failover.lastEntry();
     return new RaftGroupStatus(
         id,
         info.getCurrentTerm(),

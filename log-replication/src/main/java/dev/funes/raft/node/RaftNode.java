@@ -6,7 +6,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.AppliedIndexes;
 import dev.funes.raft.FatalHandler;
-import dev.funes.raft.RaftGroupState;
+import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
@@ -149,7 +149,7 @@ public final class RaftNode implements AutoCloseable {
    * cut. What becomes of the state is decided here from now on: it is closed when the raft group
    * stops, and when it cannot be started.
    *
-   * @param state stands at its {@link RaftGroupState#latestCheckpoint}
+   * @param state stands at its {@link GroupStateMachine#latestCheckpoint}
    * @param founders the voters of a raft group that is new in the whole cluster, this node among
    *     them; empty for one that has voters: it then waits until they add this node. Not looked at
    *     when the directory knows the voters
@@ -158,7 +158,7 @@ public final class RaftNode implements AutoCloseable {
    *     closed
    */
   public CompletableFuture<Void> addRaftGroup(
-      RaftGroupId id, RaftGroupState state, List<NodeEndpoint> founders) throws IOException {
+      RaftGroupId id, GroupStateMachine state, List<NodeEndpoint> founders) throws IOException {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     StateMachineAdapter adapter =
@@ -376,8 +376,8 @@ public final class RaftNode implements AutoCloseable {
     return local(group).cachedBytes();
   }
 
-  Succession succession(RaftGroupId group) {
-    return local(group).succession();
+  FastFailover failover(RaftGroupId group) {
+    return local(group).failover();
   }
 
   /** Raft groups with a replica on this node, the metadata raft group first. */
@@ -398,14 +398,14 @@ public final class RaftNode implements AutoCloseable {
    * their follower. Returns within a second or so; what it could not give away it leads on.
    */
   public void handOverLeads() {
-    LeadHandover.run(endpoint.id(), placements.get(), groups.values());
+    LeadershipTransfer.run(endpoint.id(), placements.get(), groups.values());
   }
 
   /**
-   * Has {@link RaftGroupState#takeCheckpoint} called soon, if anything was applied meanwhile, and
-   * then looks what of the Raft log {@link RaftGroupState#purgeBound} lets go; done when that is
-   * known. The files go one by one in the seconds after. Does nothing when the raft group is not
-   * here.
+   * Has {@link GroupStateMachine#takeCheckpoint} called soon, if anything was applied meanwhile,
+   * and then looks what of the Raft log {@link GroupStateMachine#purgeBound} lets go; done when
+   * that is known. The files go one by one in the seconds after. Does nothing when the raft group
+   * is not here.
    */
   public CompletableFuture<Void> triggerCheckpoint(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);

@@ -40,9 +40,10 @@ final class RaftWatch implements AutoCloseable {
   private final Map<RaftGroupId, LocalRaftGroup> groups;
   private final FatalHandler fatal;
   private final ScheduledExecutorService thread;
-  private final StandStill standStill = new StandStill(System::nanoTime);
-  private final SpentHeap heap =
-      new SpentHeap(System::nanoTime, SpentHeap.Collections.ofThisProcess());
+  private final PauseDetector pauses = new PauseDetector(System::nanoTime);
+  private final HeapExhaustionDetector heap =
+      new HeapExhaustionDetector(
+          System::nanoTime, HeapExhaustionDetector.Collections.ofThisProcess());
   // Closing is not a failure; nor is the second look at the same failure.
   private final AtomicBoolean over = new AtomicBoolean();
   private final Map<LocalRaftGroup, Long> stoppedAtNanos = new HashMap<>(); // its own thread only
@@ -115,11 +116,11 @@ final class RaftWatch implements AutoCloseable {
   }
 
   private void look() {
-    long stoodStillMillis = standStill.tooLongMillis();
+    long stoodStillMillis = pauses.tooLongMillis();
     if (stoodStillMillis > 0) {
       end("this process stood still for " + stoodStillMillis + " ms");
     }
-    if (heap.look(SpentHeap.Collections.ofThisProcess())) {
+    if (heap.look(HeapExhaustionDetector.Collections.ofThisProcess())) {
       end("there is no heap left: this process is busy with collecting garbage (-Xmx)");
     }
     if (hasStopped(server.getLifeCycleState())) {

@@ -4,8 +4,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.ReplicaProgress;
-import dev.funes.raft.ratis.LastingAppender;
 import dev.funes.raft.ratis.RatisIds;
+import dev.funes.raft.ratis.RetryingAppender;
 import dev.funes.raft.ratis.StateMachineAdapter;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class ReplicaProbe {
     List<ReplicaProgress.Follower> followers = new ArrayList<>();
     if (info.isLeader()) {
       for (RaftPeer voter : division.getRaftConf().getCurrentPeers()) {
-        LastingAppender appender = adapter.appenders().get(voter.getId());
+        RetryingAppender appender = adapter.appenders().get(voter.getId());
         if (appender != null) {
           followers.add(appender.follower());
         }
@@ -71,7 +71,7 @@ public final class ReplicaProbe {
 
   /** Replaces the thread and the streams that send entries to a follower. May block. */
   public void restartSending(NodeId follower) {
-    LastingAppender appender = adapter.appenders().get(RatisIds.peerId(follower));
+    RetryingAppender appender = adapter.appenders().get(RatisIds.peerId(follower));
     if (appender != null && division.getInfo().isLeader()) {
       appender.getLeaderState().restart(appender);
     }
@@ -79,6 +79,6 @@ public final class ReplicaProbe {
 
   /** Transfers leadership, if this replica has it, to a follower that keeps up. May block. */
   public void transferLeadership(Placement placement) {
-    LeadHandover.run(RatisIds.node(division.getId().toString()), placement, List.of(group));
+    LeadershipTransfer.run(RatisIds.node(division.getId().toString()), placement, List.of(group));
   }
 }

@@ -13,22 +13,22 @@ final class ByteStrings {
   private ByteStrings() {}
 
   /** One after the other. Tiny neighbours may become one piece; none is divided. */
-  static ByteString join(List<ByteBuffer> pieces) {
-    return ByteString.copyFrom(pieces.stream().map(UnsafeByteOperations::unsafeWrap).toList());
+  static ByteString join(List<ByteBuffer> chunks) {
+    return ByteString.copyFrom(chunks.stream().map(UnsafeByteOperations::unsafeWrap).toList());
   }
 
   /** Not read-only, for then checksums and sockets would copy them; nobody may write to them. */
-  static List<ByteBuffer> pieces(ByteString bytes) {
-    Pieces pieces = new Pieces();
+  static List<ByteBuffer> chunks(ByteString bytes) {
+    Chunks chunks = new Chunks();
     try {
-      UnsafeByteOperations.unsafeWriteTo(bytes, pieces);
+      UnsafeByteOperations.unsafeWriteTo(bytes, chunks);
     } catch (IOException e) {
       throw new IllegalStateException("expected no I/O in memory", e);
     }
-    return pieces.found;
+    return chunks.found;
   }
 
-  private static final class Pieces extends ByteOutput {
+  private static final class Chunks extends ByteOutput {
     private final List<ByteBuffer> found = new ArrayList<>();
 
     @Override

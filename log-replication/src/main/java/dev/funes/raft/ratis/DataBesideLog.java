@@ -153,7 +153,7 @@ final class DataBesideLog implements StateMachine.DataApi {
             entry.getTerm(),
             entry.getIndex(),
             logged.getLogData().asReadOnlyByteBuffer(),
-            ByteStrings.pieces(logged.getStateMachineEntry().getStateMachineData()));
+            ByteStrings.chunks(logged.getStateMachineEntry().getStateMachineData()));
       } catch (IOException | RuntimeException | Error e) {
         throw failures.stop("cannot write the data of index " + entry.getIndex(), e);
       }

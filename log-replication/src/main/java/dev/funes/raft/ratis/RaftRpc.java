@@ -12,7 +12,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Ratis over gRPC, with {@link GatheringAppender}s, {@link EntrySender} and {@link EntryIntake}.
+ * Ratis over gRPC, with {@link CoalescingAppender}s, {@link EntrySender} and {@link EntryIntake}.
  * Ratis makes it, by the name of the class.
  */
 public final class RaftRpc implements RpcType {
@@ -46,7 +46,7 @@ public final class RaftRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      return new GatheringAppender(server, leader, follower);
+      return new CoalescingAppender(server, leader, follower);
     }
   }
 }

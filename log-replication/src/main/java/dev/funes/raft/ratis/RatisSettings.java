@@ -67,7 +67,7 @@ public final class RatisSettings {
     // A damaged Raft log must not be shortened behind our back: the node would forget entries that
     // it has acknowledged. Only a torn tail may be cut, by RaftLogTail, before Ratis looks.
     Log.setCorruptionPolicy(properties, CorruptionPolicy.EXCEPTION);
-    // What may be purged is decided by RaftGroupState.takeCheckpoint and asked for by us.
+    // What may be purged is decided by GroupStateMachine.takeCheckpoint and asked for by us.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     // We ask for whole files, one after the other; the default of 1,024 entries of up to 2 MiB
     // would keep 2 GiB too much.

@@ -3,7 +3,7 @@ package dev.funes.raft.ratis;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
-import dev.funes.raft.RaftGroupState;
+import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands what Ratis commits to a {@link RaftGroupState}. Apply runs on the updater thread of the
+ * Hands what Ratis commits to a {@link GroupStateMachine}. Apply runs on the updater thread of the
  * raft group; whatever it throws stops the node, because Ratis would only close the one raft group
  * and leave the process half alive.
  *
@@ -59,7 +59,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(StateMachineAdapter.class);
 
   private final RaftGroupId group;
-  private final RaftGroupState state;
+  private final GroupStateMachine state;
   private final FatalHandler fatal;
   private final Runnable onLeft;
   private final AppliedMark applied;
@@ -67,13 +67,13 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Object leadership = new Object();
   private boolean leading;
-  private final Changeover changeover;
+  private final SnapshotInstall snapshotInstall;
   // What Ratis asks for with every message; made anew only when the checkpoint is another one.
   private volatile @Nullable Checkpoint checkpoint;
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
   private final LeaderRequests leaderRequests = new LeaderRequests();
-  private final Map<RaftPeerId, LastingAppender> appenders = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, RetryingAppender> appenders = new ConcurrentHashMap<>();
   private final DataBesideLog data;
   private final PurgeableFiles purgeable = new PurgeableFiles(this::where, this::raftLog);
 
@@ -84,7 +84,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
    */
   public StateMachineAdapter(
       RaftGroupId group,
-      RaftGroupState state,
+      GroupStateMachine state,
       AppliedMark applied,
       int fileBytesMax,
       FatalHandler fatal,
@@ -94,7 +94,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.applied = applied;
     this.fatal = fatal;
     this.onLeft = onLeft;
-    this.changeover = new Changeover(group);
+    this.snapshotInstall = new SnapshotInstall(group);
     this.data =
         new DataBesideLog(
             state.data(), fileBytesMax, this::committedIndex, System::nanoTime, this::stop);
@@ -116,7 +116,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   }
 
   /** The newest appender of each follower; Ratis does not expose them. */
-  public Map<RaftPeerId, LastingAppender> appenders() {
+  public Map<RaftPeerId, RetryingAppender> appenders() {
     return appenders;
   }
 
@@ -340,7 +340,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
                 throw new CompletionException(
                     new IOException("node " + leader + " has no checkpoint that would help"));
               }
-              changeover.awaited(getServer().join(), getGroupId(), first, termIndex(fetched));
+              snapshotInstall.awaited(getServer().join(), getGroupId(), first, termIndex(fetched));
               return termIndex(fetched);
             });
   }
@@ -382,7 +382,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public void pause() {
     try {
-      changeover.discardLog(raftLog());
+      snapshotInstall.discardLog(raftLog());
     } catch (IOException e) {
       LOG.debug("{} is being closed", where(), e);
     } catch (ExecutionException | TimeoutException e) {
@@ -399,7 +399,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       state.reopen();
       data.goOn();
-      changeover.over();
+      snapshotInstall.over();
     } catch (Throwable e) {
       throw stop("cannot go over to the checkpoint that was copied", e);
     }
@@ -411,7 +411,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   public void close() throws IOException {
     if (closed.compareAndSet(false, true)) {
       leads(false);
-      changeover.over();
+      snapshotInstall.over();
       data.goOn();
       try (applied) {
         state.close();

@@ -30,7 +30,7 @@ public final class Submissions {
       return new Submission.NotLeader(suggested, proposal.mayBeInLog());
     }
     String why = cause instanceof LeaderSteppingDownException ? "leadership moves" : text(cause);
-    return proposal.mayBeInLog() ? new Submission.Unknown(why) : new Submission.Refused(why);
+    return proposal.mayBeInLog() ? new Submission.Unknown(why) : new Submission.Rejected(why);
   }
 
   public static Throwable unwrapped(Throwable failure) {

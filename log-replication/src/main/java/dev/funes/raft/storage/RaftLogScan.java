@@ -118,7 +118,7 @@ final class RaftLogScan {
     return -1;
   }
 
-  private record Whole(long term, long index, int end) {}
+  private record IntactRecord(long term, long index, int end) {}
 
   private void readWhole() {
     if (file.limit() < headerBytes
@@ -126,7 +126,7 @@ final class RaftLogScan {
       return;
     }
     end = headerBytes;
-    Whole record = recordAt(end, lastIndex + 1);
+    IntactRecord record = recordAt(end, lastIndex + 1);
     while (record != null && record.index() == lastIndex + 1) {
       end = record.end();
       lastTerm = record.term();
@@ -135,7 +135,7 @@ final class RaftLogScan {
     }
   }
 
-  private @Nullable Whole recordAt(int at, long indexMin) {
+  private @Nullable IntactRecord recordAt(int at, long indexMin) {
     int entryBytes = 0;
     int start = at;
     for (int shift = 0; ; shift += 7) {
@@ -160,7 +160,7 @@ final class RaftLogScan {
         || file.getInt(crcAt) != crc(at, crcAt)) {
       return null;
     }
-    return new Whole(place.term(), index, crcAt + CRC_BYTES);
+    return new IntactRecord(place.term(), index, crcAt + CRC_BYTES);
   }
 
   private int crc(int from, int to) {

@@ -74,7 +74,7 @@ final class RaftLogTail {
       force(channel);
       CachedEntries.forgetPages(file.toFile(), channel.size());
       try (Arena arena = Arena.ofConfined()) {
-        cutAt = damage(file, channel, arena, firstIndex, checkpointIndex, appliedIndex);
+        cutAt = corruption(file, channel, arena, firstIndex, checkpointIndex, appliedIndex);
       }
       if (cutAt < 0) {
         return;
@@ -100,7 +100,7 @@ final class RaftLogTail {
   }
 
   /** Byte position at which to cut; -1 when the file is sound. */
-  private static long damage(
+  private static long corruption(
       Path file,
       FileChannel channel,
       Arena arena,

@@ -4,7 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
-import dev.funes.raft.RaftGroupState;
+import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CatchUp;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * What one data raft group has applied on this node: partitions and keyed state. A restart goes
  * back to the newest checkpoint, and the Raft log brings the rest.
  */
-public final class DataGroupState implements RaftGroupState {
+public final class DataGroupState implements GroupStateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(DataGroupState.class);
 

@@ -1,7 +1,7 @@
 package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
-import dev.funes.io.Pieces;
+import dev.funes.io.BufferChain;
 import dev.funes.log.DirectWriter;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
@@ -124,11 +124,11 @@ public final class DirectData implements EntryData {
     if (isOfAnotherTerm(appends, term)) {
       return;
     }
-    boolean whole = isWhole(appends, new Pieces(data));
+    boolean whole = isWhole(appends, new BufferChain(data));
     if (!whole) {
       committed.sync(index); // A leader sends placeholders only for committed entries.
     }
-    Pieces batches = new Pieces(data);
+    BufferChain batches = new BufferChain(data);
     for (Run run : runs(appends)) {
       List<ByteBuffer> bytes = batches.take(run.bytes);
       if (!isTaken(run.first)) {
@@ -142,7 +142,7 @@ public final class DirectData implements EntryData {
     }
   }
 
-  private static boolean isWhole(List<DirectAppend> appends, Pieces data) {
+  private static boolean isWhole(List<DirectAppend> appends, BufferChain data) {
     return appends.stream()
         .allMatch(each -> RecordBatch.crcMatches(data.take(each.batch().sizeBytes())));
   }

@@ -9,7 +9,7 @@ import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
-import dev.funes.replication.command.GroupCommand.ForgetOffsets;
+import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
@@ -24,11 +24,11 @@ import dev.funes.replication.command.Outcome.UnknownBookmark;
 import dev.funes.replication.command.Outcome.UnknownGroup;
 import dev.funes.replication.command.Outcome.VersionConflict;
 import dev.funes.state.Bookmark;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
 import dev.funes.state.OffsetChange;
-import dev.funes.state.StoredOffset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ final class GroupApplier {
         offsets.forEach(each -> put(group, each));
         yield new Done();
       }
-      case ForgetOffsets(String group, List<PartitionId> partitions) -> {
+      case LegacyDeleteOffsets(String group, List<PartitionId> partitions) -> {
         partitions.forEach(
             each -> changes.now().deleteOffset(group, each.topicId(), each.partition()));
         yield new Done();
@@ -201,7 +201,7 @@ final class GroupApplier {
       if (to == null) {
         changes.now().deleteOffset(group, target.topicId(), target.partition());
       } else {
-        StoredOffset offset = new StoredOffset(to, EPOCH_UNKNOWN, "", 0);
+        CommittedOffset offset = new CommittedOffset(to, EPOCH_UNKNOWN, "", 0);
         put(group, new GroupOffset(target.topicId(), target.partition(), offset));
       }
     }
@@ -209,18 +209,19 @@ final class GroupApplier {
   }
 
   private void put(String group, GroupOffset each) {
-    StoredOffset offset = each.offset();
+    CommittedOffset offset = each.offset();
     changes
         .now()
         .putOffset(
             group,
             each.topicId(),
             each.partition(),
-            new StoredOffset(offset.offset(), offset.leaderEpoch(), offset.metadata(), timeMillis));
+            new CommittedOffset(
+                offset.offset(), offset.leaderEpoch(), offset.metadata(), timeMillis));
   }
 
   private @Nullable Long offset(String group, long topicId, int partition) {
-    StoredOffset stored = changes.now().offset(group, topicId, partition);
+    CommittedOffset stored = changes.now().offset(group, topicId, partition);
     return stored == null ? null : stored.offset();
   }
 

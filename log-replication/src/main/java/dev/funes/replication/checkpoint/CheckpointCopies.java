@@ -4,7 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.disk.ForceFailedException;
+import dev.funes.replication.disk.FsyncFailedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -35,10 +35,10 @@ public final class CheckpointCopies implements AutoCloseable {
   }
 
   /** The disk has become full meanwhile. */
-  static final class NoRoomException extends IOException {
+  static final class DiskFullException extends IOException {
     private static final long serialVersionUID = 1;
 
-    NoRoomException(String message) {
+    DiskFullException(String message) {
       super(message);
     }
   }
@@ -76,7 +76,7 @@ public final class CheckpointCopies implements AutoCloseable {
     public void receive(int bytes) throws IOException {
       requireGoingOn();
       if (disk.get().isShort()) {
-        throw new NoRoomException("the disk of this node is below its reserve");
+        throw new DiskFullException("the disk of this node is below its reserve");
       }
       throttle.take(bytes);
       have(bytes);
@@ -87,7 +87,7 @@ public final class CheckpointCopies implements AutoCloseable {
       DiskReserve.State now = disk.get();
       long room = now.freeBytes() - now.reserveBytes();
       if (bytes > room) {
-        throw new NoRoomException(
+        throw new DiskFullException(
             "it takes %d bytes more, and the disk of this node has %d beside its reserve"
                 .formatted(bytes, Math.max(0, room)));
       }
@@ -215,7 +215,7 @@ public final class CheckpointCopies implements AutoCloseable {
 
   /** The leader asks again at once, so the answer waits a little, and longer each time. */
   private void failed(Running now, Exception failure) {
-    if (failure instanceof ForceFailedException) {
+    if (failure instanceof FsyncFailedException) {
       catchUp.fatal().fatal("raft group " + group + ": " + failure.getMessage(), failure);
     } else if (!now.cancelled) {
       LOG.warn(

@@ -10,7 +10,7 @@ import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.disk.Disk;
 import dev.funes.replication.disk.PartitionFiles;
-import dev.funes.replication.disk.SetAside;
+import dev.funes.replication.disk.Quarantine;
 import dev.funes.state.KeyedState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,7 +78,7 @@ public final class CheckpointCopy {
       plan(listing, manifest, incoming);
       copyState(listing, incoming.resolve(Checkpointer.STATE));
       copySegments(manifest, incoming.resolve(PartitionFiles.DIRECTORY));
-    } catch (CheckpointCopies.NoRoomException e) {
+    } catch (CheckpointCopies.DiskFullException e) {
       Disk.deleteTree(incoming); // Else nobody could write any more where this node has a replica.
       throw e;
     }
@@ -124,7 +124,7 @@ public final class CheckpointCopy {
       throws IOException {
     long total = listing.files().stream().mapToLong(CheckpointFile::sizeBytes).sum();
     long missing = total;
-    Path former = SetAside.newest(group, directory);
+    Path former = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(incoming.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : manifest.partitions()) {
       PartitionId id = new PartitionId(each.topicId(), each.partition());
@@ -176,7 +176,7 @@ public final class CheckpointCopy {
 
   private void copySegments(Manifest manifest, Path target) throws IOException {
     Disk.createDirectories(target);
-    Path former = SetAside.newest(group, directory);
+    Path former = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(target);
     SegmentCopy copy = new SegmentCopy(remote, running, group, manifest.index(), System::nanoTime);
     Set<Path> partitions = new HashSet<>();

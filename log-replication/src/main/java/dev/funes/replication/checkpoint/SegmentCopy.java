@@ -36,9 +36,9 @@ final class SegmentCopy {
   /**
    * A directory of the partition on this node; need not be there.
    *
-   * @param damaged whether files in it are read to the end before they count as whole
+   * @param corrupt whether files in it are read to the end before they count as whole
    */
-  record Own(Path partition, boolean damaged) {
+  record Own(Path partition, boolean corrupt) {
 
     Path file(SegmentPosition segment) {
       return SegmentPrefix.file(partition, segment.baseOffset());
@@ -194,7 +194,7 @@ final class SegmentCopy {
 
   private static boolean isWhole(Own own, SegmentPosition segment) throws IOException {
     Path here = own.file(segment);
-    if (!own.damaged()) {
+    if (!own.corrupt()) {
       return isWhole(here, segment, false);
     }
     try {
@@ -214,7 +214,7 @@ final class SegmentCopy {
           begin(here, part, segment);
           return;
         } catch (IOException e) {
-          if (!each.damaged()) {
+          if (!each.corrupt()) {
             throw e;
           }
           LOG.info("{} cannot be read to its end", here, e);

@@ -86,8 +86,8 @@ public sealed interface GroupCommand extends Command {
   }
 
   /** As nodes forgot offsets before there were records and history; in old Raft logs only. */
-  record ForgetOffsets(String group, List<PartitionId> partitions) implements GroupCommand {
-    public ForgetOffsets {
+  record LegacyDeleteOffsets(String group, List<PartitionId> partitions) implements GroupCommand {
+    public LegacyDeleteOffsets {
       partitions = List.copyOf(partitions);
     }
   }

@@ -9,14 +9,14 @@ import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
-import dev.funes.replication.command.GroupCommand.ForgetOffsets;
+import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.OffsetCause;
-import dev.funes.state.StoredOffset;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupCommandCodec {
 
   private static final byte STORE_OFFSETS = 5;
-  private static final byte FORGET_OFFSETS = 6;
+  private static final byte LEGACY_DELETE_OFFSETS = 6;
   private static final byte COMMIT_OFFSETS = 9;
   private static final byte DELETE_OFFSETS = 10;
   private static final byte UPDATE_GROUP = 11;
@@ -61,7 +61,7 @@ final class GroupCommandCodec {
           case PutBookmark put -> Wire.stringBytes(put.name()) + 1 + Integer.BYTES;
           case DeleteBookmark(_, String name) -> Wire.stringBytes(name);
           case StoreOffsets(_, List<GroupOffset> offsets) -> offsetsBytes(offsets);
-          case ForgetOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
+          case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
         };
   }
 
@@ -130,9 +130,9 @@ final class GroupCommandCodec {
         putOffsets(out, offsets);
         yield STORE_OFFSETS;
       }
-      case ForgetOffsets(_, List<PartitionId> partitions) -> {
+      case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> {
         putPartitions(out, partitions);
-        yield FORGET_OFFSETS;
+        yield LEGACY_DELETE_OFFSETS;
       }
     };
   }
@@ -188,7 +188,8 @@ final class GroupCommandCodec {
               Wire.readString(in), Wire.readString(in), Wire.readFlag(in), Wire.readInt(in));
       case DELETE_BOOKMARK -> new DeleteBookmark(Wire.readString(in), Wire.readString(in));
       case STORE_OFFSETS -> new StoreOffsets(Wire.readString(in), readOffsets(in));
-      case FORGET_OFFSETS -> new ForgetOffsets(Wire.readString(in), readPartitions(in));
+      case LEGACY_DELETE_OFFSETS ->
+          new LegacyDeleteOffsets(Wire.readString(in), readPartitions(in));
       default -> throw new UnknownCommandException("command type", type, "1 to " + DELETE_BOOKMARK);
     };
   }
@@ -205,7 +206,7 @@ final class GroupCommandCodec {
           new GroupOffset(
               partition.topicId(),
               partition.partition(),
-              new StoredOffset(offset, leaderEpoch, metadata, 0)));
+              new CommittedOffset(offset, leaderEpoch, metadata, 0)));
     }
     return offsets;
   }

@@ -19,8 +19,8 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.propose.Batcher;
+import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
-import dev.funes.replication.propose.Restraint;
 import dev.funes.state.KeyedState;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +56,7 @@ public final class DataGroup {
       Supplier<ClusterView> views,
       InstantSource clock,
       ReplicaLimits limits,
-      Supplier<Restraint.Others> others) {
+      Supplier<BulkThrottle.Others> others) {
     this.id = id;
     this.state = state;
     this.raft = raft;
@@ -71,7 +71,7 @@ public final class DataGroup {
                 limits.directAppendBytes()),
             clock,
             limits,
-            new Restraint(others, System::nanoTime));
+            new BulkThrottle(others, System::nanoTime));
   }
 
   public RaftGroupId id() {

@@ -36,7 +36,7 @@ public final class DataGroups {
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
   private final DataGroupState.Context context;
-  private final ScheduledExecutorService upkeep;
+  private final ScheduledExecutorService maintenance;
   private final ExecutorService background;
   private final Path directory;
   private final Map<RaftGroupId, Running> running = new ConcurrentSkipListMap<>();
@@ -50,14 +50,14 @@ public final class DataGroups {
       RaftNode raft,
       Supplier<ClusterView> views,
       FatalHandler fatal,
-      ScheduledExecutorService upkeep,
+      ScheduledExecutorService maintenance,
       ExecutorService background,
       DiskWatch disk,
       CatchUp catchUp) {
     this.config = config;
     this.raft = raft;
     this.views = views;
-    this.upkeep = upkeep;
+    this.maintenance = maintenance;
     this.background = background;
     this.directory = config.data().resolve("groups");
     // Some more than there are now may come.
@@ -101,7 +101,7 @@ public final class DataGroups {
    * Goes back to the newest checkpoint of a raft group, or begins empty, and joins it.
    *
    * @param founders see {@link RaftNode#addRaftGroup}
-   * @throws IOException see {@link dev.funes.replication.node.Damage#is}; nothing of it runs then
+   * @throws IOException if its files are corrupt or unreadable; the Raft group does not run then
    */
   public void start(RaftGroupId id, List<NodeEndpoint> founders) throws IOException {
     DataGroupState state =
@@ -131,7 +131,7 @@ public final class DataGroups {
   }
 
   private void lookAfter(DataGroup group) {
-    Reconciler reconciler = new Reconciler(group, raft, views, upkeep);
+    Reconciler reconciler = new Reconciler(group, raft, views, maintenance);
     Expiry expiry = new Expiry(group, views, config.clock(), config.limits());
     group
         .groupState()
@@ -139,13 +139,13 @@ public final class DataGroups {
             () -> {
               group.leadershipChanged();
               leadershipListeners.forEach(each -> each.accept(group.id()));
-              Upkeep.execute(upkeep, reconciler::leadershipChanged);
+              MaintenanceScheduler.execute(maintenance, reconciler::leadershipChanged);
             });
     List<Future<?>> repeated =
         List.of(
-            Upkeep.every(upkeep, config.limits().retentionMillis(), expiry::run),
-            Upkeep.every(
-                upkeep,
+            MaintenanceScheduler.every(maintenance, config.limits().retentionMillis(), expiry::run),
+            MaintenanceScheduler.every(
+                maintenance,
                 UNLOAD_MILLIS,
                 () -> background.execute(group.groupState().partitions()::unload)));
     running.put(group.id(), new Running(group, reconciler, repeated));
@@ -156,7 +156,7 @@ public final class DataGroups {
         .partitions()
         .all()
         .forEach(each -> partitionListeners.forEach(listener -> listener.accept(each.id())));
-    Upkeep.execute(upkeep, reconciler::leadershipChanged);
+    MaintenanceScheduler.execute(maintenance, reconciler::leadershipChanged);
   }
 
   /** The topics have changed. */

@@ -42,7 +42,7 @@ public final class DiskWatch implements AutoCloseable {
             () -> sum(DataGroup::pendingBytes),
             () -> sum(group -> ofOpen(group, KeyedState::unwrittenBytes)),
             System::nanoTime);
-    this.thread = Upkeep.start("disk-" + config.self());
+    this.thread = MaintenanceScheduler.start("disk-" + config.self());
   }
 
   public static DiskWatch of(ReplicaConfig config, Path raftDirectory) throws IOException {
@@ -61,8 +61,8 @@ public final class DiskWatch implements AutoCloseable {
       Consumer<RaftGroupId> triggerCheckpoint,
       FatalHandler fatal) {
     groups = present;
-    var _ = Upkeep.every(thread, FAILURES_MILLIS, () -> lookForFailures(fatal));
-    var _ = Upkeep.every(thread, LOOK_MILLIS, () -> look(triggerCheckpoint));
+    var _ = MaintenanceScheduler.every(thread, FAILURES_MILLIS, () -> lookForFailures(fatal));
+    var _ = MaintenanceScheduler.every(thread, LOOK_MILLIS, () -> look(triggerCheckpoint));
   }
 
   private void look(Consumer<RaftGroupId> triggerCheckpoint) {

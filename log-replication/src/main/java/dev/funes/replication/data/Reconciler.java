@@ -32,7 +32,7 @@ final class Reconciler {
   private final DataGroup group;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
-  private final ScheduledExecutorService upkeep;
+  private final ScheduledExecutorService maintenance;
   private final AtomicBoolean queued = new AtomicBoolean();
   private boolean retrying; // upkeep thread only
   private boolean asking; // upkeep thread only
@@ -41,11 +41,11 @@ final class Reconciler {
       DataGroup group,
       RaftNode raft,
       Supplier<ClusterView> views,
-      ScheduledExecutorService upkeep) {
+      ScheduledExecutorService maintenance) {
     this.group = group;
     this.raft = raft;
     this.views = views;
-    this.upkeep = upkeep;
+    this.maintenance = maintenance;
   }
 
   /** Leadership came or went. */
@@ -60,8 +60,8 @@ final class Reconciler {
   /** Any thread. Many changes in a row are looked at together. */
   void topicsChanged() {
     if (group.leads() && queued.compareAndSet(false, true)) {
-      Upkeep.execute(
-          upkeep,
+      MaintenanceScheduler.execute(
+          maintenance,
           () -> {
             queued.set(false);
             reconcile();
@@ -111,8 +111,8 @@ final class Reconciler {
         raft.readBarrier(RaftGroupId.METADATA)
             .whenComplete(
                 (_, failure) ->
-                    Upkeep.execute(
-                        upkeep,
+                    MaintenanceScheduler.execute(
+                        maintenance,
                         () -> {
                           asking = false;
                           if (failure == null) {
@@ -126,17 +126,17 @@ final class Reconciler {
 
   private void retryUnlessApplied(Outcome outcome) {
     if (!(outcome instanceof Outcome.Applied)) {
-      Upkeep.execute(upkeep, this::retry);
+      MaintenanceScheduler.execute(maintenance, this::retry);
     }
   }
 
   private void retry() {
-    if (retrying || upkeep.isShutdown()) {
+    if (retrying || maintenance.isShutdown()) {
       return;
     }
     retrying = true;
     var _ =
-        upkeep.schedule(
+        maintenance.schedule(
             () -> {
               retrying = false;
               reconcile();

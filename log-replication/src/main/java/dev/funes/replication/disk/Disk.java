@@ -62,7 +62,7 @@ public final class Disk {
     } catch (ClosedChannelException e) {
       throw e; // this thread was interrupted, and nothing is known of the disk
     } catch (IOException e) {
-      throw new ForceFailedException(file, e);
+      throw new FsyncFailedException(file, e);
     }
   }
 

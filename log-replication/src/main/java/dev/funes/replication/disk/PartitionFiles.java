@@ -49,9 +49,9 @@ public final class PartitionFiles {
   }
 
   /** Moves the directory out of the way of the partition's next life. */
-  void setAside(PartitionId id, String topicName, long index) throws IOException {
+  void quarantine(PartitionId id, String topicName, long index) throws IOException {
     Path from = directory(id, topicName);
-    Disk.move(from, setAside(from, index));
+    Disk.move(from, quarantine(from, index));
   }
 
   /** Deletes what was set aside by entries up to this one. */
@@ -71,7 +71,7 @@ public final class PartitionFiles {
       return false;
     }
     Long droppedIndex = firstSetAsideAfter(index).get(own);
-    return partition.equals(droppedIndex == null ? own : setAside(own, droppedIndex));
+    return partition.equals(droppedIndex == null ? own : quarantine(own, droppedIndex));
   }
 
   private Path directory(ManifestPartition listed) {
@@ -86,14 +86,14 @@ public final class PartitionFiles {
    */
   Set<Path> restore(List<ManifestPartition> listed, long index) throws IOException {
     Disk.createDirectories(directory);
-    Map<Path, Long> setAside = firstSetAsideAfter(index);
+    Map<Path, Long> quarantine = firstSetAsideAfter(index);
     Set<Path> kept = new HashSet<>();
     for (ManifestPartition each : listed) {
       Path own = directory(each);
-      Long droppedIndex = setAside.get(own);
+      Long droppedIndex = quarantine.get(own);
       if (droppedIndex != null) {
         Disk.deleteTree(own);
-        Disk.move(setAside(own, droppedIndex), own);
+        Disk.move(quarantine(own, droppedIndex), own);
       }
       kept.add(own);
     }
@@ -122,7 +122,7 @@ public final class PartitionFiles {
     return first;
   }
 
-  private static Path setAside(Path own, long index) {
+  private static Path quarantine(Path own, long index) {
     return own.resolveSibling(own.getFileName() + DROPPED + index);
   }
 

@@ -140,7 +140,7 @@ public final class Partitions implements AutoCloseable {
       }
       return;
     }
-    setAside(id);
+    quarantine(id);
     Path directory = files.directory(id, topicName);
     unclaimed.remove(directory);
     PartitionLog log =
@@ -185,7 +185,7 @@ public final class Partitions implements AutoCloseable {
   }
 
   /** Makes room for a partition that comes back before the files of its former life are gone. */
-  private void setAside(PartitionId id) throws IOException {
+  private void quarantine(PartitionId id) throws IOException {
     if (dropped.stream().noneMatch(former -> former.partition.id.equals(id))) {
       return; // The apply thread must not wait for who forces or deletes other files just now.
     }
@@ -196,7 +196,7 @@ public final class Partitions implements AutoCloseable {
         if (former.partition.id.equals(id)) {
           former.partition.log.force();
           former.partition.log.close();
-          files.setAside(id, former.partition.topicName, former.index);
+          files.quarantine(id, former.partition.topicName, former.index);
           each.remove();
         }
       }

@@ -8,10 +8,10 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.data.DataGroups;
+import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
-import dev.funes.replication.data.Upkeep;
+import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.disk.ReplicaMarks;
-import dev.funes.replication.disk.SetAside;
 import dev.funes.replication.metadata.MetadataState;
 import java.io.IOException;
 import java.util.HashSet;
@@ -34,9 +34,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A replica comes empty, and only after the raft group has confirmed that it does not count on
  * one here: a voter that has lost what it acknowledged must not vote. For a damaged replica that
- * means that the others remove this node from their voters first; the {@link Mover} of their leader
- * then adds it again. A replica goes only when it has stopped and the raft group has confirmed that
- * this node is not a voter.
+ * means that the others remove this node from their voters first; the {@link VoterReconciler} of
+ * their leader then adds it again. A replica goes only when it has stopped and the raft group has
+ * confirmed that this node is not a voter.
  */
 public final class Membership implements AutoCloseable {
 
@@ -49,9 +49,9 @@ public final class Membership implements AutoCloseable {
   private final MetadataState metadata;
   private final DataGroups dataGroups;
   private final ReplicaMarks marks;
-  private final SetAside setAside;
+  private final Quarantine quarantine;
   private final FatalHandler fatal;
-  private final Mover mover;
+  private final VoterReconciler voterReconciler;
   private final ScheduledExecutorService thread;
   private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
   private final Map<RaftGroupId, Question> questions = new ConcurrentHashMap<>();
@@ -65,7 +65,7 @@ public final class Membership implements AutoCloseable {
     private final String doing;
     private final long sinceNanos = System.nanoTime();
     private long linesAtNanos = sinceNanos;
-    private @Nullable CompletableFuture<ForgetOutcome> answer;
+    private @Nullable CompletableFuture<VoterRemovalOutcome> answer;
     private int asked;
     private boolean stopped;
     private @Nullable NodeId hint;
@@ -81,8 +81,8 @@ public final class Membership implements AutoCloseable {
       MetadataState metadata,
       DataGroups dataGroups,
       ReplicaMarks marks,
-      SetAside setAside,
-      Mover mover,
+      Quarantine quarantine,
+      VoterReconciler voterReconciler,
       FatalHandler fatal,
       boolean metadataRuns) {
     this.config = config;
@@ -90,8 +90,8 @@ public final class Membership implements AutoCloseable {
     this.metadata = metadata;
     this.dataGroups = dataGroups;
     this.marks = marks;
-    this.setAside = setAside;
-    this.mover = mover;
+    this.quarantine = quarantine;
+    this.voterReconciler = voterReconciler;
     this.fatal = fatal;
     this.metadataRuns = metadataRuns;
     this.thread =
@@ -100,21 +100,21 @@ public final class Membership implements AutoCloseable {
   }
 
   public void start() {
-    var _ = Upkeep.every(thread, LOOK_MILLIS, this::look);
-    metadata.addListener(_ -> Upkeep.execute(thread, this::look));
+    var _ = MaintenanceScheduler.every(thread, LOOK_MILLIS, this::look);
+    metadata.addListener(_ -> MaintenanceScheduler.execute(thread, this::look));
   }
 
   /** Until this is called no other node can be asked. */
   public void connect(ReplicaPeers reached) {
     peers = reached;
-    Upkeep.execute(thread, this::look);
+    MaintenanceScheduler.execute(thread, this::look);
   }
 
   /** Any thread: the leader says that this node is not a voter. */
   public void toldToLeave(RaftGroupId id) {
     if (id.isMetadata()) {
       // Everything here hangs on it, so it comes back with a new start.
-      Upkeep.execute(
+      MaintenanceScheduler.execute(
           thread,
           () -> {
             try {
@@ -130,7 +130,7 @@ public final class Membership implements AutoCloseable {
       return;
     }
     toldToLeave.add(id);
-    Upkeep.execute(thread, this::look);
+    MaintenanceScheduler.execute(thread, this::look);
   }
 
   /**
@@ -171,7 +171,7 @@ public final class Membership implements AutoCloseable {
     if (question != null) {
       return question.doing;
     }
-    return mover.doing(id);
+    return voterReconciler.doing(id);
   }
 
   private void look() {
@@ -197,7 +197,7 @@ public final class Membership implements AutoCloseable {
         questions.remove(id);
       }
     }
-    mover.look();
+    voterReconciler.look();
   }
 
   private boolean isLeaving(RaftGroupId id) {
@@ -208,7 +208,7 @@ public final class Membership implements AutoCloseable {
   /** A replica that is to come, once nobody counts on one here. */
   private void come(RaftGroupId id, String doing) {
     Question question = questions.computeIfAbsent(id, _ -> new Question(doing));
-    if (!(answer(id, question, false) instanceof ForgetOutcome.Forgotten)) {
+    if (!(answer(id, question, false) instanceof VoterRemovalOutcome.Removed)) {
       return;
     }
     try {
@@ -219,7 +219,7 @@ public final class Membership implements AutoCloseable {
         raft.addRaftGroup(id, metadata, List.of()).join();
         metadataRuns = true;
       } else if (metadata.view().placement().replicas(id).contains(config.self())) {
-        setAside.keep(id);
+        quarantine.keep(id);
         dataGroups.start(id, List.of());
       }
       LOG.info("raft group {}: has an empty replica here, which waits to be added", id);
@@ -231,7 +231,7 @@ public final class Membership implements AutoCloseable {
   /** A replica that is to go, once nobody counts on it. */
   private void go(RaftGroupId id) {
     Question question = questions.computeIfAbsent(id, _ -> new Question("leaving"));
-    if (!(answer(id, question, true) instanceof ForgetOutcome.Forgotten)) {
+    if (!(answer(id, question, true) instanceof VoterRemovalOutcome.Removed)) {
       return;
     }
     try {
@@ -244,7 +244,7 @@ public final class Membership implements AutoCloseable {
       }
       toldToLeave.remove(id);
       questions.remove(id);
-      setAside.delete(id);
+      quarantine.delete(id);
       marks.clearJoined(id);
       LOG.info("raft group {}: its replica here is deleted", id);
     } catch (IOException | RuntimeException e) {
@@ -253,9 +253,9 @@ public final class Membership implements AutoCloseable {
   }
 
   /** The answer to the question, if there is one by now; it is asked again when there is not. */
-  private @Nullable ForgetOutcome answer(RaftGroupId id, Question question, boolean onlyAsk) {
-    CompletableFuture<ForgetOutcome> asked = question.answer;
-    ForgetOutcome outcome = null;
+  private @Nullable VoterRemovalOutcome answer(RaftGroupId id, Question question, boolean onlyAsk) {
+    CompletableFuture<VoterRemovalOutcome> asked = question.answer;
+    VoterRemovalOutcome outcome = null;
     if (asked != null) {
       if (!asked.isDone()) {
         return null;
@@ -263,13 +263,13 @@ public final class Membership implements AutoCloseable {
       outcome = asked.isCompletedExceptionally() ? null : asked.join();
     }
     question.answer = null;
-    if (outcome instanceof ForgetOutcome.Forgotten) {
+    if (outcome instanceof VoterRemovalOutcome.Removed) {
       return outcome;
     }
-    if (outcome instanceof ForgetOutcome.NotLeader(NodeId leader)) {
+    if (outcome instanceof VoterRemovalOutcome.NotLeader(NodeId leader)) {
       question.hint = leader;
     }
-    if (outcome instanceof ForgetOutcome.NotYet && question.stopped) {
+    if (outcome instanceof VoterRemovalOutcome.NotYet && question.stopped) {
       restart(id, question);
       return outcome;
     }
@@ -291,7 +291,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void tell(RaftGroupId id, Question question, @Nullable ForgetOutcome outcome) {
+  private void tell(RaftGroupId id, Question question, @Nullable VoterRemovalOutcome outcome) {
     if (question.asked > 0 && System.nanoTime() - question.linesAtNanos > WAITING_LINE_NANOS) {
       question.linesAtNanos = System.nanoTime();
       LOG.warn(
@@ -303,7 +303,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private @Nullable CompletableFuture<ForgetOutcome> ask(
+  private @Nullable CompletableFuture<VoterRemovalOutcome> ask(
       RaftGroupId id, Question question, boolean onlyAsk) {
     ReplicaPeers reached = peers;
     List<NodeEndpoint> others =

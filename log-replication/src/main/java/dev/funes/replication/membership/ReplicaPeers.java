@@ -12,7 +12,7 @@ public interface ReplicaPeers {
    * Asks a node what {@link dev.funes.replication.node.Replica#forget} does there. Bounded in time;
    * fails when the node does not answer.
    */
-  CompletableFuture<ForgetOutcome> forget(
+  CompletableFuture<VoterRemovalOutcome> forget(
       NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk);
 
   /**

@@ -13,7 +13,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.raft.Submission;
 import dev.funes.raft.Submission.Committed;
 import dev.funes.raft.Submission.NotLeader;
-import dev.funes.raft.Submission.Refused;
+import dev.funes.raft.Submission.Rejected;
 import dev.funes.raft.Submission.Unknown;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
@@ -113,7 +113,7 @@ public final class MetadataGroup {
                       unknown
                           ? new TopicOutcome.UnknownOutcome("leadership was lost")
                           : new TopicOutcome.NotLeader(leader);
-                  case Refused _ -> new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new TopicOutcome.UnknownOutcome(why);
                 });
   }
@@ -135,7 +135,7 @@ public final class MetadataGroup {
                 switch (submission) {
                   case Committed(ByteBuffer reply) -> producerIdOutcome(reply);
                   case NotLeader(var leader, _) -> new ProducerIdOutcome.NotLeader(leader);
-                  case Refused _ -> new ProducerIdOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new ProducerIdOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new ProducerIdOutcome.UnknownOutcome(why);
                 });
   }
@@ -198,7 +198,7 @@ public final class MetadataGroup {
                       unknown
                           ? new PlacementOutcome.UnknownOutcome("leadership was lost")
                           : new PlacementOutcome.NotLeader(leader);
-                  case Refused _ -> new PlacementOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Rejected _ -> new PlacementOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new PlacementOutcome.UnknownOutcome(why);
                 });
   }

@@ -6,7 +6,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
-import dev.funes.raft.RaftGroupState;
+import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CatchUp;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * What the metadata raft group has applied on this node: the topics, the placement with its nodes,
  * and the next producer id.
  */
-public final class MetadataState implements RaftGroupState {
+public final class MetadataState implements GroupStateMachine {
 
   private static final Logger LOG = LoggerFactory.getLogger(MetadataState.class);
 
@@ -112,7 +112,7 @@ public final class MetadataState implements RaftGroupState {
   @Override
   public CompletableFuture<@Nullable TermIndexed> fetchCheckpoint(NodeId leader, long firstIndex) {
     return copies == null
-        ? RaftGroupState.super.fetchCheckpoint(leader, firstIndex)
+        ? GroupStateMachine.super.fetchCheckpoint(leader, firstIndex)
         : copies.start(
             leader, (remote, running) -> new MetadataCopy(directory).copy(remote, running, latest));
   }

@@ -25,9 +25,9 @@ import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.DiskReserve.Shortage;
-import dev.funes.replication.membership.ForgetOutcome;
 import dev.funes.replication.membership.Movement;
 import dev.funes.replication.membership.ReplicaPeers;
+import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
@@ -332,7 +332,8 @@ public final class Replica implements AutoCloseable {
    *
    * @param onlyAsk changes nothing
    */
-  public CompletableFuture<ForgetOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
+  public CompletableFuture<VoterRemovalOutcome> forget(
+      RaftGroupId id, NodeId lost, boolean onlyAsk) {
     return parts.forget(id, lost, onlyAsk);
   }
 

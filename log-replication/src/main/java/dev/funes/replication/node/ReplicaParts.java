@@ -14,15 +14,15 @@ import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.DataGroups;
 import dev.funes.replication.data.DiskWatch;
+import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
-import dev.funes.replication.data.Upkeep;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.membership.ForgetOutcome;
 import dev.funes.replication.membership.Membership;
 import dev.funes.replication.membership.Movement;
-import dev.funes.replication.membership.Mover;
 import dev.funes.replication.membership.ReplicaPeers;
-import dev.funes.replication.metadata.Founding;
+import dev.funes.replication.membership.VoterReconciler;
+import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.replication.metadata.ClusterBootstrap;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.stall.StallRecovery;
 import dev.funes.replication.stall.StallWatch;
@@ -45,8 +45,8 @@ final class ReplicaParts {
   private final MetadataGroup metadata;
   private final DataGroups dataGroups;
   private final Membership membership;
-  private final Mover mover;
-  private final ScheduledExecutorService upkeep;
+  private final VoterReconciler voterReconciler;
+  private final ScheduledExecutorService maintenance;
   private final ExecutorService background;
   private final DiskWatch disk;
   private final CatchUp catchUp;
@@ -58,15 +58,15 @@ final class ReplicaParts {
       NodeId self,
       FatalHandler fatal,
       ReplicaStart start,
-      ScheduledExecutorService upkeep,
+      ScheduledExecutorService maintenance,
       ExecutorService background,
       DiskWatch disk) {
     this.raft = start.raft();
     this.metadata = start.metadata();
     this.dataGroups = start.dataGroups();
     this.membership = start.membership();
-    this.mover = start.mover();
-    this.upkeep = upkeep;
+    this.voterReconciler = start.voterReconciler();
+    this.maintenance = maintenance;
     this.background = background;
     this.disk = disk;
     this.catchUp = start.catchUp();
@@ -82,12 +82,13 @@ final class ReplicaParts {
     ExecutorService background =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("funes-checkpoint-" + name).factory());
-    ScheduledExecutorService upkeep = Upkeep.start(name);
+    ScheduledExecutorService maintenance = MaintenanceScheduler.start(name);
     DiskWatch disk = DiskWatch.of(config, settings.directory());
     boolean started = false;
     try {
-      ReplicaStart start = ReplicaStart.run(config, settings, fatal, upkeep, background, disk);
-      ReplicaParts parts = new ReplicaParts(config.self(), fatal, start, upkeep, background, disk);
+      ReplicaStart start = ReplicaStart.run(config, settings, fatal, maintenance, background, disk);
+      ReplicaParts parts =
+          new ReplicaParts(config.self(), fatal, start, maintenance, background, disk);
       disk.begin(
           parts::dataGroups,
           group -> {
@@ -100,15 +101,15 @@ final class ReplicaParts {
     } finally {
       if (!started) {
         disk.close();
-        upkeep.shutdownNow();
+        maintenance.shutdownNow();
         background.shutdown();
       }
     }
   }
 
   private void beginUpkeep(ReplicaConfig config) {
-    Founding founding = new Founding(metadata, config.placement());
-    var _ = Upkeep.every(upkeep, Founding.LOOK_MILLIS, founding::look);
+    ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, config.placement());
+    var _ = MaintenanceScheduler.every(maintenance, ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
     metadata.addListener(_ -> dataGroups.topicsChanged());
     membership.start();
     stalls.start();
@@ -184,8 +185,8 @@ final class ReplicaParts {
         : reached.appliedIndex(endpoint, id);
   }
 
-  CompletableFuture<ForgetOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
-    return mover.forget(id, lost, onlyAsk);
+  CompletableFuture<VoterRemovalOutcome> forget(RaftGroupId id, NodeId lost, boolean onlyAsk) {
+    return voterReconciler.forget(id, lost, onlyAsk);
   }
 
   Movement movement(RaftGroupId id) {
@@ -197,7 +198,7 @@ final class ReplicaParts {
     stalls.close();
     disk.close();
     membership.close();
-    upkeep.shutdownNow();
+    maintenance.shutdownNow();
     dataGroups.close();
     try {
       raft.close();

@@ -11,10 +11,10 @@ import dev.funes.replication.checkpoint.CatchUp;
 import dev.funes.replication.data.DataGroups;
 import dev.funes.replication.data.DiskWatch;
 import dev.funes.replication.data.ReplicaConfig;
+import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.disk.ReplicaMarks;
-import dev.funes.replication.disk.SetAside;
 import dev.funes.replication.membership.Membership;
-import dev.funes.replication.membership.Mover;
+import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.MetadataState;
 import java.io.IOException;
@@ -40,21 +40,21 @@ final class ReplicaStart {
 
   private final ReplicaConfig config;
   private final ReplicaMarks marks;
-  private final SetAside setAside;
+  private final Quarantine quarantine;
   private final Path metadataDirectory;
   private final RaftNode raft;
   private final MetadataState metadataState;
   private final boolean metadataRuns;
   private final CatchUp catchUp;
   private final DataGroups dataGroups;
-  private final Mover mover;
+  private final VoterReconciler voterReconciler;
   private final Membership membership;
 
   static ReplicaStart run(
       ReplicaConfig config,
       RaftSettings settings,
       FatalHandler fatal,
-      ScheduledExecutorService upkeep,
+      ScheduledExecutorService maintenance,
       ExecutorService background,
       DiskWatch disk)
       throws IOException {
@@ -78,7 +78,7 @@ final class ReplicaStart {
     boolean whole = false;
     try {
       ReplicaStart start =
-          new ReplicaStart(config, settings, fatal, upkeep, background, disk, raft, placement);
+          new ReplicaStart(config, settings, fatal, maintenance, background, disk, raft, placement);
       started.set(start);
       whole = true;
       return start;
@@ -93,7 +93,7 @@ final class ReplicaStart {
       ReplicaConfig config,
       RaftSettings settings,
       FatalHandler fatal,
-      ScheduledExecutorService upkeep,
+      ScheduledExecutorService maintenance,
       ExecutorService background,
       DiskWatch disk,
       RaftNode raft,
@@ -105,9 +105,10 @@ final class ReplicaStart {
     this.catchUp =
         new CatchUp(config.limits().catchUpBytesPerSecond(), fatal, () -> disk.reserve().own());
     this.marks = new ReplicaMarks(settings.directory(), clusterId);
-    this.setAside = new SetAside(config.data(), settings.directory(), clusterId, config.clock());
-    this.metadataDirectory = setAside.groupFiles(RaftGroupId.METADATA);
-    setAside.deleteLeftovers();
+    this.quarantine =
+        new Quarantine(config.data(), settings.directory(), clusterId, config.clock());
+    this.metadataDirectory = quarantine.groupFiles(RaftGroupId.METADATA);
+    quarantine.deleteLeftovers();
     boolean founding = config.founding() || marks.isFounding();
     if (founding) {
       marks.setFounding();
@@ -117,22 +118,31 @@ final class ReplicaStart {
     this.metadataState = restored != null ? restored : restoreMetadata();
     placement.set(metadataState.view().placement());
     this.dataGroups =
-        new DataGroups(config, raft, metadataState::view, fatal, upkeep, background, disk, catchUp);
+        new DataGroups(
+            config, raft, metadataState::view, fatal, maintenance, background, disk, catchUp);
     for (RaftGroupId id : placement.get().dataRaftGroups()) {
       startData(id, founding);
     }
     marks.clearFounding();
-    this.mover = new Mover(config.self(), raft, metadataState::view);
+    this.voterReconciler = new VoterReconciler(config.self(), raft, metadataState::view);
     this.membership =
         new Membership(
-            config, raft, metadataState, dataGroups, marks, setAside, mover, fatal, metadataRuns);
+            config,
+            raft,
+            metadataState,
+            dataGroups,
+            marks,
+            quarantine,
+            voterReconciler,
+            fatal,
+            metadataRuns);
   }
 
   /** Null when the metadata raft group has to be joined first. */
   private @Nullable MetadataState startMetadata(boolean founding) throws IOException {
     RaftGroupId id = RaftGroupId.METADATA;
     if (!mayStart(id, founding)) {
-      setAside.keep(id); // a snapshot without a Raft log is of no use
+      quarantine.keep(id); // a snapshot without a Raft log is of no use
       return null;
     }
     try {
@@ -152,7 +162,7 @@ final class ReplicaStart {
 
   private void startData(RaftGroupId id, boolean founding) throws IOException {
     Placement now = metadataState.view().placement();
-    boolean isHere = Files.exists(setAside.raftFiles(id));
+    boolean isHere = Files.exists(quarantine.raftFiles(id));
     boolean isFounder = founding && now.replicas(id).contains(config.self());
     if ((isHere || isFounder) && mayStart(id, founding)) {
       try {
@@ -168,28 +178,28 @@ final class ReplicaStart {
    */
   private boolean mayStart(RaftGroupId id, boolean founding) throws IOException {
     if (marks.mustRejoin(id)) {
-      List<Path> kept = setAside.keep(id); // A crash may have come before.
+      List<Path> kept = quarantine.keep(id); // A crash may have come before.
       LOG.warn(
           "raft group {}: was found damaged before, and has to be joined again; files in {}",
           id,
           kept);
       return false;
     }
-    return Files.exists(setAside.raftFiles(id))
+    return Files.exists(quarantine.raftFiles(id))
         || isAlone(config.placement(), id)
         || (founding && !marks.hasJoined(id));
   }
 
   private void heal(RaftGroupId id, Placement placement, Exception failure) throws IOException {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (!Damage.is(failure) || isAlone(placement, id)) {
+    if (!CorruptionClassifier.isCorruption(failure) || isAlone(placement, id)) {
       if (cause instanceof IOException e) {
         throw e;
       }
       throw new IOException("raft group " + id + " cannot start: " + cause, cause);
     }
     marks.setRejoin(id, String.valueOf(cause));
-    List<Path> kept = setAside.keep(id);
+    List<Path> kept = quarantine.keep(id);
     LOG.error(
         "raft group {}: its replica here is damaged and is not used any more: {}. All of it is now"
             + " in {}; this node takes a new one from the other replicas",
@@ -229,8 +239,8 @@ final class ReplicaStart {
     return dataGroups;
   }
 
-  Mover mover() {
-    return mover;
+  VoterReconciler voterReconciler() {
+    return voterReconciler;
   }
 
   Membership membership() {

@@ -5,7 +5,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.raft.Submission;
 import dev.funes.raft.Submission.Committed;
 import dev.funes.raft.Submission.NotLeader;
-import dev.funes.raft.Submission.Refused;
+import dev.funes.raft.Submission.Rejected;
 import dev.funes.raft.Submission.Unknown;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Command;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * says whose turn it is.
  *
  * <p>The raft groups of a node share its disk and its processors. So while others append little,
- * large appends hold back: {@link Restraint}.
+ * large appends hold back: {@link BulkThrottle}.
  *
  * <p>One thread at a time sends, which keeps the order. It is the batcher's own, or, when there is
  * nothing to gather, the one that brings an append: it saves waking another.
@@ -64,7 +64,7 @@ public final class Batcher implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final CommandQueue queue = new CommandQueue();
-  private final Restraint restraint;
+  private final BulkThrottle bulkThrottle;
   private long pendingBytes; // Invariant: those of the queue and of the entries in flight.
   private int entriesInFlight;
   private boolean sending; // by one thread at a time, which keeps the order
@@ -78,11 +78,11 @@ public final class Batcher implements AutoCloseable {
       Proposals proposals,
       InstantSource clock,
       ReplicaLimits limits,
-      Restraint restraint) {
+      BulkThrottle bulkThrottle) {
     this.proposals = proposals;
     this.clock = clock;
     this.limits = limits;
-    this.restraint = restraint;
+    this.bulkThrottle = bulkThrottle;
     this.deadlines =
         new Deadlines<>(
             limits.proposalMillisMax(),
@@ -181,11 +181,11 @@ public final class Batcher implements AutoCloseable {
   }
 
   private boolean onlySmallMayFollow() {
-    return pendingBytes - queue.bytes() >= entryBytesMax() || restraint.pauseNanos() > 0;
+    return pendingBytes - queue.bytes() >= entryBytesMax() || bulkThrottle.pauseNanos() > 0;
   }
 
   private int entryBytesMax() {
-    return restraint.entryBytesMax(limits.entryBytesMax());
+    return bulkThrottle.entryBytesMax(limits.entryBytesMax());
   }
 
   private void run() {
@@ -212,7 +212,7 @@ public final class Batcher implements AutoCloseable {
     try {
       while (!closed) {
         // Read before isDue reads it again: nobody signals the end of the pause.
-        long pauseNanos = restraint.pauseNanos();
+        long pauseNanos = bulkThrottle.pauseNanos();
         if (isDue()) {
           return;
         }
@@ -299,9 +299,9 @@ public final class Batcher implements AutoCloseable {
       smallFollowed = false;
       long bytes = gathered.stream().mapToLong(Pending::sizeBytes).sum();
       pendingBytes -= bytes;
-      restraint.answered(bytes, System.nanoTime() - sentNanos);
+      bulkThrottle.answered(bytes, System.nanoTime() - sentNanos);
       // In a pause the sender has to learn how long it is.
-      if (isDue() || restraint.pauseNanos() > 0) {
+      if (isDue() || bulkThrottle.pauseNanos() > 0) {
         changed.signalAll();
       }
     } finally {
@@ -319,7 +319,7 @@ public final class Batcher implements AutoCloseable {
       case Committed(ByteBuffer reply) -> replies(gathered, reply);
       case NotLeader(var leader, boolean unknown) ->
           same(gathered, new Outcome.NotLeader(leader, unknown));
-      case Refused _ -> same(gathered, new Busy(BUSY_RETRY_MILLIS));
+      case Rejected _ -> same(gathered, new Busy(BUSY_RETRY_MILLIS));
       case Unknown(String why) -> same(gathered, new UnknownOutcome(why));
     };
   }

@@ -6,7 +6,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Entry;
-import dev.funes.replication.propose.Restraint.Others;
+import dev.funes.replication.propose.BulkThrottle.Others;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

@@ -54,7 +54,7 @@ public final class Scrubber implements AutoCloseable {
   private final Supplier<Collection<DataGroup>> groups;
   private final ScrubLimits limits;
   private final ScrubPace pace;
-  private final SegmentCure cure;
+  private final SegmentRepairer repairer;
   private final FatalHandler fatal;
   private final Thread thread;
   private final Queue<Task> suspects = new ConcurrentLinkedQueue<>();
@@ -81,14 +81,14 @@ public final class Scrubber implements AutoCloseable {
     this.groups = groups;
     this.limits = limits;
     this.pace = new ScrubPace(limits.bytesPerSecond());
-    this.cure = new SegmentCure(directory, pace);
+    this.repairer = new SegmentRepairer(directory, pace);
     this.fatal = fatal;
     this.thread = Thread.ofPlatform().daemon().name("funes-scrub-" + name).unstarted(this::run);
   }
 
   /** Goes to work. Once. */
   public void begin(ReplicaBatches others) {
-    cure.repairFrom(others);
+    repairer.repairFrom(others);
     thread.start();
   }
 
@@ -107,7 +107,7 @@ public final class Scrubber implements AutoCloseable {
   }
 
   public ScrubStatus status() {
-    return cure.status(
+    return repairer.status(
         running || wanted.get(),
         passDoneBytes,
         Math.max(passTotalBytes, passDoneBytes),
@@ -197,7 +197,7 @@ public final class Scrubber implements AutoCloseable {
 
   private void lookAtSuspects() throws InterruptedException {
     suspectMissing();
-    for (SegmentCure.Patient due : cure.due()) {
+    for (SegmentRepairer.Target due : repairer.due()) {
       look(new Task(due.partition(), due.log(), due.baseOffset()), false);
     }
     for (Task task = suspects.poll(); task != null; task = suspects.poll()) {
@@ -208,7 +208,8 @@ public final class Scrubber implements AutoCloseable {
 
   private void look(Task task, boolean fromDisk) throws InterruptedException {
     try {
-      cure.look(new SegmentCure.Patient(task.partition, task.log, task.baseOffset), fromDisk);
+      repairer.look(
+          new SegmentRepairer.Target(task.partition, task.log, task.baseOffset), fromDisk);
     } catch (IOException e) {
       LOG.warn(
           "a segment of partition {} could not be looked at: {}", task.partition, e.toString());

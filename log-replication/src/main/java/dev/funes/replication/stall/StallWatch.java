@@ -7,7 +7,7 @@ import dev.funes.raft.ReplicaProgress;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
 import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.data.Upkeep;
+import dev.funes.replication.data.MaintenanceScheduler;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,7 +59,7 @@ public final class StallWatch implements AutoCloseable {
   }
 
   public void start() {
-    var _ = Upkeep.every(thread, StallTimer.CHECK_MILLIS, this::check);
+    var _ = MaintenanceScheduler.every(thread, StallTimer.CHECK_MILLIS, this::check);
   }
 
   /** As of the last check. Any thread. */

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.EntryData;
-import dev.funes.raft.RaftGroupState;
+import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Appends every command to a list and answers with its place in it. A checkpoint is a file with the
  * list; the state begins with what it says, as a real one does.
  */
-public final class ListState implements RaftGroupState {
+public final class ListState implements GroupStateMachine {
 
   /** A command that cannot be applied, as if the disk were full. */
   static final String POISON = "poison";

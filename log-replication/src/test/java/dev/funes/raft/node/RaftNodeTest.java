@@ -214,7 +214,7 @@ class RaftNodeTest {
           node.submit(GROUP, ByteBuffer.allocate(RaftSettings.COMMAND_BYTES_MAX))
               .get(30, TimeUnit.SECONDS);
 
-      assertThat(tooLarge).isInstanceOf(Submission.Refused.class);
+      assertThat(tooLarge).isInstanceOf(Submission.Rejected.class);
       assertThat(tooLarge.toString()).contains("limit of " + RaftSettings.COMMAND_BYTES_MAX);
       assertThat(fits).isInstanceOf(Submission.Committed.class);
     }

@@ -18,7 +18,7 @@ class ByteStringsTest {
     ByteBuffer records = ByteBuffer.wrap(request, 100, 800);
 
     List<ByteBuffer> pieces =
-        ByteStrings.pieces(ByteStrings.join(List.of(ByteBuffer.allocate(HEADER_BYTES), records)));
+        ByteStrings.chunks(ByteStrings.join(List.of(ByteBuffer.allocate(HEADER_BYTES), records)));
 
     assertThat(pieces).hasSize(2);
     assertThat(pieces.getLast().array()).isSameAs(request);
@@ -43,7 +43,7 @@ class ByteStringsTest {
     ByteString joined = ByteStrings.join(given);
 
     ByteBuffer found = ByteBuffer.allocate(all.length);
-    for (ByteBuffer piece : ByteStrings.pieces(joined)) {
+    for (ByteBuffer piece : ByteStrings.chunks(joined)) {
       assertThat(ends).contains(found.put(piece).position());
     }
     assertThat(found.array()).isEqualTo(all);

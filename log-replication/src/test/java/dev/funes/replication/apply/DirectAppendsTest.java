@@ -68,9 +68,9 @@ class DirectAppendsTest {
       ByteBuffer command,
       List<ByteBuffer> data,
       Runnable unknown,
-      Answer answer) {}
+      Response response) {}
 
-  private interface Answer {
+  private interface Response {
     void committed(ByteBuffer reply);
   }
 
@@ -99,19 +99,19 @@ class DirectAppendsTest {
   }
 
   private CompletableFuture<Submission> enterLog(ByteBuffer command, List<ByteBuffer> data) {
-    CompletableFuture<Submission> answer = new CompletableFuture<>();
+    CompletableFuture<Submission> response = new CompletableFuture<>();
     Logged logged =
         new Logged(
             term,
             submitting.remove(),
             command.asReadOnlyBuffer(),
             data.stream().map(ByteBuffer::asReadOnlyBuffer).toList(),
-            () -> answer.complete(new Submission.Unknown("the leader is gone")),
-            reply -> answer.complete(new Submission.Committed(reply)));
+            () -> response.complete(new Submission.Unknown("the leader is gone")),
+            reply -> response.complete(new Submission.Committed(reply)));
     write(leader, logged, raftLog.size());
     raftLog.add(logged);
     directEntries += data.isEmpty() ? 0 : 1;
-    return answer;
+    return response;
   }
 
   private static void write(StateHarness replica, Logged logged, int index) {
@@ -186,7 +186,7 @@ class DirectAppendsTest {
         .containsExactly(new Appended(1, false));
 
     PartitionLog log = follower.log(id(0));
-    assertThat(log.fetch(1, 1 << 20)).isInstanceOf(PartitionLog.Fetch.Damaged.class);
+    assertThat(log.fetch(1, 1 << 20)).isInstanceOf(PartitionLog.Fetch.Corrupt.class);
   }
 
   @Test
@@ -204,7 +204,7 @@ class DirectAppendsTest {
     Files.write(file, bytes);
 
     assertThat(follower.log(id(0)).fetch(0, 1 << 20))
-        .isInstanceOf(PartitionLog.Fetch.Damaged.class);
+        .isInstanceOf(PartitionLog.Fetch.Corrupt.class);
   }
 
   @Test
@@ -226,7 +226,7 @@ class DirectAppendsTest {
 
     assertThat(sent.whole()).isFalse();
     assertThat(follower.log(id(0)).fetch(1, 1 << 20))
-        .isInstanceOf(PartitionLog.Fetch.Damaged.class);
+        .isInstanceOf(PartitionLog.Fetch.Corrupt.class);
     MissingBatches missing = follower.state.data().missing();
     assertThat(missing.takeSettled()).as("more may follow").isEmpty();
     assertThat(missing.takeSettled()).containsExactly(new SegmentId(id(0), 0));
@@ -369,7 +369,7 @@ class DirectAppendsTest {
         note(append, outcomes.get(i));
       }
     }
-    logged.answer.committed(reply);
+    logged.response.committed(reply);
   }
 
   private void note(Command.Append append, Applied outcome) {

@@ -31,12 +31,12 @@ import dev.funes.replication.command.Outcome.UnknownBookmark;
 import dev.funes.replication.command.Outcome.UnknownGroup;
 import dev.funes.replication.command.Outcome.UnknownMember;
 import dev.funes.replication.command.Outcome.VersionConflict;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
 import dev.funes.state.OffsetChange;
-import dev.funes.state.StoredOffset;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ class GroupCommandsTest {
     running();
 
     assertThat(apply(commit("one", 3, P0, 5))).isEqualTo(new Done());
-    assertThat(keyed().offset(GROUP, 1, 0)).isEqualTo(new StoredOffset(5, -1, "", timeMillis));
+    assertThat(keyed().offset(GROUP, 1, 0)).isEqualTo(new CommittedOffset(5, -1, "", timeMillis));
     assertThat(apply(commit("two", 5, P1, 6))).as("while it is to let go").isEqualTo(new Done());
   }
 
@@ -137,7 +137,7 @@ class GroupCommandsTest {
     assertThat(outcomes)
         .containsExactly(
             new Done(), new GroupUpdated(2, 0), new UnknownMember(), new NotOwner(P0), new Done());
-    assertThat(keyed().offset(GROUP, 1, 0)).extracting(StoredOffset::offset).isEqualTo(9L);
+    assertThat(keyed().offset(GROUP, 1, 0)).extracting(CommittedOffset::offset).isEqualTo(9L);
   }
 
   @Test
@@ -181,8 +181,8 @@ class GroupCommandsTest {
     assertThat(reset).isEqualTo(new GroupUpdated(1, 3));
     assertThat(keyed().offsets(GROUP))
         .containsExactly(
-            new GroupOffset(1, 0, new StoredOffset(1, -1, "", timeMillis)),
-            new GroupOffset(1, 2, new StoredOffset(3, -1, "", timeMillis)));
+            new GroupOffset(1, 0, new CommittedOffset(1, -1, "", timeMillis)),
+            new GroupOffset(1, 2, new CommittedOffset(3, -1, "", timeMillis)));
     assertThat(keyed().history(GROUP, 0, 1))
         .containsExactly(
             new HistoryEntry(
@@ -248,7 +248,7 @@ class GroupCommandsTest {
     assertThat(keyed().history(GROUP, 0, 10)).hasSize(1);
     assertThat(keyed().offset(GROUP, 1, 0))
         .as("but it is the newer one")
-        .isEqualTo(new StoredOffset(5, -1, "", timeMillis));
+        .isEqualTo(new CommittedOffset(5, -1, "", timeMillis));
 
     apply(new CommitOffsets(GROUP, "", 0, List.of(offset(P0, 5), offset(P1, 1))));
     assertThat(keyed().history(GROUP, 0, 1).getFirst().changes())
@@ -327,7 +327,7 @@ class GroupCommandsTest {
             kept -> {
               assertThat(kept.timeMillis()).isEqualTo(made);
               assertThat(kept.offsets())
-                  .containsExactly(new GroupOffset(1, 0, new StoredOffset(5, -1, "", made)));
+                  .containsExactly(new GroupOffset(1, 0, new CommittedOffset(5, -1, "", made)));
             });
     assertThat(apply(bookmark("x", true))).isEqualTo(new Done());
     assertThat(keyed().bookmarks(GROUP)).hasSize(1);
@@ -349,7 +349,8 @@ class GroupCommandsTest {
 
     assertThat(apply(store)).isEqualTo(new Done());
     assertThat(keyed().offsets(GROUP)).hasSize(2);
-    assertThat(apply(new GroupCommand.ForgetOffsets(GROUP, List.of(P0)))).isEqualTo(new Done());
+    assertThat(apply(new GroupCommand.LegacyDeleteOffsets(GROUP, List.of(P0))))
+        .isEqualTo(new Done());
 
     assertThat(keyed().offsets(GROUP)).hasSize(1);
     assertThat(keyed().history(GROUP, 0, 9)).isEmpty();
@@ -427,7 +428,7 @@ class GroupCommandsTest {
   }
 
   private static GroupOffset offset(PartitionId id, long at) {
-    return new GroupOffset(id.topicId(), id.partition(), new StoredOffset(at, -1, "", 0));
+    return new GroupOffset(id.topicId(), id.partition(), new CommittedOffset(at, -1, "", 0));
   }
 
   private static OffsetUpdate update(OffsetCause cause, long undoneId, OffsetTarget... targets) {

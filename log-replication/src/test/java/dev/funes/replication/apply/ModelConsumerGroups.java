@@ -11,11 +11,11 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.state.Bookmark;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.OffsetCause;
 import dev.funes.state.OffsetChange;
-import dev.funes.state.StoredOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class ModelConsumerGroups {
 
   static final class Group {
     @Nullable GroupRecord record;
-    final Map<PartitionId, StoredOffset> offsets = new TreeMap<>();
+    final Map<PartitionId, CommittedOffset> offsets = new TreeMap<>();
     final List<HistoryEntry> history = new ArrayList<>();
     final Map<String, Bookmark> bookmarks = new TreeMap<>();
     long newestId;
@@ -106,7 +106,7 @@ final class ModelConsumerGroups {
         offsets.forEach(each -> put(group, each));
         yield new Done();
       }
-      case GroupCommand.ForgetOffsets(_, List<PartitionId> partitions) -> {
+      case GroupCommand.LegacyDeleteOffsets(_, List<PartitionId> partitions) -> {
         partitions.forEach(group.offsets::remove);
         yield new Done();
       }
@@ -178,7 +178,7 @@ final class ModelConsumerGroups {
 
   private static long lastUsed(Group group) {
     long last = 0;
-    for (StoredOffset each : group.offsets.values()) {
+    for (CommittedOffset each : group.offsets.values()) {
       last = Math.max(last, each.commitTimeMillis());
     }
     for (HistoryEntry each : group.history) {
@@ -199,7 +199,7 @@ final class ModelConsumerGroups {
       if (each.offset() == null) {
         group.offsets.remove(id);
       } else {
-        group.offsets.put(id, new StoredOffset(each.offset(), -1, "", timeMillis));
+        group.offsets.put(id, new CommittedOffset(each.offset(), -1, "", timeMillis));
       }
     }
     return tell(group, cause, "", undoneId, changes);
@@ -213,14 +213,14 @@ final class ModelConsumerGroups {
   }
 
   private void put(Group group, GroupOffset each) {
-    StoredOffset o = each.offset();
+    CommittedOffset o = each.offset();
     group.offsets.put(
         new PartitionId(each.topicId(), each.partition()),
-        new StoredOffset(o.offset(), o.leaderEpoch(), o.metadata(), timeMillis));
+        new CommittedOffset(o.offset(), o.leaderEpoch(), o.metadata(), timeMillis));
   }
 
   private static @Nullable Long offset(Group group, long topicId, int partition) {
-    StoredOffset stored = group.offsets.get(new PartitionId(topicId, partition));
+    CommittedOffset stored = group.offsets.get(new PartitionId(topicId, partition));
     return stored == null ? null : stored.offset();
   }
 }

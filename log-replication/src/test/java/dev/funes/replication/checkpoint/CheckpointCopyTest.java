@@ -154,10 +154,10 @@ class CheckpointCopyTest {
 
   @Test
   void whatIsWholeOfADamagedReplicaIsTakenFromThere() throws IOException {
-    Path damaged = damagedReplica();
-    Path sealed = segments(damaged).getFirst();
+    Path corrupt = damagedReplica();
+    Path sealed = segments(corrupt).getFirst();
 
-    Path directory = copyToNewReplicaBeside(damaged);
+    Path directory = copyToNewReplicaBeside(corrupt);
 
     assertThat(Files.isSameFile(segments(directory).getFirst(), sealed)).isTrue();
     assertThat(reads).noneMatch(read -> read.contains(PartitionFiles.name(sealed)));
@@ -165,11 +165,11 @@ class CheckpointCopyTest {
 
   @Test
   void ofADamagedSegmentOnlyTheRestIsRead() throws IOException {
-    Path damaged = damagedReplica();
-    Path sealed = segments(damaged).getFirst();
+    Path corrupt = damagedReplica();
+    Path sealed = segments(corrupt).getFirst();
     Files.write(sealed, flipped(ByteBuffer.wrap(Files.readAllBytes(sealed))).array());
 
-    Path directory = copyToNewReplicaBeside(damaged);
+    Path directory = copyToNewReplicaBeside(corrupt);
 
     assertThat(Files.isSameFile(segments(directory).getFirst(), sealed)).isFalse();
     assertThat(reads.stream().filter(read -> read.contains(PartitionFiles.name(sealed))))
@@ -178,14 +178,14 @@ class CheckpointCopyTest {
   }
 
   private Path damagedReplica() throws IOException {
-    Path damaged = root.resolve("node/set-aside/1-1700000000000/group");
-    Files.createDirectories(damaged.getParent());
-    copyTree(root.resolve("follower"), damaged);
-    return damaged;
+    Path corrupt = root.resolve("node/set-aside/1-1700000000000/group");
+    Files.createDirectories(corrupt.getParent());
+    copyTree(root.resolve("follower"), corrupt);
+    return corrupt;
   }
 
-  private Path copyToNewReplicaBeside(Path damaged) throws IOException {
-    Path directory = damaged.resolve("../../../groups/1").normalize();
+  private Path copyToNewReplicaBeside(Path corrupt) throws IOException {
+    Path directory = corrupt.resolve("../../../groups/1").normalize();
     Files.createDirectories(directory);
     StateHarness follower = new StateHarness(directory, 1);
     copy(follower, directory, new CheckpointSwitch(directory), 0);
@@ -247,11 +247,11 @@ class CheckpointCopyTest {
   @Test
   void aSegmentThatComesDamagedIsCopiedAgain() throws IOException {
     StateHarness follower = follower();
-    boolean[] damaged = {false};
+    boolean[] corrupt = {false};
     way =
         (_, file, bytes) -> {
-          if (file.contains("orders") && !damaged[0]) {
-            damaged[0] = true;
+          if (file.contains("orders") && !corrupt[0]) {
+            corrupt[0] = true;
             return flipped(bytes);
           }
           return bytes;
@@ -259,7 +259,7 @@ class CheckpointCopyTest {
 
     copy(follower);
 
-    assertThat(damaged[0]).isTrue();
+    assertThat(corrupt[0]).isTrue();
     follower.state.reopen();
     assertThat(follower.fingerprint()).isEqualTo(leader.fingerprint());
     follower.abandon();

@@ -3,9 +3,9 @@ package dev.funes.replication.command;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.RandomRecords;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.OffsetCause;
-import dev.funes.state.StoredOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +41,7 @@ public final class RandomGroupCommands {
           new GroupCommand.PutBookmark(group, "mark-" + random.nextInt(4), random.nextBoolean(), 3);
       case 17 -> new GroupCommand.DeleteBookmark(group, "mark-" + random.nextInt(4));
       case 18 -> new GroupCommand.StoreOffsets(group, offsets());
-      default -> new GroupCommand.ForgetOffsets(group, partitions());
+      default -> new GroupCommand.LegacyDeleteOffsets(group, partitions());
     };
   }
 
@@ -91,8 +91,9 @@ public final class RandomGroupCommands {
     return offsets;
   }
 
-  private StoredOffset offset() {
-    return new StoredOffset(random.nextInt(5), random.nextInt(9), "ü".repeat(random.nextInt(3)), 0);
+  private CommittedOffset offset() {
+    return new CommittedOffset(
+        random.nextInt(5), random.nextInt(9), "ü".repeat(random.nextInt(3)), 0);
   }
 
   private List<PartitionId> partitions() {

@@ -16,11 +16,11 @@ import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
-import dev.funes.state.StoredOffset;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -220,7 +220,7 @@ class GroupExpiryTest {
 
   private static Command command(String group, long offset) {
     return new CommitOffsets(
-        group, "", 0, List.of(new GroupOffset(1, 0, new StoredOffset(offset, -1, "", 0))));
+        group, "", 0, List.of(new GroupOffset(1, 0, new CommittedOffset(offset, -1, "", 0))));
   }
 
   private void reset(String group, long offset) throws IOException {

@@ -122,9 +122,9 @@ class MetadataStateTest {
     Path file = directory.resolve("metadata");
     byte[] whole = Files.readAllBytes(file);
     for (int at = 0; at < whole.length; at++) {
-      byte[] damaged = whole.clone();
-      damaged[at] ^= 0x20;
-      Files.write(file, damaged);
+      byte[] corrupt = whole.clone();
+      corrupt[at] ^= 0x20;
+      Files.write(file, corrupt);
 
       assertThatThrownBy(this::open)
           .as("byte %d", at)

@@ -12,8 +12,8 @@ import dev.funes.replication.checkpoint.LocalCheckpoints;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.TestCommands;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
-import dev.funes.state.StoredOffset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ class CatchUpTest {
                               0,
                               List.of(
                                   new GroupOffset(
-                                      topic.topicId(), 0, new StoredOffset(1, -1, "", 0))))
+                                      topic.topicId(), 0, new CommittedOffset(1, -1, "", 0))))
                           .join()
                       instanceof Outcome.Applied applied
                   ? applied
@@ -234,7 +234,7 @@ class CatchUpTest {
     return replica.copying(first) != null ? first : trio.raftGroupOf(topic, 1);
   }
 
-  /** Damage that costs a node its voice in its data raft groups. */
+  /** Corruption that costs a node its voice in its data raft groups. */
   private static void loseVotes(Path raft) throws IOException {
     try (Stream<Path> files = Files.walk(raft)) {
       for (Path file : files.filter(each -> each.endsWith("current/raft-meta")).toList()) {

@@ -21,10 +21,10 @@ import dev.funes.replication.command.Outcome.UnknownMember;
 import dev.funes.replication.command.Outcome.VersionConflict;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.OffsetCause;
-import dev.funes.state.StoredOffset;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +128,7 @@ class GroupReplicaTest {
             GROUP,
             member,
             generation,
-            List.of(new GroupOffset(1, 0, new StoredOffset(offset, -1, "", 0))));
+            List.of(new GroupOffset(1, 0, new CommittedOffset(offset, -1, "", 0))));
   }
 
   private static Member holder(String id, long generation) {

@@ -62,7 +62,7 @@ class LostBatchTest {
       others(trio, leader).parallelStream().forEach(trio::stop);
       trio.replica(leader).append(topic, 0, batch(), Command.Append.ANY_OFFSET, false).join();
       trio.stop(leader);
-      if (damage(trio.data(leader))) {
+      if (corruption(trio.data(leader))) {
         return leader;
       }
       trio.ids().forEach(trio::start);
@@ -79,7 +79,7 @@ class LostBatchTest {
   }
 
   /** False when the batch is in no segment. */
-  private static boolean damage(Path node) throws IOException {
+  private static boolean corruption(Path node) throws IOException {
     try (Stream<Path> files = Files.walk(node)) {
       for (Path file : files.filter(each -> each.toString().endsWith(".log")).toList()) {
         byte[] bytes = Files.readAllBytes(file);

@@ -19,8 +19,8 @@ import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.metadata.TopicOutcome;
+import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
-import dev.funes.state.StoredOffset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -99,7 +99,7 @@ class ReplicaTest {
           });
 
       String consumerGroup = "shipping";
-      GroupOffset offset = new GroupOffset(id.topicId(), 0, new StoredOffset(1, -1, "", 0));
+      GroupOffset offset = new GroupOffset(id.topicId(), 0, new CommittedOffset(1, -1, "", 0));
       Outcome committed =
           trio.onAny(
               each ->

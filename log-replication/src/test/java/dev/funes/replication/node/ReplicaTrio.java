@@ -20,8 +20,8 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.Partitions;
-import dev.funes.replication.membership.ForgetOutcome;
 import dev.funes.replication.membership.ReplicaPeers;
+import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.stall.StallRecovery;
 import dev.funes.testing.FreePorts;
@@ -118,7 +118,7 @@ public final class ReplicaTrio implements AutoCloseable {
   /** What goes over the network otherwise. */
   private final class DirectPeers implements ReplicaPeers {
     @Override
-    public CompletableFuture<ForgetOutcome> forget(
+    public CompletableFuture<VoterRemovalOutcome> forget(
         NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk) {
       Replica asked = replicas.get(to.id());
       return asked == null || lost.equals(heldBack) ? down(to) : asked.forget(id, lost, onlyAsk);

@@ -18,7 +18,7 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownOutcome;
 import dev.funes.replication.command.Reply;
-import dev.funes.replication.propose.Restraint.Others;
+import dev.funes.replication.propose.BulkThrottle.Others;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -200,7 +200,7 @@ class BatcherTest {
     raft.awaitSent(4);
     assertThat(raft.numbers(3)).containsExactly(15);
     raft.commit(1);
-    nanos = Restraint.PAUSE_NANOS_MAX;
+    nanos = BulkThrottle.PAUSE_NANOS_MAX;
     raft.awaitSent(5);
     assertThat(raft.numbers(4)).containsExactly(9, 10, 11, 12);
   }
@@ -221,7 +221,7 @@ class BatcherTest {
       raft.commit(small - 1);
     }
 
-    nanos = Restraint.PAUSE_NANOS_MAX;
+    nanos = BulkThrottle.PAUSE_NANOS_MAX;
     raft.awaitSent(5);
     assertThat(raft.numbers(4)).containsExactly(1);
   }
@@ -310,7 +310,7 @@ class BatcherTest {
         .isEqualTo(new NotLeader(leader, true));
     assertThat(answered(new Submission.NotLeader(null, false)))
         .isEqualTo(new NotLeader(null, false));
-    assertThat(answered(new Submission.Refused("full")))
+    assertThat(answered(new Submission.Rejected("full")))
         .isEqualTo(new Busy(Batcher.BUSY_RETRY_MILLIS));
     assertThat(answered(new Submission.Unknown("closing")))
         .isEqualTo(new UnknownOutcome("closing"));
@@ -374,8 +374,8 @@ class BatcherTest {
     InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(1234));
     ReplicaLimits limits =
         ReplicaLimits.DEFAULTS.withProposals(pendingBytes, entryBytes, inFlight, millis);
-    Restraint restraint = new Restraint(() -> others, () -> nanos);
-    Batcher batcher = new Batcher("test", raft, clock, limits, restraint);
+    BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
+    Batcher batcher = new Batcher("test", raft, clock, limits, bulkThrottle);
     batchers.add(batcher);
     return batcher;
   }

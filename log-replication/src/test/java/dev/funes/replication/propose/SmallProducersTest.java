@@ -7,7 +7,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Entry;
-import dev.funes.replication.propose.Restraint.Others;
+import dev.funes.replication.propose.BulkThrottle.Others;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -8,7 +8,7 @@ import dev.funes.proto.v1.DescribeReplicaResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
-import dev.funes.replication.membership.ForgetOutcome;
+import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.server.grpc.transport.FutureObserver;
 import dev.funes.server.grpc.transport.Peers;
@@ -34,7 +34,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
   private boolean closed;
 
   @Override
-  public CompletableFuture<ForgetOutcome> forget(
+  public CompletableFuture<VoterRemovalOutcome> forget(
       NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk) {
     ForgetReplicaRequest request =
         ForgetReplicaRequest.newBuilder()
@@ -63,14 +63,14 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
         .thenApply(DescribeReplicaResponse::getAppliedIndex);
   }
 
-  private static ForgetOutcome outcome(ForgetReplicaResponse response) {
+  private static VoterRemovalOutcome outcome(ForgetReplicaResponse response) {
     if (response.getForgotten()) {
-      return new ForgetOutcome.Forgotten();
+      return new VoterRemovalOutcome.Removed();
     }
     return response.getWhyNot().isEmpty()
-        ? new ForgetOutcome.NotLeader(
+        ? new VoterRemovalOutcome.NotLeader(
             response.getLeaderId() == 0 ? null : new NodeId(response.getLeaderId()))
-        : new ForgetOutcome.NotYet(response.getWhyNot());
+        : new VoterRemovalOutcome.NotYet(response.getWhyNot());
   }
 
   private synchronized ManagedChannel channel(NodeEndpoint to) {

@@ -19,7 +19,7 @@ import dev.funes.proto.v1.ReadCheckpointFileRequest;
 import dev.funes.proto.v1.ReadCheckpointFileResponse;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.CheckpointReader;
-import dev.funes.replication.membership.ForgetOutcome;
+import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.Unary;
@@ -85,12 +85,12 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   }
 
   private CompletableFuture<ForgetReplicaResponse> answer(
-      ForgetReplicaRequest request, ForgetOutcome outcome) {
+      ForgetReplicaRequest request, VoterRemovalOutcome outcome) {
     ForgetReplicaResponse.Builder response = ForgetReplicaResponse.newBuilder();
     switch (outcome) {
-      case ForgetOutcome.Forgotten() -> response.setForgotten(true);
-      case ForgetOutcome.NotYet(String why) -> response.setWhyNot(why);
-      case ForgetOutcome.NotLeader(var leader) -> {
+      case VoterRemovalOutcome.Removed() -> response.setForgotten(true);
+      case VoterRemovalOutcome.NotYet(String why) -> response.setWhyNot(why);
+      case VoterRemovalOutcome.NotLeader(var leader) -> {
         if (leader != null && !leader.equals(replica.self()) && !request.getForwarded()) {
           return peers.call(
               leader,

@@ -5,7 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
-import dev.funes.log.Damage;
+import dev.funes.log.Corruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.ReadStoredBatchesRequest;
@@ -67,9 +67,9 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
       case PartitionLog.Fetch.BeyondEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BelowStart _ ->
           throw new BrokerException(Errors.unavailable("it has deleted the segment"));
-      case PartitionLog.Fetch.Damaged(Damage damage) -> {
-        replica.scrubber().suspect(id, log, damage.offset());
-        throw new BrokerException(Errors.damaged(damage));
+      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
+        replica.scrubber().suspect(id, log, corruption.offset());
+        throw new BrokerException(Errors.damaged(corruption));
       }
     };
   }

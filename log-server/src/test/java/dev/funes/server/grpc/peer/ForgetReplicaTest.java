@@ -8,7 +8,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.membership.ForgetOutcome;
+import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
@@ -37,7 +37,7 @@ class ForgetReplicaTest {
                         .forget(asked, RaftGroupId.METADATA, NEW, false)
                         .handle((answer, _) -> answer)
                         .get(60, TimeUnit.SECONDS),
-                new ForgetOutcome.Forgotten()::equals);
+                new VoterRemovalOutcome.Removed()::equals);
       }
     }
   }

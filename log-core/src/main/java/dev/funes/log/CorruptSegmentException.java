@@ -1,0 +1,17 @@
+package dev.funes.log;
+
+/** Thrown when a lookup in a partition log reaches a corrupt batch. */
+public final class CorruptSegmentException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final transient Corruption corruption;
+
+  CorruptSegmentException(Corruption corruption) {
+    super(corruption.toString());
+    this.corruption = corruption;
+  }
+
+  public Corruption corruption() {
+    return corruption;
+  }
+}

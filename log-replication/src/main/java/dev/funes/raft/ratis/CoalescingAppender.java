@@ -1,0 +1,152 @@
+package dev.funes.raft.ratis;
+
+import dev.funes.cluster.RaftGroupId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates entries to one follower of a data Raft group and batches small entries where that
+ * delays no commit. A commit needs only one of two followers, so the other receives small entries
+ * in batches, up to {@link Coalescer#NANOS_MAX} later, or immediately if the first is even briefly
+ * slow. Both followers also apply small entries in batches.
+ */
+final class CoalescingAppender extends RetryingAppender {
+
+  private final Coalescer entries;
+  private final Coalescer commits;
+  private final CommitWait commitWait = new CommitWait(System::nanoTime);
+  private final AppendTimeouts timeouts = AppendTimeouts.of(this);
+  private final boolean data;
+  private long votersIndex = Long.MIN_VALUE; // of the entry with the voters that spare is about
+  private boolean spare;
+  private volatile long toldCommit;
+
+  CoalescingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+    super(server, leader, follower);
+    StateMachineAdapter adapter = (StateMachineAdapter) server.getStateMachine();
+    this.data = !adapter.group().equals(RaftGroupId.METADATA);
+    this.entries = new Coalescer(adapter::proposedBytes, System::nanoTime);
+    this.commits = new Coalescer(adapter::proposedBytes, System::nanoTime);
+    adapter.appenders().put(follower.getId(), this);
+  }
+
+  /** When to look again at the entries that this follower lacks; 0 when they are to go now. */
+  private long leftNanos() {
+    if (!data || !isSpare() || getLeaderState().isFollowerBootstrapping(getFollower())) {
+      return 0;
+    }
+    long committed = getRaftLog().getLastCommittedIndex();
+    return entries.leftNanos(
+        getFollower().getNextIndex() > committed,
+        commitWait.nanos(committed, getRaftLog().getNextIndex() - 1));
+  }
+
+  /**
+   * Whether a majority is complete without this follower: those who come after the leader in the
+   * order of the nodes are asked first. When the leader is lost, they ask for the lead first, too
+   * ({@link dev.funes.raft.node.LeaderLoss}).
+   */
+  private synchronized boolean isSpare() {
+    RaftConfiguration voters = getServer().getRaftConf();
+    if (voters.getLogEntryIndex() != votersIndex) {
+      votersIndex = voters.getLogEntryIndex();
+      List<RaftPeerId> order = new ArrayList<>();
+      voters.getCurrentPeers().forEach(peer -> order.add(peer.getId()));
+      order.sort(Comparator.comparing(peer -> RatisIds.node(peer.toString())));
+      int place = order.indexOf(getFollowerId()) - order.indexOf(getServer().getId()) - 1;
+      spare =
+          voters.getPreviousPeers().isEmpty()
+              && order.contains(getServer().getId())
+              && Math.floorMod(place, order.size()) >= order.size() / 2;
+    }
+    return spare;
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return super.hasAppendEntries() && leftNanos() == 0;
+  }
+
+  @Override
+  public long getWaitTimeMs() {
+    long millis = super.getWaitTimeMs();
+    long left = super.hasAppendEntries() ? leftNanos() : 0;
+    if (left == 0 && data && getFollower().getNextIndex() - 1 > toldCommit) {
+      left = Coalescer.NANOS_MAX; // By then the entries that it has should be committed.
+    }
+    return left == 0 ? millis : Math.min(millis, TimeUnit.NANOSECONDS.toMillis(left) + 1);
+  }
+
+  /**
+   * Whether the follower is to hear now of entries that were committed since it got them. Ratis by
+   * itself says so with the next entry or heartbeat, so the last of them would be applied there
+   * most of a second later.
+   */
+  private boolean isCommitDue() {
+    return getRaftLog().getLastCommittedIndex() > toldCommit
+        && !hasPendingDataRequests() // else Ratis sends no entry's place, and nothing is committed
+        && (!data || commits.leftNanos(false, 0) == 0);
+  }
+
+  /**
+   * Ratis calls this when there is an entry, and again with each answer of any follower and each
+   * commit. Only some of it is worth waking a thread for.
+   */
+  @Override
+  public void notifyLogAppender() {
+    if (shouldSendAppendEntries()
+        || getLeaderState().isFollowerBootstrapping(getFollower())
+        || (super.hasAppendEntries() && entries.beginTimer())
+        || (!data && isCommitDue())) {
+      super.notifyLogAppender();
+    }
+  }
+
+  @Override
+  public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    AppendEntriesRequestProto request = next(callId, heartbeat);
+    if (request != null) {
+      timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());
+    }
+    return request;
+  }
+
+  private @Nullable AppendEntriesRequestProto next(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    if (!heartbeat
+        && getHeartbeatWaitTimeMs() > 0
+        && super.hasAppendEntries() // else the time of the next entry would begin now
+        && leftNanos() > 0) {
+      return null; // Ratis asks also when there is a commit to tell of, and would send entries.
+    }
+    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+    if (request == null && isCommitDue()) {
+      request = super.newAppendEntriesRequest(callId, true);
+    }
+    if (request == null || (request.getEntriesCount() == 0 && !request.hasPreviousLog())) {
+      return request;
+    }
+    if (request.getEntriesCount() > 0) {
+      long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
+      entries.sent(last + 1 == getRaftLog().getNextIndex());
+      if (data && commits.leftNanos(false, 0) > 0) {
+        return request.toBuilder().setLeaderCommit(toldCommit).build();
+      }
+    }
+    commits.sent(true);
+    var _ = commits.leftNanos(false, 0); // The time begins now, not with the next entry.
+    toldCommit = request.getLeaderCommit();
+    return request;
+  }
+}

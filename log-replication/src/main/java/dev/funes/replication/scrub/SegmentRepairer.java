@@ -1,0 +1,212 @@
+package dev.funes.replication.scrub;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.Corruption;
+import dev.funes.log.LogScrub;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentFinding;
+import dev.funes.log.SegmentRepair;
+import dev.funes.replication.apply.SegmentId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks segments one at a time, repairs the corrupt ones, and remembers those that could not be
+ * repaired. Runs on the {@link Scrubber}'s thread; any thread may read the status.
+ */
+final class SegmentRepairer {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentRepairer.class);
+
+  private static final int LOGGED_MAX = 5;
+
+  /** What a repair leaves free for others. */
+  private static final long ROOM_BYTES = 64L << 20;
+
+  private static final long RETRY_MILLIS_MIN = 1_000;
+  private static final long RETRY_MILLIS_MAX = 5 * 60_000;
+
+  /** A segment of a partition. */
+  record Target(PartitionId partition, PartitionLog log, long baseOffset) {
+    SegmentId place() {
+      return new SegmentId(partition, baseOffset);
+    }
+  }
+
+  /** What is known of a segment that is damaged. */
+  private static final class Case {
+    final Target target;
+    final Set<Long> positions = new HashSet<>();
+    String why = "";
+    long retryMillis = RETRY_MILLIS_MIN;
+    long dueNanos;
+
+    Case(Target target) {
+      this.target = target;
+    }
+  }
+
+  private final Path directory;
+  private final Path work;
+  private final ScrubPace pace;
+  private final Map<SegmentId, Case> cases = new HashMap<>(); // guarded by this, as all below
+  private ReplicaBatches others =
+      _ ->
+          _ -> {
+            throw new IOException("this node does not know the other replicas yet");
+          };
+  private long scrubbedBytes;
+  private long corruptBatches;
+  private long repairedBatches;
+  private long repairedIndexes;
+
+  /**
+   * @param directory for a file that is put together; it is made when it is needed
+   */
+  SegmentRepairer(Path directory, ScrubPace pace) {
+    this.directory = directory;
+    this.work = directory.resolve("segment");
+    this.pace = pace;
+  }
+
+  synchronized void repairFrom(ReplicaBatches replicas) {
+    others = replicas;
+    try {
+      Files.deleteIfExists(work); // A crash may have left it.
+    } catch (IOException e) {
+      LOG.warn("{} could not be deleted", work, e);
+    }
+  }
+
+  synchronized ScrubStatus status(boolean running, long doneBytes, long totalBytes, long passes) {
+    return new ScrubStatus(
+        running,
+        doneBytes,
+        totalBytes,
+        passes,
+        scrubbedBytes,
+        corruptBatches,
+        repairedBatches,
+        repairedIndexes,
+        cases.size(),
+        cases.values().stream().findFirst().map(each -> each.why).orElse(""));
+  }
+
+  /** Damaged segments that it is time to try again. */
+  synchronized List<Target> due() {
+    long now = System.nanoTime();
+    return cases.values().stream()
+        .filter(each -> each.dueNanos - now <= 0)
+        .map(each -> each.target)
+        .toList();
+  }
+
+  /** Checks a segment and repairs it when it is damaged. */
+  void look(Target target, boolean fromDisk) throws IOException, InterruptedException {
+    switch (check(target, fromDisk)) {
+      case SegmentFinding.Gone _ -> over(target, 0, 0);
+      case SegmentFinding.Intact(long bytes, boolean indexRebuilt) -> {
+        if (indexRebuilt) {
+          LOG.warn(
+              "partition {}: the index of segment {} was damaged and is written anew",
+              target.partition,
+              target.baseOffset);
+        }
+        over(target, bytes, indexRebuilt ? 1 : 0);
+      }
+      case SegmentFinding.Corrupt corrupt -> {
+        report(target, corrupt);
+        repair(target);
+      }
+    }
+  }
+
+  private SegmentFinding check(Target target, boolean fromDisk)
+      throws IOException, InterruptedException {
+    try {
+      return new LogScrub(target.log).check(target.baseOffset, fromDisk, pace);
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e); // Of a check, and no reason to stop the node.
+    }
+  }
+
+  private synchronized void over(Target target, long bytes, int indexes) {
+    scrubbedBytes += bytes;
+    repairedIndexes += indexes;
+    Case known = cases.remove(target.place());
+    if (known != null && bytes > 0) {
+      repairedBatches += known.positions.size(); // It can be read again, whatever it was.
+    }
+  }
+
+  private synchronized void report(Target target, SegmentFinding.Corrupt corrupt) {
+    scrubbedBytes += corrupt.bytes();
+    Case known = cases.computeIfAbsent(target.place(), _ -> new Case(target));
+    int news = 0;
+    for (Corruption corruption : corrupt.corruptions()) {
+      if (known.positions.add(corruption.position())) {
+        corruptBatches++;
+        if (++news <= LOGGED_MAX) {
+          LOG.error("partition {}: {}", target.partition, corruption);
+        }
+      }
+    }
+    if (news > LOGGED_MAX) {
+      LOG.error(
+          "partition {}: {} more damaged places in {}",
+          target.partition,
+          news - LOGGED_MAX,
+          corrupt.file());
+    }
+  }
+
+  private void repair(Target target) throws IOException, InterruptedException {
+    ReplicaBatches replicas;
+    synchronized (this) {
+      replicas = others;
+    }
+    Files.createDirectories(directory);
+    LogScrub scrub = new LogScrub(target.log);
+    long neededBytes = scrub.bytes(target.baseOffset) + ROOM_BYTES;
+    if (directory.toFile().getUsableSpace() < neededBytes) {
+      failed(target, "that needs " + neededBytes + " bytes of disk, and they are not free");
+      return;
+    }
+    SegmentRepair outcome =
+        scrub.repair(target.baseOffset, replicas.of(target.partition), work, pace);
+    switch (outcome) {
+      case SegmentRepair.Gone _ -> over(target, 0, 0);
+      case SegmentRepair.Done(int batches, long bytes) -> {
+        LOG.warn(
+            "partition {}: segment {} is repaired, {} batches came from another replica",
+            target.partition,
+            target.baseOffset,
+            batches);
+        over(target, bytes, 0);
+      }
+      case SegmentRepair.Failed(String why) -> failed(target, why);
+    }
+  }
+
+  private synchronized void failed(Target target, String why) {
+    Case known = cases.get(target.place());
+    if (known == null) {
+      return;
+    }
+    known.why =
+        "segment %d of partition %s cannot be repaired: %s"
+            .formatted(target.baseOffset, target.partition, why);
+    LOG.error("{}; tried again in {} ms", known.why, known.retryMillis);
+    known.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(known.retryMillis);
+    known.retryMillis = Math.min(RETRY_MILLIS_MAX, known.retryMillis * 2);
+  }
+}

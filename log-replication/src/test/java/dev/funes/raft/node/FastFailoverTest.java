@@ -1,0 +1,82 @@
+package dev.funes.raft.node;
+
+import static dev.funes.raft.node.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+@Tag("slow")
+class FastFailoverTest {
+  private static final RaftGroupId GROUP = new RaftGroupId(1);
+
+  /** The first election comes after a fifth: later than all that is asked here. */
+  private static final int SILENCE_MILLIS = 25_000;
+
+  @TempDir private Path directory;
+
+  @Test
+  void whoHasMoreAsksFirstWhateverTheOrder() throws Exception {
+    try (TestCluster cluster = start()) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      NodeId shorter = cluster.otherThan(leader);
+      cluster.stopNode(shorter);
+      NodeId longer = cluster.otherThan(leader);
+      cluster.commit(GROUP, leader, "only two have this");
+      cluster.stopNode(leader);
+      cluster.stopNode(longer);
+
+      cluster.startNode(shorter);
+      cluster.startNode(longer);
+
+      meet(cluster, shorter, longer);
+      assertThat(isTurn(cluster, shorter, longer, 0)).isFalse();
+      assertThat(isTurn(cluster, longer, shorter, 1)).isTrue();
+      cluster.stopNode(longer);
+      assertThat(isTurn(cluster, shorter, longer, 0)).as("nobody else answers").isTrue();
+    }
+  }
+
+  @Test
+  void ofThoseThatHaveAsMuchTheFirstAsks() throws Exception {
+    try (TestCluster cluster = start()) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      cluster.commit(GROUP, leader, "all have this");
+      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      NodeId one = others.getFirst();
+      NodeId other = others.getLast();
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
+
+      meet(cluster, one, other);
+      assertThat(isTurn(cluster, one, other, 0)).isTrue();
+      assertThat(isTurn(cluster, other, one, 1)).isFalse();
+    }
+  }
+
+  private TestCluster start() throws IOException {
+    return TestCluster.start(
+        directory, 3, 1, all -> all.withElectionMillis(SILENCE_MILLIS, SILENCE_MILLIS + 1));
+  }
+
+  /** The first question opens a connection, which may take longer than an answer is waited for. */
+  private static void meet(TestCluster cluster, NodeId one, NodeId other) {
+    isTurn(cluster, one, other, 0);
+    isTurn(cluster, other, one, 0);
+  }
+
+  private static boolean isTurn(TestCluster cluster, NodeId node, NodeId other, int before) {
+    return cluster.node(node).failover(GROUP).isOurTurn(List.of(other), before);
+  }
+}

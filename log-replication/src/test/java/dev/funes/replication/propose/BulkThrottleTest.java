@@ -1,0 +1,80 @@
+package dev.funes.replication.propose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.replication.propose.BulkThrottle.Others;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class BulkThrottleTest {
+
+  private static final int FULL = 256 << 10;
+
+  private Others others = Others.BESIDE;
+  private long nanos = Long.MAX_VALUE - 5; // System.nanoTime may pass that
+  private final BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
+
+  @Test
+  void largeAppendsPauseForAsLongAsTheirEntryTook() {
+    assertThat(bulkThrottle.pauseNanos()).isNotPositive();
+
+    bulkThrottle.answered(FULL, 2_000);
+
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
+    nanos += 400;
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(1_600);
+    nanos += 1_600;
+    assertThat(bulkThrottle.pauseNanos()).isNotPositive();
+  }
+
+  @Test
+  void theLongerPauseOfTwoCounts() {
+    bulkThrottle.answered(FULL, 2_000);
+    bulkThrottle.answered(FULL, 10);
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
+
+    bulkThrottle.answered(FULL, 2_400);
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_400);
+  }
+
+  @Test
+  void aPauseIsNotLongerThanATenthOfASecond() {
+    bulkThrottle.answered(FULL, TimeUnit.SECONDS.toNanos(9));
+
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(100));
+  }
+
+  @Test
+  void thePauseIsInProportionToTheBytes() {
+    bulkThrottle.answered(FULL / 8, 2_000);
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(250);
+
+    bulkThrottle.answered(4 * FULL, 2_000);
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(8_000);
+  }
+
+  @Test
+  void entriesAreSmallerThen() {
+    assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(256 << 10);
+    assertThat(bulkThrottle.entryBytesMax(64 << 10)).isEqualTo(64 << 10);
+  }
+
+  @Test
+  void entriesAreSmallestWhenTheLittleComesThroughTheSameRaftGroup() {
+    others = Others.HERE;
+
+    assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(64 << 10);
+    bulkThrottle.answered(64 << 10, 2_000);
+    assertThat(bulkThrottle.pauseNanos()).isEqualTo(2_000);
+  }
+
+  @Test
+  void thereIsNoneWhenNobodyElseAppendsLittle() {
+    others = Others.NOWHERE;
+
+    bulkThrottle.answered(FULL, 2_000);
+
+    assertThat(bulkThrottle.pauseNanos()).isNotPositive();
+    assertThat(bulkThrottle.entryBytesMax(1 << 20)).isEqualTo(1 << 20);
+  }
+}
