@@ -19,9 +19,9 @@
   <modules>
     <module>proto</module>
     <module>third-party/ratis-common</module>
-    <module>third-party/ratis-server</module>
     <module>log-record</module>
     <module>log-core</module>
+    <module>third-party/ratis-server</module>
     <module>log-replication</module>
     <module>log-filter</module>
     <module>log-client</module>

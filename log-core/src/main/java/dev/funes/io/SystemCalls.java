@@ -129,11 +129,18 @@ public final class SystemCalls {
       return;
     }
     try {
+      evict(descriptor, position, bytes);
+    } finally {
+      close(descriptor);
+    }
+  }
+
+  /** As {@link #evict(Path, long, long)}, for an open file. */
+  void evict(int descriptor, long position, long bytes) {
+    try {
       var _ = (int) advise.invokeExact(descriptor, position, bytes, DONT_NEED);
     } catch (Throwable e) {
       throw unexpected(e);
-    } finally {
-      close(descriptor);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.raft;
 
+import dev.funes.io.ProcessEnd;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

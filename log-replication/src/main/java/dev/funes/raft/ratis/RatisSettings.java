@@ -38,6 +38,8 @@ public final class RatisSettings {
   private RatisSettings() {}
 
   /**
+   * Builds the Ratis properties of a node from its settings.
+   *
    * @param hasPeers false when every raft group of this node has its only replica here
    */
   public static RaftProperties properties(

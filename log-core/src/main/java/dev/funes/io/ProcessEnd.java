@@ -1,4 +1,4 @@
-package dev.funes.raft;
+package dev.funes.io;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Everything that it takes is made before it is needed: there may be no memory, thread or
  * descriptor left then. Thread-safe.
  */
-final class ProcessEnd {
+public final class ProcessEnd {
   private final int status;
   private final @Nullable MethodHandle exit;
   private final CountDownLatch near = new CountDownLatch(1);
@@ -32,7 +32,7 @@ final class ProcessEnd {
    *
    * @param lastWordsMillisMax how long after {@link #begin} the process ends, whatever else happens
    */
-  static ProcessEnd prepare(int status, long lastWordsMillisMax) {
+  public static ProcessEnd prepare(int status, long lastWordsMillisMax) {
     ProcessEnd end = new ProcessEnd(status, link());
     Thread.ofPlatform()
         .daemon()
@@ -51,12 +51,12 @@ final class ProcessEnd {
   }
 
   /** The process has some time left, to say why it ends. */
-  void begin() {
+  public void begin() {
     near.countDown();
   }
 
   /** Does not return. */
-  void now() {
+  public void now() {
     MethodHandle call = exit;
     if (call != null) {
       try {
