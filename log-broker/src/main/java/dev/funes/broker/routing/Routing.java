@@ -11,9 +11,7 @@ public record Routing(
     Leaders leaders,
     GroupRouting groups,
     OffsetLookup offsets) {
-  /**
-   * Creates the parts. The executor runs the work that follows a read barrier.
-   */
+  /** Creates the parts. The executor runs the work that follows a read barrier. */
   public static Routing of(Replica replica, Executor executor) {
     Barriers barriers = new Barriers(replica, executor);
     Topics topics = new Topics(replica, barriers);
