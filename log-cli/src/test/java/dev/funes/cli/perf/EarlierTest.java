@@ -55,7 +55,9 @@ class EarlierTest {
 
     assertThat(out.toString().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
         .containsExactly(
-            "compared with " + directory.resolve("earlier.json") + " (started 2026-01-01T00:00:00Z)",
+            "compared with "
+                + directory.resolve("earlier.json")
+                + " (started 2026-01-01T00:00:00Z)",
             "FIGURE EARLIER NOW RATIO",
             "records_per_s 1,000 1,500 1.500",
             "failed 0 0 -",
