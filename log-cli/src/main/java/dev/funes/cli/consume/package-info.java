@@ -1,8 +1,6 @@
 /**
- * The command that reads records, prints them, and stores how far it came.
- *
- * <p>With a consumer group, offsets are stored after the records were written out, so what is read
- * again after a crash is at most a little, and nothing is passed over.
+ * {@code funes consume}: reads records and prints them. With a consumer group, offsets are
+ * committed only after the output is flushed, so a crash can repeat records but never skips one.
  */
 @NullMarked
 package dev.funes.cli.consume;

@@ -1,9 +1,7 @@
 /**
- * The languages of the command line: what users type for places, times, sizes and formats, and how
- * records are printed and read.
- *
- * <p>Records are bytes, and nothing here turns them into text unless a format asks for it. What the
- * JSON form prints, the JSON form reads back, byte for byte.
+ * Parsing and formatting for the command line: log positions, times, sizes, and record input and
+ * output. Records stay bytes unless a format needs text, and JSON output can be read back without
+ * loss.
  */
 @NullMarked
 package dev.funes.cli.format;

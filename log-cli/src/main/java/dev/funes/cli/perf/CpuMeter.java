@@ -35,7 +35,7 @@ final class CpuMeter {
       this.process = process;
     }
 
-    void look() {
+    void sample() {
       seconds = cpuSeconds(process, seconds);
       rssMib = residentMib(process.pid(), rssMib);
     }
@@ -68,17 +68,17 @@ final class CpuMeter {
   }
 
   private static void begin(Watched watched) {
-    watched.look();
+    watched.sample();
     watched.startSeconds = watched.seconds;
   }
 
-  /** Looks again; of a process that ends later, this much is known. */
-  void look() {
-    self.look();
-    nodes.forEach(Watched::look);
+  /** Takes a sample. If a process exits later, its last sample is used. */
+  void sample() {
+    self.sample();
+    nodes.forEach(Watched::sample);
   }
 
-  /** What was used from the start until the last look. */
+  /** What was used from the start until the last sample. */
   Used used() {
     return new Used(
         since(self),

@@ -119,7 +119,7 @@ final class Experiment {
 
   private Consumer<Interval> measuring(Recording recording, HistogramLog log) {
     return interval -> {
-      cpu.look();
+      cpu.sample();
       log.write(interval, recording.lastLatency());
       ticker.show("", interval);
     };

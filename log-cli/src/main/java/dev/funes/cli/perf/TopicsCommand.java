@@ -82,7 +82,7 @@ final class TopicsCommand implements Callable<Integer> {
       Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
       cpu.start();
       Times times = run(admin, interruption);
-      cpu.look();
+      cpu.sample();
       if (interruption.isRequested()) {
         spec.commandLine().getErr().println("interrupted: the created topics were deleted");
         return Interruption.EXIT_CODE;

@@ -123,7 +123,7 @@ final class InputOptions {
     InputStream in =
         file == null || file.equals("-") ? standardInput : InputFiles.open(TypedBytes.path(file));
     return switch (format) {
-      case LINES -> whole ? new WholeSource(in) : text.lines(in, separator);
+      case LINES -> whole ? new SingleRecordSource(in) : text.lines(in, separator);
       case JSON -> new JsonSource(in);
     };
   }

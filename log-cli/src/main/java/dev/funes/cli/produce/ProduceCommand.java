@@ -159,7 +159,7 @@ public final class ProduceCommand implements Callable<Integer> {
           reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
       Report report = new Report(topic, input.file(), spec.commandLine().getErr());
       return atomic || expectedOffset != null
-          ? deliverWhole(producer, source, outgoing, report, offsets)
+          ? deliverAtomically(producer, source, outgoing, report, offsets)
           : deliver(producer, source, outgoing, report, offsets);
     }
   }
@@ -198,7 +198,7 @@ public final class ProduceCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private int deliverWhole(
+  private int deliverAtomically(
       Producer producer,
       RecordSource source,
       Outgoing outgoing,

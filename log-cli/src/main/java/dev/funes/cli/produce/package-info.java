@@ -1,8 +1,7 @@
 /**
- * The command that writes records, from arguments or a stream of any length.
- *
- * <p>The input is read as bytes and is never held as a whole. A record counts once its node has
- * said that a majority has it on disk; a failure names the line it came from.
+ * {@code funes produce}: writes records from arguments, a file or standard input. Input is streamed
+ * unless it must form one record or batch. A record counts as written once it is acknowledged, and
+ * an error names the input line that failed.
  */
 @NullMarked
 package dev.funes.cli.produce;

@@ -176,8 +176,8 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Target where = target == null ? new Target() : target;
     Clock clock = Clock.systemUTC();
-    CutText begin = new CutText("--from", from, clock);
-    CutText end = new CutText("--to", to, clock);
+    RangeBound begin = new RangeBound("--from", from, clock);
+    RangeBound end = new RangeBound("--to", to, clock);
     begin.check();
     end.check();
     requireFit(where, begin, end);
@@ -204,7 +204,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private void requireFit(Target where, CutText begin, CutText end) {
+  private void requireFit(Target where, RangeBound begin, RangeBound end) {
     if (where.group == null && apply.isGiven()) {
       throw new CommandFailure(ExitCode.USAGE, "--dry-run and --yes require --group");
     }
@@ -228,7 +228,7 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /** The same command a minute later has to mean the same records. */
-  private static void requireFixed(CutText text) {
+  private static void requireFixed(RangeBound text) {
     if (text.isRelative()) {
       String fixed =
           text.place() instanceof Place.AtTime(long millis)
@@ -249,10 +249,10 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private ReplayRange range(Admin admin, CutText begin, CutText end) {
+  private ReplayRange range(Admin admin, RangeBound begin, RangeBound end) {
     List<String> distinct = topics.stream().distinct().toList();
     Cut first = begin.resolve(admin, distinct);
-    Map.Entry<Cut, Cut> cuts = CutText.common(first, end.resolve(admin, distinct));
+    Map.Entry<Cut, Cut> cuts = RangeBound.common(first, end.resolve(admin, distinct));
     if (cuts.getKey().offsets().isEmpty()) {
       throw new CommandFailure(ExitCode.USAGE, "--from and --to have no partition in common");
     }

@@ -22,7 +22,7 @@ record Typed(CommandSpec spec) {
       }
     }
     words.add("--from");
-    words.add(CutText.print(cut));
+    words.add(RangeBound.print(cut));
     return String.join(" ", words);
   }
 }

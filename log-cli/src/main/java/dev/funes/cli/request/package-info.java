@@ -1,9 +1,7 @@
 /**
- * {@code funes request} and {@code funes reply}: questions and answers over topics.
- *
- * <p>What a request and a reply are is the client's matter ({@link dev.funes.client.Requester});
- * here is what stands around it: bodies from arguments and pipes, commands that answer, and what
- * people are told when nobody does.
+ * {@code funes request} and {@code funes reply}: request-reply over topics. The protocol is
+ * implemented by {@link dev.funes.client.Requester} and {@link dev.funes.client.Replier}. This
+ * package adds input handling, shell command handlers and timeout diagnostics.
  */
 @NullMarked
 package dev.funes.cli.request;

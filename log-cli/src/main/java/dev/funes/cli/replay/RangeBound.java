@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cut as users write it: one place for all partitions, or {@code TOPIC/PARTITION=OFFSET,...} for
- * some.
+ * The value of {@code --from} or {@code --to}: one position for all partitions, or a list of {@code
+ * TOPIC/PARTITION=OFFSET}.
  */
-record CutText(String option, String text, InstantSource clock) {
+record RangeBound(String option, String text, InstantSource clock) {
   static final String LANGUAGE = Place.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
 
   /** True for each partition by its own offset. */

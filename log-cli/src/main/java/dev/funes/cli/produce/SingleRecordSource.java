@@ -9,12 +9,12 @@ import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One record whose value is the whole input, byte for byte. */
-final class WholeSource implements RecordSource {
+/** Reads the entire input as the value of one record, for {@code --whole}. */
+final class SingleRecordSource implements RecordSource {
   private final InputStream in;
   private boolean read;
 
-  WholeSource(InputStream in) {
+  SingleRecordSource(InputStream in) {
     this.in = in;
   }
 
