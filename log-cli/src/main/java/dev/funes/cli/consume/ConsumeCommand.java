@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "consume",
     description = {
-      "Print records from one or more topics. By default, start at the beginning and"
-          + " keep waiting for new records.",
+      "Print records from one or more topics.",
+      "By default, start at the beginning and keep waiting for new records.",
       "With -g, join a consumer group, which divides the partitions among its members."
           + " Reading resumes from the group's committed offsets. Offsets are committed only"
           + " after the records are printed, so no record is skipped, but some may be"
@@ -46,6 +46,7 @@ import picocli.CommandLine.Spec;
       "%nRecords are ordered within a partition, but not across partitions.",
       "With both -g and -p, the command commits offsets without joining the group.",
       "Those partitions must not be assigned to a member.",
+      "After a failure, reading is retried for 2 minutes, or for --timeout if set.",
       "%nFormat string fields:",
       "  %%t topic  %%p partition  %%o offset  %%k key  %%v value  %%T timestamp",
       "  %%h headers  %%%% percent sign; escapes: \\n \\t \\r \\0 \\\\ \\xHH",
@@ -108,7 +109,7 @@ public final class ConsumeCommand implements Callable<Integer> {
       names = {"-p", "--partition"},
       paramLabel = "P",
       split = ",",
-      description = "Read only these partitions of each topic, such as 0 or 0,1. Repeatable.")
+      description = "Read only these partitions of each topic, such as 0 or 0,1. May be repeated.")
   private List<Integer> partitionNumbers = new ArrayList<>();
 
   @Option(

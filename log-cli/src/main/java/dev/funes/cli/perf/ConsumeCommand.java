@@ -18,8 +18,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "consume",
     description = {
-      "Measure consumer throughput by reading a topic to its end as fast as possible."
-          + " The time is measured from the first fetch request to the last record received.",
+      "Measure consumer throughput.",
+      "Reads a topic to its end as fast as possible. The time is measured from the"
+          + " first fetch request to the last record received.",
       "If the topic does not exist, it is created and filled first with --records"
           + " records (default: 1000000). Multiple clients divide the partitions among"
           + " themselves."

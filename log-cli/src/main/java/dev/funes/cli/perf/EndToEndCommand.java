@@ -21,8 +21,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "e2e",
     description = {
-      "Measure end-to-end latency by producing and consuming at the same time. Latency"
-          + " is the time from a record's scheduled send time until a consumer receives it.",
+      "Measure end-to-end latency.",
+      "Produces and consumes at the same time. Latency is the time from a record's"
+          + " scheduled send time until a consumer receives it.",
       "Producers and consumers run in the same process, so both timestamps come from"
           + " the same clock."
     },

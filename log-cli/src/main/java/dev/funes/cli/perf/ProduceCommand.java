@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
       "  funes perf produce",
       "  funes perf produce --rate 10000 --pid $(pgrep -d, -f 'Funes server')",
       "  funes perf produce --payload-file events.tsv --compression zstd",
-      "  funes perf produce orders --records 1000000 --record-size 100 --clients 4 -f json"
+      "  funes perf produce orders --records 1000000 --record-size 100 --clients 4"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ProduceCommand implements Callable<Integer> {

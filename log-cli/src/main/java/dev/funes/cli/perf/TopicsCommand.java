@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "topics",
     description = {
-      "Measure how long it takes to create, describe and delete topics. Topics are"
-          + " processed one at a time, and the total time of each step is reported.",
+      "Measure how long it takes to create, describe and delete topics.",
+      "Topics are processed one at a time, and the total time of each step is reported.",
       "On Ctrl-C, the topics created so far are deleted."
     },
     footer = {

@@ -34,13 +34,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "produce",
     description = {
-      "Write records to a topic: one per VALUE argument, or one per line of standard"
-          + " input or a file.",
+      "Write records to a topic.",
+      "Writes one record per VALUE argument, or one per line of standard input or a file.",
       "The command succeeds when a majority of replicas have fsynced every record. On"
           + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
           + " already read and prints how to resume."
     },
     footer = {
+      "%nA failed write is retried for 2 minutes, or for --timeout if set.",
       "%nExamples:",
       "  funes produce greetings hello 'hello again'",
       "  printf 'anna:1\\nbert:2\\n' | funes produce visits -K :",

@@ -44,9 +44,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replay",
     description = {
-      "Replay a range of records from one or more topics, merging all partitions by"
-          + " timestamp. Print the records, copy them to a topic, pass them to a command, or"
-          + " have a consumer group read them again.",
+      "Replay a range of records, merging all partitions by timestamp.",
+      "Print the records, copy them to a topic, pass them to a command, or have a"
+          + " consumer group read them again.",
       "Replaying the same offset range always yields the same records in the same order."
     },
     footer = {

@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "reply",
     description = {
-      "Reply to the requests in a topic. Runs a shell command for each request, one at"
-          + " a time, and sends its standard output as the reply.",
+      "Reply to the requests in a topic.",
+      "Runs a shell command for each request, one at a time, and sends its standard"
+          + " output as the reply.",
       "The command receives the request value on standard input, and FUNES_TOPIC,"
           + " FUNES_PARTITION, FUNES_OFFSET, FUNES_KEY and FUNES_CORRELATION_ID in its"
           + " environment. If it exits with a non-zero code, the requester gets an error"
