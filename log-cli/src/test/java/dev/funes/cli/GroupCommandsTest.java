@@ -238,7 +238,7 @@ class GroupCommandsTest {
     cli.run("consume", "--pattern", "none").failedWith(ExitCode.NOT_FOUND, "no topic matches");
     cli.run("consume", topic, "-g", "a/b", "-e").failedWith(ExitCode.USAGE, "group");
     cli.run("consume", topic, "-g", group, "-e", "--instance-id", "x".repeat(250))
-        .failedWith(ExitCode.USAGE, "instanceId: 250 characters");
+        .failedWith(ExitCode.USAGE, "instanceId: length 250 exceeds the limit of 249");
     try (Consumer consumer = member("")) {
       cli.run("produce", topic, "d", "-p", "0").succeeded();
       cli.run("consume", topic, "-g", group, "-p", "0", "-n", "1")
