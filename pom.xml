@@ -27,6 +27,7 @@
     <module>log-client</module>
     <module>log-broker</module>
     <module>log-server</module>
+    <module>listeners/kafka</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>
@@ -66,6 +67,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
+    <!-- The version that grpc-netty is built with. -->
+    <netty.version>4.2.17.Final</netty.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -161,6 +164,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>log-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-kafka</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -325,6 +333,11 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
         <version>${japicmp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-transport</artifactId>
+        <version>${netty.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

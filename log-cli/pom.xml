@@ -39,6 +39,11 @@
       <artifactId>log-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-kafka</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.cluster.ClusterView;
 
 /**
  * The operations of one node, for every protocol.
@@ -29,6 +30,9 @@ public interface Broker {
   ClusterApi cluster();
 
   BrokerLimits limits();
+
+  /** The topics, nodes and placement that this node has applied. It may lag behind the leader. */
+  ClusterView view();
 
   /** True while this node knows a leader of the metadata Raft group. */
   boolean isServing();

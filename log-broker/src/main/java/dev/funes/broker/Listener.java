@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Serves one protocol on top of the {@link Broker}. A node finds its listeners with {@link
@@ -18,9 +19,9 @@ public interface Listener {
   }
 
   /**
-   * Opens the listener's port.
+   * Opens the listener's port. Returns empty if the node is not configured to run this listener.
    *
    * @throws IOException if the port cannot be bound
    */
-  Running start(ListenerContext context) throws IOException;
+  Optional<Running> start(ListenerContext context) throws IOException;
 }

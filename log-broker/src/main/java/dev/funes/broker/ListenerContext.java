@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -20,6 +21,15 @@ public record ListenerContext(
     List<Object> components) {
   public ListenerContext {
     components = List.copyOf(components);
+  }
+
+  /** Returns the address of a listener; empty if the node is not configured to run it. */
+  public Optional<ListenerAddress> address(String listener) {
+    return components.stream()
+        .filter(ListenerAddress.class::isInstance)
+        .map(ListenerAddress.class::cast)
+        .filter(address -> address.listener().equals(listener))
+        .findFirst();
   }
 
   /** Returns the component of this type; throws IllegalStateException if the node has none. */

@@ -21,6 +21,7 @@ import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.TopicAdmin;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
@@ -86,7 +87,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     ListenerContext context =
         new ListenerContext(this, threads.requests(), threads.timer(), clock, components);
     for (Listener listener : ServiceLoader.load(Listener.class, Listener.class.getClassLoader())) {
-      listeners.add(listener.start(context));
+      listener.start(context).ifPresent(listeners::add);
     }
     if (listeners.isEmpty()) {
       throw new IOException(
@@ -133,6 +134,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public BrokerLimits limits() {
     return limits;
+  }
+
+  @Override
+  public ClusterView view() {
+    return replica.view();
   }
 
   @Override

@@ -29,6 +29,7 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,7 +52,7 @@ public final class GrpcListener implements Listener {
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
   @Override
-  public Running start(ListenerContext context) throws IOException {
+  public Optional<Running> start(ListenerContext context) throws IOException {
     Broker broker = context.broker();
     Replica replica = context.component(Replica.class);
     ApiAddresses addresses = context.component(ApiAddresses.class);
@@ -93,19 +94,20 @@ public final class GrpcListener implements Listener {
     Server server = builder.build().start();
     health.start(context.timer());
     advertised.start(context.timer());
-    return new Running() {
-      @Override
-      public void announceShutdown() {
-        health.stop();
-      }
+    return Optional.of(
+        new Running() {
+          @Override
+          public void announceShutdown() {
+            health.stop();
+          }
 
-      @Override
-      public void close() {
-        stop(server);
-        peers.close();
-        blocking.shutdownNow();
-      }
-    };
+          @Override
+          public void close() {
+            stop(server);
+            peers.close();
+            blocking.shutdownNow();
+          }
+        });
   }
 
   private static NettyServerBuilder transport(List<String> hosts, int port, ApiLimits limits) {

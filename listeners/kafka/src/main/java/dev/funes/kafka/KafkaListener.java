@@ -1,0 +1,41 @@
+package dev.funes.kafka;
+
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.ListenerContext;
+import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.classic.ClassicApis;
+import dev.funes.kafka.cluster.ClusterApis;
+import dev.funes.kafka.consumer.ConsumerApis;
+import dev.funes.kafka.group.GroupApis;
+import dev.funes.kafka.log.LogApis;
+import dev.funes.kafka.topic.TopicApis;
+import dev.funes.kafka.transport.KafkaServer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Serves the Kafka protocol on nodes that have a {@code kafka-port}. */
+public final class KafkaListener implements Listener {
+  @Override
+  public Optional<Running> start(ListenerContext node) throws IOException {
+    Optional<ListenerAddress> address = node.address(KafkaRequest.LISTENER);
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.of(KafkaServer.start(node.broker(), address.get(), apis(node)));
+  }
+
+  private static List<KafkaApi> apis(ListenerContext node) {
+    return Stream.of(
+            ClusterApis.of(node),
+            LogApis.of(node),
+            TopicApis.of(node),
+            GroupApis.of(node),
+            ClassicApis.of(node),
+            ConsumerApis.of(node))
+        .flatMap(List::stream)
+        .toList();
+  }
+}

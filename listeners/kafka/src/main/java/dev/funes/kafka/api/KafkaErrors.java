@@ -1,0 +1,58 @@
+package dev.funes.kafka.api;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Maps broker errors to Kafka's error codes. */
+public final class KafkaErrors {
+  private KafkaErrors() {}
+
+  /** The error for a failed handler: its own if it threw one of Kafka's exceptions. */
+  public static ApiException exception(Throwable failure) {
+    if (dev.funes.broker.Errors.unwrap(failure) instanceof ApiException kafka) {
+      return kafka;
+    }
+    BrokerError error = dev.funes.broker.Errors.from(failure);
+    return of(error.code()).exception(error.message());
+  }
+
+  /** The code for a request about a topic or a partition. */
+  public static Errors of(ErrorCode code) {
+    return switch (code) {
+      case INVALID_ARGUMENT, OFFSET_CONFLICT, UNKNOWN_BOOKMARK, BOOKMARK_EXISTS, NOTHING_TO_UNDO ->
+          Errors.INVALID_REQUEST;
+      case UNKNOWN_TOPIC, UNKNOWN_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+      case TOPIC_EXISTS -> Errors.TOPIC_ALREADY_EXISTS;
+      case UNKNOWN_GROUP -> Errors.GROUP_ID_NOT_FOUND;
+      case RECORD_TOO_LARGE, BATCH_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
+      case CORRUPT_BATCH -> Errors.CORRUPT_MESSAGE;
+      case OUT_OF_ORDER_SEQUENCE -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+      case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
+      case UNKNOWN_PRODUCER -> Errors.UNKNOWN_PRODUCER_ID;
+      case LIMIT_EXCEEDED -> Errors.POLICY_VIOLATION;
+      case NOT_LEADER -> Errors.NOT_LEADER_OR_FOLLOWER;
+      case RETRY -> Errors.NOT_ENOUGH_REPLICAS;
+      case UNKNOWN_OUTCOME -> Errors.REQUEST_TIMED_OUT;
+      case UNAVAILABLE -> Errors.LEADER_NOT_AVAILABLE;
+      case INTERNAL -> Errors.UNKNOWN_SERVER_ERROR;
+      case UNKNOWN_MEMBER, MEMBER_KICKED -> Errors.UNKNOWN_MEMBER_ID;
+      case MEMBER_REPLACED -> Errors.FENCED_INSTANCE_ID;
+      case NOT_OWNER -> Errors.ILLEGAL_GENERATION;
+      case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
+      case GROUP_RESETTING -> Errors.REBALANCE_IN_PROGRESS;
+      case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+    };
+  }
+
+  /** The code for a request to a group coordinator. */
+  public static Errors ofGroup(ErrorCode code) {
+    return switch (code) {
+      case NOT_LEADER -> Errors.NOT_COORDINATOR;
+      case UNAVAILABLE, UNKNOWN_OUTCOME, DISK_FULL -> Errors.COORDINATOR_NOT_AVAILABLE;
+      case RETRY -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
+      default -> of(code);
+    };
+  }
+}

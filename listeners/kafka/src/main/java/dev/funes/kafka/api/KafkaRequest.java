@@ -1,0 +1,32 @@
+package dev.funes.kafka.api;
+
+import dev.funes.broker.RequestContext;
+import java.util.function.Supplier;
+
+/** A request that is being handled, and its connection. Any thread may call. */
+public interface KafkaRequest {
+  /** The name under which the listener is configured and advertised. */
+  String LISTENER = "kafka";
+
+  short version();
+
+  /** The id that the client gave itself; empty if none. It is untrusted text. */
+  String clientId();
+
+  RequestContext context();
+
+  /** Lets the next request of the connection start. Responses are still sent in order. */
+  void proceed();
+
+  /** Sends no response to this request, as for a produce with {@code acks=0}. */
+  void omitResponse();
+
+  /** Closes the connection. */
+  void disconnect();
+
+  /**
+   * Returns the connection's state of this type, which is created on first use and closed with the
+   * connection. Call it only from the handler method itself.
+   */
+  <T extends AutoCloseable> T state(Class<T> type, Supplier<T> create);
+}

@@ -1,0 +1,104 @@
+package dev.funes.kafka.transport;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.Connection;
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.cluster.HostPort;
+import dev.funes.kafka.api.KafkaApi;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts Kafka connections on one port. */
+public final class KafkaServer implements Listener.Running {
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaServer.class);
+
+  /** What a request may carry besides its batches: names, ids and framing. */
+  private static final int FRAME_SLACK_BYTES = 64 << 10;
+
+  private static final int CLOSE_MILLIS_MAX = 2_000;
+
+  private final EventLoopGroup loops =
+      new MultiThreadIoEventLoopGroup(
+          Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+          new DefaultThreadFactory("funes-kafka", true),
+          NioIoHandler.newFactory());
+
+  private KafkaServer() {}
+
+  /**
+   * Listens on every bind address.
+   *
+   * @throws IOException if one of them cannot be bound
+   */
+  public static KafkaServer start(Broker broker, ListenerAddress address, List<KafkaApi> apis)
+      throws IOException {
+    ApiTable table = new ApiTable(apis);
+    KafkaServer server = new KafkaServer();
+    ServerBootstrap bootstrap =
+        new ServerBootstrap()
+            .group(server.loops)
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel channel) {
+                    accept(broker, address.listener(), table, channel);
+                  }
+                });
+    for (String host : address.bindHosts()) {
+      ChannelFuture bound = bootstrap.bind(host, address.port()).awaitUninterruptibly();
+      if (!bound.isSuccess()) {
+        server.close();
+        throw new IOException(
+            "cannot listen for Kafka clients on %s: %s"
+                .formatted(new HostPort(host, address.port()), bound.cause().getMessage()),
+            bound.cause());
+      }
+    }
+    return server;
+  }
+
+  private static void accept(Broker broker, String listener, ApiTable apis, SocketChannel channel) {
+    Connection connection =
+        broker.connect(listener, channel.remoteAddress().getAddress().getHostAddress());
+    if (!connection.quota().admit(false)) {
+      LOG.warn(
+          "rejected a Kafka connection from {}: connections-max ({}) is reached",
+          connection.host(),
+          broker.limits().connectionsMax());
+      connection.close();
+      var _ = channel.close();
+      return;
+    }
+    // A batch of up to twice the limit gets an error response; a larger one closes the connection.
+    int frameBytesMax = 2 * broker.limits().batchBytesMax() + FRAME_SLACK_BYTES;
+    channel.pipeline().addLast(new KafkaConnection(channel, apis, connection, frameBytesMax));
+  }
+
+  /** The Kafka protocol has no way to announce a shutdown. */
+  @Override
+  public void announceShutdown() {}
+
+  @Override
+  public void close() {
+    loops
+        .shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(CLOSE_MILLIS_MAX);
+  }
+}

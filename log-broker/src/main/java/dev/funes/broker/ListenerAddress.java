@@ -1,0 +1,21 @@
+package dev.funes.broker;
+
+import dev.funes.cluster.HostPort;
+import java.util.List;
+
+/**
+ * Where one listener of a node accepts connections.
+ *
+ * @param listener the name of the listener, such as {@code kafka}
+ * @param bindHosts the local addresses to listen on; at least one
+ * @param advertised the address that clients are told to connect to
+ */
+public record ListenerAddress(
+    String listener, List<String> bindHosts, int port, HostPort advertised) {
+  public ListenerAddress {
+    if (bindHosts.isEmpty()) {
+      throw new IllegalArgumentException("bindHosts must not be empty");
+    }
+    bindHosts = List.copyOf(bindHosts);
+  }
+}
