@@ -2,10 +2,11 @@ package dev.funes.broker;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * Serves one protocol on top of the {@link Broker}. A node finds its listeners with {@link
- * java.util.ServiceLoader}.
+ * ServiceLoader}.
  */
 public interface Listener {
   /** A listener that accepts connections. */
@@ -17,6 +18,14 @@ public interface Listener {
     @Override
     void close();
   }
+
+  /** Returns new instances of the listeners on the class path. */
+  static Iterable<Listener> installed() {
+    return ServiceLoader.load(Listener.class, Listener.class.getClassLoader());
+  }
+
+  /** The name under which the listener is configured, such as {@code kafka}. */
+  String name();
 
   /**
    * Opens the listener's port. Returns empty if the node is not configured to run this listener.

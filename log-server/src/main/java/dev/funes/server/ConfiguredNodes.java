@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -8,11 +9,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code nodes} list of the configuration file. No id and no address occurs twice. */
 final class ConfiguredNodes {
   private static final int PORT_MAX = 65_535;
+
+  /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
+  private static final List<String> LISTENERS = List.of("kafka");
 
   /**
    * One entry of the list.
@@ -21,7 +26,11 @@ final class ConfiguredNodes {
    * @param advertised the address for clients; null if they use that of the endpoint
    */
   record Node(
-      NodeEndpoint endpoint, int entriesPort, String bindHost, @Nullable HostPort advertised) {}
+      NodeEndpoint endpoint,
+      int entriesPort,
+      String bindHost,
+      @Nullable HostPort advertised,
+      List<ListenerAddress> listeners) {}
 
   private final List<Node> nodes = new ArrayList<>();
 
@@ -70,7 +79,13 @@ final class ConfiguredNodes {
     int entriesPort = section.integer("entries-port", 0, PORT_MAX, 0);
     String zone = zone(section);
     String bind = optionalHost(section, "bind");
-    HostPort advertised = advertised(section, host, port);
+    String bindHost = bind != null ? bind : defaultBind != null ? defaultBind : host;
+    HostPort internal = new HostPort(host, port);
+    HostPort advertised = advertised(section, "", internal);
+    List<ListenerAddress> listeners =
+        LISTENERS.stream()
+            .flatMap(name -> listener(section, name, bindHost, advertised.host()).stream())
+            .toList();
     section.rejectUnknownKeys();
 
     Integer sameId = ids.putIfAbsent(id, nodes.size());
@@ -78,21 +93,24 @@ final class ConfiguredNodes {
       throw section.problem(
           "id", "is " + id.value() + ", which nodes[" + sameId + "] already uses");
     }
-    claim(internalAddresses, section, "port", new HostPort(host, port));
+    claim(internalAddresses, section, "port", internal);
     claim(internalAddresses, section, "raft-port", new HostPort(host, raftPort));
     if (entriesPort != 0) {
       claim(internalAddresses, section, "entries-port", new HostPort(host, entriesPort));
     }
-    if (advertised == null) {
-      claim(clientAddresses, section, "port", new HostPort(host, port));
-    } else {
-      String key = section.has("advertised-port") ? "advertised-port" : "advertised-host";
-      claim(clientAddresses, section, key, advertised);
+    claim(clientAddresses, section, advertisedKey(section, ""), advertised);
+    for (ListenerAddress listener : listeners) {
+      String prefix = listener.listener() + "-";
+      claim(internalAddresses, section, prefix + "port", new HostPort(host, listener.port()));
+      claim(clientAddresses, section, advertisedKey(section, prefix), listener.advertised());
     }
-    String bindHost = bind != null ? bind : defaultBind != null ? defaultBind : host;
     nodes.add(
         new Node(
-            new NodeEndpoint(id, host, port, raftPort, zone), entriesPort, bindHost, advertised));
+            new NodeEndpoint(id, host, port, raftPort, zone),
+            entriesPort,
+            bindHost,
+            advertised.equals(internal) ? null : advertised,
+            listeners));
   }
 
   private void claim(
@@ -104,20 +122,45 @@ final class ConfiguredNodes {
     }
   }
 
-  private static @Nullable HostPort advertised(ConfigSection section, String host, int port) {
-    String advertisedHost = optionalHost(section, "advertised-host");
-    if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {
+  private static Optional<ListenerAddress> listener(
+      ConfigSection section, String name, String bindHost, String clientHost) {
+    String prefix = name + "-";
+    if (!section.has(prefix + "port")) {
+      String key = advertisedKey(section, prefix);
+      if (section.has(key)) {
+        throw section.problem(key, "requires '" + prefix + "port'");
+      }
+      return Optional.empty();
+    }
+    int port = section.integer(prefix + "port", 1, PORT_MAX);
+    return Optional.of(
+        new ListenerAddress(
+            name,
+            List.of(bindHost),
+            port,
+            advertised(section, prefix, new HostPort(clientHost, port))));
+  }
+
+  private static HostPort advertised(ConfigSection section, String prefix, HostPort absent) {
+    String host = optionalHost(section, prefix + "advertised-host");
+    if (host != null && HostPort.isWildcard(host)) {
       throw section.problem(
-          "advertised-host",
+          prefix + "advertised-host",
           "must be an address that clients can connect to, was "
-              + advertisedHost
+              + host
               + "; to listen on all addresses, set 'bind'");
     }
-    HostPort advertised =
-        new HostPort(
-            advertisedHost == null ? host : advertisedHost,
-            section.integer("advertised-port", 1, PORT_MAX, port));
-    return advertised.equals(new HostPort(host, port)) ? null : advertised;
+    return new HostPort(
+        host == null ? absent.host() : host,
+        section.integer(prefix + "advertised-port", 1, PORT_MAX, absent.port()));
+  }
+
+  /** Returns the key to name in an error about an advertised address. */
+  private static String advertisedKey(ConfigSection section, String prefix) {
+    if (section.has(prefix + "advertised-port")) {
+      return prefix + "advertised-port";
+    }
+    return prefix + (section.has(prefix + "advertised-host") ? "advertised-host" : "port");
   }
 
   private static String zone(ConfigSection section) {

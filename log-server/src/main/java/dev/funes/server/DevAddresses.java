@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -9,6 +10,7 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +23,49 @@ import org.jspecify.annotations.Nullable;
  *     a single address, and loopback otherwise.
  * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
  *     ports. 0 advertises the ports that the nodes listen on.
+ * @param listeners the optional listeners, which use the same hosts as the client ports
  */
 public record DevAddresses(
-    @Nullable String bindHost, @Nullable String advertisedHost, int advertisedFirstPort) {
+    @Nullable String bindHost,
+    @Nullable String advertisedHost,
+    int advertisedFirstPort,
+    List<DevListener> listeners) {
 
   /** Listens on loopback and advertises it. */
   public static final DevAddresses LOOPBACK = new DevAddresses(null, null, 0);
+
+  public DevAddresses {
+    listeners = List.copyOf(listeners);
+  }
+
+  /** Creates the addresses of a cluster without optional listeners. */
+  public DevAddresses(
+      @Nullable String bindHost, @Nullable String advertisedHost, int advertisedFirstPort) {
+    this(bindHost, advertisedHost, advertisedFirstPort, List.of());
+  }
+
+  /** Returns a copy with one more listener. */
+  public DevAddresses with(DevListener listener) {
+    return new DevAddresses(
+        bindHost,
+        advertisedHost,
+        advertisedFirstPort,
+        Stream.concat(listeners.stream(), Stream.of(listener)).toList());
+  }
+
+  List<ListenerAddress> listenersOf(NodeEndpoint node) {
+    return listeners.stream()
+        .map(
+            listener -> {
+              int port = listener.portOfNode().applyAsInt(node.id().value());
+              return new ListenerAddress(
+                  listener.name(),
+                  bindHosts(node),
+                  port,
+                  advertised(node, port, listener.advertisedFirstPort()));
+            })
+        .toList();
+  }
 
   ApiAddresses of(NodeEndpoint self, List<NodeEndpoint> nodes) {
     Map<NodeId, HostPort> advertised = new HashMap<>();
@@ -40,10 +79,14 @@ public record DevAddresses(
   }
 
   HostPort clientAddress(NodeEndpoint node) {
+    return advertised(node, node.clientPort(), advertisedFirstPort);
+  }
+
+  private HostPort advertised(NodeEndpoint node, int port, int firstPort) {
     String host = bindHost == null || HostPort.isWildcard(bindHost) ? node.host() : bindHost;
     return new HostPort(
         advertisedHost == null ? host : advertisedHost,
-        advertisedFirstPort == 0 ? node.clientPort() : advertisedFirstPort + node.id().value() - 1);
+        firstPort == 0 ? port : firstPort + node.id().value() - 1);
   }
 
   private List<String> bindHosts(NodeEndpoint self) {

@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -148,6 +149,25 @@ public final class DevCluster implements AutoCloseable {
         .toList();
   }
 
+  /** Returns the advertised address of a listener on every initial node, running or not. */
+  public List<String> addresses(String listener) {
+    return placement.nodes().stream().map(node -> address(listener, node.id().value())).toList();
+  }
+
+  /**
+   * Returns the advertised address of a listener on an initial or joined node.
+   *
+   * @throws IllegalArgumentException if the cluster does not run the listener
+   */
+  public String address(String listener, int id) {
+    return config(new NodeId(id)).listeners().stream()
+        .filter(address -> address.listener().equals(listener))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("the cluster has no listener " + listener))
+        .advertised()
+        .toString();
+  }
+
   /** Returns a node, or null if it is not running. */
   public @Nullable FunesNode node(int id) {
     return running.get(new NodeId(id));
@@ -281,7 +301,9 @@ public final class DevCluster implements AutoCloseable {
         false,
         0,
         self.host(),
-        addresses.of(self, known.nodes()));
+        addresses.of(self, known.nodes()),
+        addresses.listenersOf(self),
+        TopicAutoCreation.DEFAULTS);
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

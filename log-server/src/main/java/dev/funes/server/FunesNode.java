@@ -12,6 +12,7 @@ import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -75,6 +76,7 @@ public final class FunesNode implements AutoCloseable {
     Replica replica = null;
     LocalBroker broker = null;
     try {
+      ListenChecks.requireInstalledListeners(config);
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
       NodeIdentity identity = StartupCheck.identity(config, contactMillis);
@@ -105,8 +107,11 @@ public final class FunesNode implements AutoCloseable {
               brokerLimits(config.limits()),
               new GrpcPeerNetwork(replica),
               InstantSource.system());
+      List<Object> components = new ArrayList<>(config.listeners());
+      components.addAll(
+          List.of(replica, config.apiAddresses(), config.limits(), config.autoCreation()));
       broker.start(
-          List.of(replica, config.apiAddresses(), config.limits()),
+          components,
           identity.dataId(),
           (why, cause) -> {
             StartupCheck.markRejected(config.data(), why);

@@ -1,16 +1,32 @@
 package dev.funes.server;
 
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks at startup the addresses that a node listens on. May block on name lookups. */
 final class ListenChecks {
   private ListenChecks() {}
+
+  static void requireInstalledListeners(NodeConfig config) {
+    Set<String> installed = new HashSet<>();
+    Listener.installed().forEach(listener -> installed.add(listener.name()));
+    for (ListenerAddress address : config.listeners()) {
+      if (!installed.contains(address.listener())) {
+        throw new StartException(
+            "node %s has a '%2$s-port', but the %2$s listener is not on the class path; add dev.funes:listener-%2$s"
+                .formatted(config.self(), address.listener()));
+      }
+    }
+  }
 
   /** Runs before anything has started, so that the message can name the configuration key. */
   static void requireFreePorts(NodeConfig config) {
@@ -20,6 +36,11 @@ final class ListenChecks {
     requireFree(config, config.raftBindHost(), "raft-port", config.endpoint().raftPort());
     if (config.entriesPort() != 0) {
       requireFree(config, config.raftBindHost(), "entries-port", config.entriesPort());
+    }
+    for (ListenerAddress listener : config.listeners()) {
+      for (String host : listener.bindHosts()) {
+        requireFree(config, host, listener.listener() + "-port", listener.port());
+      }
     }
   }
 

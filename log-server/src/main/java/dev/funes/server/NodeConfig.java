@@ -1,5 +1,7 @@
 package dev.funes.server;
 
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -29,6 +31,8 @@ import java.util.List;
  * @param raftBindHost the local address of the Raft port and the entries port
  * @param apiAddresses the local addresses of the client port, and the addresses advertised to
  *     clients
+ * @param listeners the addresses of the optional listeners that the node runs
+ * @param autoCreation whether those listeners create missing topics
  */
 public record NodeConfig(
     NodeId self,
@@ -41,7 +45,9 @@ public record NodeConfig(
     boolean raftGroupsGiven,
     int entriesPort,
     String raftBindHost,
-    ApiAddresses apiAddresses) {
+    ApiAddresses apiAddresses,
+    List<ListenerAddress> listeners,
+    TopicAutoCreation autoCreation) {
 
   /** The default directory for Raft logs, relative to the data directory. */
   static final String RAFT_DATA_DEFAULT = "raft";
@@ -54,6 +60,39 @@ public record NodeConfig(
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
   private static final long YEARS_MILLIS = 100 * 365 * DAY_MILLIS;
+
+  public NodeConfig {
+    listeners = List.copyOf(listeners);
+  }
+
+  /** Creates the configuration of a node without optional listeners. */
+  public NodeConfig(
+      NodeId self,
+      Placement placement,
+      Path data,
+      Path raftData,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      boolean join,
+      boolean raftGroupsGiven,
+      int entriesPort,
+      String raftBindHost,
+      ApiAddresses apiAddresses) {
+    this(
+        self,
+        placement,
+        data,
+        raftData,
+        limits,
+        replicaLimits,
+        join,
+        raftGroupsGiven,
+        entriesPort,
+        raftBindHost,
+        apiAddresses,
+        List.of(),
+        TopicAutoCreation.DEFAULTS);
+  }
 
   /** Creates the configuration of a node that binds to and advertises its own host. */
   public NodeConfig(
@@ -150,6 +189,7 @@ public record NodeConfig(
     ConfigSection limitSection = top.section("limits");
     ApiLimits limits = apiLimits(limitSection);
     ReplicaLimits replicaLimits = replicaLimits(top, limitSection);
+    TopicAutoCreation autoCreation = autoCreation(top);
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();
 
@@ -169,7 +209,9 @@ public record NodeConfig(
         raftGroupsGiven,
         self.entriesPort(),
         self.bindHost(),
-        new ApiAddresses(List.of(self.bindHost()), configured.advertised()));
+        new ApiAddresses(List.of(self.bindHost()), configured.advertised()),
+        self.listeners(),
+        autoCreation);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */
@@ -183,6 +225,13 @@ public record NodeConfig(
       throw new IllegalStateException("node " + self + " is not in " + placement);
     }
     return endpoint;
+  }
+
+  private static TopicAutoCreation autoCreation(ConfigSection top) {
+    TopicAutoCreation defaults = TopicAutoCreation.DEFAULTS;
+    return new TopicAutoCreation(
+        top.flag("auto-create-topics", defaults.enabled()),
+        top.integer("auto-create-partitions", 1, 1_000, defaults.partitions()));
   }
 
   private static ApiLimits apiLimits(ConfigSection section) {

@@ -3,11 +3,13 @@ package dev.funes.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.grpc.ApiAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,33 @@ class NodeAddressConfigTest {
         .containsExactly(new HostPort("a", 17_070), new HostPort("c", 7_070));
   }
 
+  @Test
+  void theKafkaListenerDefaultsToTheHostsOfTheClientPort() throws IOException {
+    assertThat(load("", "host: a", "host: b, kafka-port: 9092").listeners()).isEmpty();
+    assertThat(
+            load("bind: 0.0.0.0", "host: a, advertised-host: c, kafka-port: 9092", "host: b")
+                .listeners())
+        .containsExactly(
+            new ListenerAddress("kafka", List.of("0.0.0.0"), 9_092, new HostPort("c", 9_092)));
+    assertThat(
+            load(
+                    "",
+                    "host: a, kafka-port: 9092, kafka-advertised-host: k, kafka-advertised-port: 19092",
+                    "host: b")
+                .listeners())
+        .containsExactly(
+            new ListenerAddress("kafka", List.of("a"), 9_092, new HostPort("k", 19_092)));
+  }
+
+  @Test
+  void rejectsAListenerThatIsNotOnTheClassPath() throws IOException {
+    NodeConfig config = load("", "host: a, kafka-port: 9092", "host: b");
+
+    assertThatThrownBy(() -> ListenChecks.requireInstalledListeners(config))
+        .isInstanceOf(StartException.class)
+        .hasMessageContainingAll("'kafka-port'", "not on the class path", "listener-kafka");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -53,6 +82,11 @@ class NodeAddressConfigTest {
         "host: b, advertised-host: '::' | to listen on all addresses, set 'bind'",
         "host: b, advertised-host: a | 'nodes[1].advertised-host' results in a:7070, which nodes[0] already uses",
         "host: b, advertised-port: 0 | 'nodes[1].advertised-port' must be from 1 to 65535",
+        "host: b, kafka-port: 7080 | 'nodes[1].kafka-port' results in b:7080, which nodes[1] already uses",
+        "host: b, kafka-port: 0 | 'nodes[1].kafka-port' must be from 1 to 65535",
+        "host: b, kafka-advertised-port: 9092 | 'nodes[1].kafka-advertised-port' requires 'kafka-port'",
+        "host: b, kafka-port: 9092, kafka-advertised-host: 0.0.0.0 | 'nodes[1].kafka-advertised-host' must be an address",
+        "host: b, kafka-port: 9092, kafka-advertised-port: 7070 | 'nodes[1].kafka-advertised-port' results in b:7070",
       })
   void rejectsAddressesThatCannotWork(String second, String message) {
     assertThatThrownBy(() -> load("", "host: a", second))

@@ -20,6 +20,11 @@ import java.util.stream.Stream;
 /** Serves the Kafka protocol on nodes that have a {@code kafka-port}. */
 public final class KafkaListener implements Listener {
   @Override
+  public String name() {
+    return KafkaRequest.LISTENER;
+  }
+
+  @Override
   public Optional<Running> start(ListenerContext node) throws IOException {
     Optional<ListenerAddress> address = node.address(KafkaRequest.LISTENER);
     return address.isEmpty()

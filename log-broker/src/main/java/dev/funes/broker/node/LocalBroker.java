@@ -28,7 +28,6 @@ import dev.funes.replication.node.Replica;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -86,7 +85,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
     ListenerContext context =
         new ListenerContext(this, threads.requests(), threads.timer(), clock, components);
-    for (Listener listener : ServiceLoader.load(Listener.class, Listener.class.getClassLoader())) {
+    for (Listener listener : Listener.installed()) {
       listener.start(context).ifPresent(listeners::add);
     }
     if (listeners.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
+import dev.funes.server.DevListener;
 import dev.funes.server.FunesNode;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.testing.FreePorts;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,7 @@ public final class FunesCluster
   private final ApiLimits apiLimits;
   private final ReplicaLimits limits;
   private final UnaryOperator<RaftSettings> raft;
+  private final List<String> listeners;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
   private boolean isForClass;
@@ -62,12 +66,14 @@ public final class FunesCluster
       int replicationFactor,
       ApiLimits apiLimits,
       ReplicaLimits limits,
-      UnaryOperator<RaftSettings> raft) {
+      UnaryOperator<RaftSettings> raft,
+      List<String> listeners) {
     this.nodeCount = nodeCount;
     this.replicationFactor = replicationFactor;
     this.apiLimits = apiLimits;
     this.limits = limits;
     this.raft = raft;
+    this.listeners = listeners;
   }
 
   /**
@@ -83,22 +89,23 @@ public final class FunesCluster
         replicationFactor,
         ApiLimits.DEFAULTS,
         ReplicaLimits.DEFAULTS,
-        UnaryOperator.identity());
+        UnaryOperator.identity(),
+        List.of());
   }
 
   /** Returns a copy with different replica limits, for example to take checkpoints sooner. */
   public FunesCluster with(ReplicaLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, apiLimits, other, raft);
+    return new FunesCluster(nodeCount, replicationFactor, apiLimits, other, raft, listeners);
   }
 
   /** Returns a copy with different limits for client requests. */
   public FunesCluster with(ApiLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, other, limits, raft);
+    return new FunesCluster(nodeCount, replicationFactor, other, limits, raft, listeners);
   }
 
   /** Returns a copy that stores each partition on the given number of nodes. */
   public FunesCluster withReplicationFactor(int other) {
-    return new FunesCluster(nodeCount, other, apiLimits, limits, raft);
+    return new FunesCluster(nodeCount, other, apiLimits, limits, raft, listeners);
   }
 
   /**
@@ -112,7 +119,28 @@ public final class FunesCluster
    */
   public FunesCluster withElectionMillis(int min, int max) {
     return new FunesCluster(
-        nodeCount, replicationFactor, apiLimits, limits, all -> all.withElectionMillis(min, max));
+        nodeCount,
+        replicationFactor,
+        apiLimits,
+        limits,
+        all -> all.withElectionMillis(min, max),
+        listeners);
+  }
+
+  /**
+   * Returns a copy in which every node also runs a listener, on a free port that it keeps across
+   * restarts.
+   *
+   * @param name such as {@code kafka}; the listener's module must be on the class path
+   */
+  public FunesCluster withListener(String name) {
+    return new FunesCluster(
+        nodeCount,
+        replicationFactor,
+        apiLimits,
+        limits,
+        raft,
+        Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList());
   }
 
   /**
@@ -122,9 +150,19 @@ public final class FunesCluster
     return String.join(",", running().addresses());
   }
 
+  /** Returns the {@code host:port} of a listener on every initial node, separated by commas. */
+  public String addresses(String listener) {
+    return String.join(",", running().addresses(listener));
+  }
+
   /** Returns the {@code host:port} of one of the initial nodes. */
   public String address(int id) {
     return running().addresses().get(id - 1);
+  }
+
+  /** Returns the {@code host:port} of a listener on an initial or joined node. */
+  public String address(String listener, int id) {
+    return running().address(listener, id);
   }
 
   /**
@@ -236,7 +274,8 @@ public final class FunesCluster
               apiLimits,
               limits,
               (message, cause) -> LOG.error("fatal error in a node: {}", message, cause),
-              DevAddresses.LOOPBACK,
+              new DevAddresses(
+                  null, null, 0, listeners.stream().map(FunesCluster::onFreePorts).toList()),
               raft);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -271,6 +310,19 @@ public final class FunesCluster
           new NodeEndpoint(new NodeId(i + 1), "127.0.0.1", ports.get(2 * i), ports.get(2 * i + 1)));
     }
     return endpoints;
+  }
+
+  private static DevListener onFreePorts(String name) {
+    Map<Integer, Integer> ports = new ConcurrentHashMap<>();
+    return new DevListener(name, id -> ports.computeIfAbsent(id, _ -> freePort()), 0);
+  }
+
+  private static int freePort() {
+    try {
+      return FreePorts.pick(1).getFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void delete(Path directory) {

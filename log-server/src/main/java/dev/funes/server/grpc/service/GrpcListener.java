@@ -52,6 +52,11 @@ public final class GrpcListener implements Listener {
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
   @Override
+  public String name() {
+    return "grpc";
+  }
+
+  @Override
   public Optional<Running> start(ListenerContext context) throws IOException {
     Broker broker = context.broker();
     Replica replica = context.component(Replica.class);

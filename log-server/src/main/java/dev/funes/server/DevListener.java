@@ -1,0 +1,14 @@
+package dev.funes.server;
+
+import java.util.function.IntUnaryOperator;
+
+/**
+ * An optional listener that every node of a {@link DevCluster} runs.
+ *
+ * @param name the name of the listener, such as {@code kafka}
+ * @param portOfNode maps a node id to its port. It must be thread-safe and always return the same
+ *     port for a node.
+ * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
+ *     ports. 0 advertises the ports that the nodes listen on.
+ */
+public record DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {}
