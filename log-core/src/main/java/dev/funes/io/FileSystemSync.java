@@ -48,11 +48,11 @@ public final class FileSystemSync implements AutoCloseable {
   public void sync() throws IOException {
     SystemCalls calls = CALLS;
     if (calls == null || descriptor < 0) {
-      throw new IllegalStateException("there is no syncfs here");
+      throw new IllegalStateException("syncfs is not available on this platform");
     }
     failed |= !calls.syncFileSystem(descriptor);
     if (failed) {
-      throw new IOException("the file system of " + directory + " could not be written back");
+      throw new IOException("syncfs failed for the file system of " + directory);
     }
   }
 

@@ -82,7 +82,7 @@ public final class SystemCalls {
   void close(int descriptor) {
     try {
       int closed = (int) close.invokeExact(descriptor);
-      assert closed == 0 : "close of a descriptor failed";
+      assert closed == 0 : "failed to close a file descriptor";
     } catch (Throwable e) {
       throw unexpected(e);
     }
@@ -164,7 +164,7 @@ public final class SystemCalls {
     }
     return thrown instanceof RuntimeException unchecked
         ? unchecked
-        : new IllegalStateException("a call into the C library threw", thrown);
+        : new IllegalStateException("native call failed", thrown);
   }
 
   @SuppressWarnings("restricted") // Well-known calls of the C library, with their C signatures.

@@ -71,7 +71,7 @@ public final class WriteBack {
       LockSupport.parkNanos(WAIT_NANOS);
     }
     if (FAILED.contains(file)) {
-      throw new IOException(file + " could not be written back before it was forced");
+      throw new IOException(file + ": writeback failed before fsync");
     }
   }
 

@@ -94,7 +94,7 @@ final class BatchFile implements AutoCloseable {
       throws ClosedChannelException {
     batch = null;
     if (limit - position < RecordBatch.HEADER_BYTES) {
-      return "only " + (limit - position) + " bytes are left for a batch";
+      return "incomplete batch: only " + (limit - position) + " bytes remain";
     }
     int windowBytes = Math.min(limit - position, whole ? WINDOW_BYTES : HEADERS_WINDOW_BYTES);
     String problem = load(position, RecordBatch.HEADER_BYTES, windowBytes);
@@ -108,7 +108,10 @@ final class BatchFile implements AutoCloseable {
       return e.getMessage();
     }
     if (size > Math.min(limit - position, BATCH_BYTES_MAX)) {
-      return "the batch is said to have " + size + " bytes, there are " + (limit - position);
+      return "the batch header declares "
+          + size
+          + " bytes, but the remaining length is "
+          + (limit - position);
     }
     problem = whole ? load(position, size, windowBytes) : null;
     if (problem != null) {
@@ -146,7 +149,7 @@ final class BatchFile implements AutoCloseable {
       return "expected a last offset delta from 0, was " + found.lastOffsetDelta();
     }
     if (whole && !found.crcMatches()) {
-      return "the checksum of the batch does not match its bytes";
+      return "batch checksum mismatch";
     }
     return null;
   }
@@ -207,7 +210,7 @@ final class BatchFile implements AutoCloseable {
     }
     if (failure != null) {
       window.clear().limit(0);
-      return "it cannot be read: " + failure.getMessage();
+      return "read failed: " + failure.getMessage();
     }
     long end = windowStart + window.limit();
     return position + (long) bytes <= end ? null : "the file ends at byte " + end;

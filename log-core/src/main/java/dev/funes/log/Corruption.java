@@ -13,6 +13,6 @@ import java.nio.file.Path;
 public record Corruption(Path file, long position, long offset, String problem) {
   @Override
   public String toString() {
-    return file + " is damaged at byte " + position + " (offset " + offset + "): " + problem;
+    return file + " is corrupt at byte " + position + " (offset " + offset + "): " + problem;
   }
 }

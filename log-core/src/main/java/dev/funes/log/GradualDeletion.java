@@ -95,7 +95,7 @@ final class GradualDeletion {
       } catch (InterruptedException e) {
         return;
       } catch (IOException e) {
-        LOG.warn("a deleted segment was not cut off step by step: {}", e.toString());
+        LOG.warn("incremental truncation of a deleted segment failed: {}", e.toString());
       }
     }
   }

@@ -65,7 +65,9 @@ final class LogRecovery {
       }
       if ((int) walk.headersCrc().getValue() != recorded.headersCrc()) {
         throw new CorruptLogException(
-            file, 0, "the batch headers up to byte " + walk.position() + " were changed");
+            file,
+            0,
+            "the batch headers up to byte " + walk.position() + " do not match their checksum");
       }
       return walk;
     }

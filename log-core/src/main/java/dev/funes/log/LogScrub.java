@@ -123,7 +123,10 @@ public final class LogScrub {
       if (corruptions.isEmpty() && offset != snapshot.nextOffset) {
         corruptions.add(
             new Corruption(
-                segment.file(), position, offset, "it has to end at " + snapshot.nextOffset));
+                segment.file(),
+                position,
+                offset,
+                "the segment should end at offset " + snapshot.nextOffset));
       }
     }
     return corruptions;
@@ -169,7 +172,8 @@ public final class LogScrub {
       }
       if (rewrite.offset() != now.nextOffset
           || !snapshot.segment.replaceFile(rewrite, log.files())) {
-        return new SegmentRepair.Failed("what was put together has other batches");
+        return new SegmentRepair.Failed(
+            "the rebuilt segment does not contain the same batches as the original");
       }
       if (!snapshot.active) {
         snapshot.segment.repairIndex();

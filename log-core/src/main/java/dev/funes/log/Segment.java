@@ -223,7 +223,7 @@ final class Segment {
       channel.force(false);
       WriteBack.requireWritten(file);
     } catch (IOException e) {
-      throw new IOException(file + " could not be written back", e);
+      throw new IOException(file + ": writeback failed", e);
     }
     forced(end);
   }
@@ -361,7 +361,7 @@ final class Segment {
       OffsetIndex rebuilt = new OffsetIndex();
       if (rebuilt.addAll(batches, position, baseOffset, epochs)) {
         rebuilt.save(SegmentFiles.indexOf(file), indexFooter());
-        LOG.warn("the index of {} was missing or damaged, and is made again", file);
+        LOG.warn("rebuilding the missing or corrupt index of {}", file);
       }
       return rebuilt;
     }

@@ -125,7 +125,10 @@ public final class SegmentDump {
       corrupt(
           part,
           0,
-          "the segment before ends before offset " + nextOffset + ", not " + part.baseOffset);
+          "the previous segment's end offset is "
+              + nextOffset
+              + ", but this segment starts at offset "
+              + part.baseOffset);
     }
     try (BatchFile batches = BatchFile.open(part.file)) {
       walk(part, batches, batches.size(Integer.MAX_VALUE));

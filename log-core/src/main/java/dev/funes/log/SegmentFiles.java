@@ -47,7 +47,8 @@ final class SegmentFiles {
   static long baseOffset(Path log) {
     String name = log.getFileName().toString();
     if (!isSegmentFile(name) || !name.endsWith(LOG)) {
-      throw new IllegalArgumentException(log + " is not named like a segment: 20 digits and .log");
+      throw new IllegalArgumentException(
+          log + " is not a segment file name: expected 20 digits followed by .log");
     }
     return Long.parseLong(name.substring(0, DIGITS));
   }

@@ -113,17 +113,20 @@ final class SegmentRewrite implements AutoCloseable {
     RecordBatch batch = others.removeFirst();
     String problem =
         batch.sizeBytes() > end - position
-            ? "it is longer than what is missing"
+            ? "it is larger than the range to repair"
             : BatchFile.problem(batch, offset, epochs);
     if (problem != null) {
       throw new IOException(
-          "the batch of another replica at offset " + offset + " does not fit: " + problem);
+          "the batch fetched from another replica for offset "
+              + offset
+              + " is invalid: "
+              + problem);
     }
     return batch;
   }
 
   private static List<RecordBatch> split(ByteBuffer batches) throws IOException {
-    String problem = "there are none";
+    String problem = "the response is empty";
     try {
       List<RecordBatch> split = RecordBatch.split(batches);
       if (!split.isEmpty()) {
@@ -132,7 +135,7 @@ final class SegmentRewrite implements AutoCloseable {
     } catch (InvalidBatchException e) {
       problem = e.getMessage();
     }
-    throw new IOException("another replica sent no batches: " + problem);
+    throw new IOException("another replica returned no valid batches: " + problem);
   }
 
   /** Copies what was appended behind the end meanwhile; false when that is damaged as well. */

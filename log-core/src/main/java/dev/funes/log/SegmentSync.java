@@ -98,7 +98,7 @@ final class SegmentSync {
 
   private synchronized void requireNoFailure() throws IOException {
     if (failure != null) {
-      throw new IOException(directory + " could not be forced before, see the cause", failure);
+      throw new IOException(directory + ": an earlier fsync failed", failure);
     }
   }
 

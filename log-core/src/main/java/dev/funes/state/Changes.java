@@ -163,7 +163,7 @@ public final class Changes implements AutoCloseable {
     try {
       change.run();
     } catch (RocksDBException e) {
-      throw new IllegalStateException("a change could not be collected in memory", e);
+      throw new IllegalStateException("failed to add a change to the write batch", e);
     }
   }
 }

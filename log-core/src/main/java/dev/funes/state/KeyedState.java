@@ -119,7 +119,7 @@ public final class KeyedState implements AutoCloseable {
   private void requireAllTables(Path checkpointStateDirectory) throws IOException {
     Set<String> unused = new TreeSet<>(StateFiles.tables(checkpointStateDirectory));
     database.using(
-        "does not tell its tables",
+        "could not list its table files",
         opened -> {
           opened
               .getLiveFilesMetaData()
@@ -128,7 +128,7 @@ public final class KeyedState implements AutoCloseable {
         });
     if (!unused.isEmpty()) {
       throw new CorruptStateException(
-          checkpointStateDirectory, new IOException("its manifest does not know " + unused));
+          checkpointStateDirectory, new IOException("its manifest does not list " + unused));
     }
   }
 
@@ -327,7 +327,7 @@ public final class KeyedState implements AutoCloseable {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
+      throw new AssertionError("SHA-256 is not available", e);
     }
   }
 }

@@ -102,7 +102,7 @@ final class Keys {
         return Arrays.copyOf(next, i + 1);
       }
     }
-    throw new IllegalArgumentException("nothing is behind a prefix of 0xff bytes");
+    throw new IllegalArgumentException("a prefix of only 0xff bytes has no upper bound");
   }
 
   /** The consumer group of a key of any of {@link #OF_GROUPS}. */

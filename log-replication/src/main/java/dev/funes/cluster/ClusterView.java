@@ -35,11 +35,14 @@ public final class ClusterView {
     int partitions = 0;
     for (Topic topic : byName.values()) {
       if (ids.put(topic.topicId(), topic) != null) {
-        throw new IllegalArgumentException("topic id " + topic.topicId() + " is there twice");
+        throw new IllegalArgumentException("topic id " + topic.topicId() + " is duplicated");
       }
       if (topic.topicId() > lastTopicId) {
         throw new IllegalArgumentException(
-            "topic id " + topic.topicId() + " is above the last one given, " + lastTopicId);
+            "topic id "
+                + topic.topicId()
+                + " is greater than the last assigned id, "
+                + lastTopicId);
       }
       partitions += topic.partitionCount();
     }
@@ -66,7 +69,7 @@ public final class ClusterView {
     TreeMap<String, Topic> byName = new TreeMap<>();
     for (Topic topic : topics) {
       if (byName.put(topic.name(), topic) != null) {
-        throw new IllegalArgumentException("topic " + topic.name() + " is there twice");
+        throw new IllegalArgumentException("topic " + topic.name() + " is duplicated");
       }
     }
     return new ClusterView(placement, members, byName, lastTopicId, version);
@@ -81,7 +84,8 @@ public final class ClusterView {
   public ClusterView with(Topic topic) {
     Topic namesake = byName.get(topic.name());
     if (namesake != null && namesake.topicId() != topic.topicId()) {
-      throw new IllegalArgumentException("topic " + topic.name() + " exists with another id");
+      throw new IllegalArgumentException(
+          "topic " + topic.name() + " already exists with a different id");
     }
     TreeMap<String, Topic> changed = new TreeMap<>(byName);
     Topic former = byId.get(topic.topicId());

@@ -21,7 +21,7 @@ public record Topic(String name, long topicId, int partitionCount, LogSettings s
     }
     if (partitionCount < 1) {
       throw new IllegalArgumentException(
-          "a topic must have 1 partition or more, " + name + " had " + partitionCount);
+          "a topic must have at least 1 partition, but " + name + " has " + partitionCount);
     }
   }
 

@@ -28,7 +28,7 @@ final class CompactInput {
         return number;
       }
     }
-    throw new IllegalArgumentException("a number has more than 64 bits at " + in.position());
+    throw new IllegalArgumentException("varint exceeds 64 bits at position " + in.position());
   }
 
   /** A number from 0 to the greatest. */
@@ -59,13 +59,13 @@ final class CompactInput {
       texts.add(text);
       return text;
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("a text is not UTF-8", e);
+      throw new IllegalArgumentException("string is not valid UTF-8", e);
     }
   }
 
   void end() {
     if (in.hasRemaining()) {
-      throw new IllegalArgumentException(in.remaining() + " bytes too many");
+      throw new IllegalArgumentException(in.remaining() + " unexpected trailing bytes");
     }
   }
 

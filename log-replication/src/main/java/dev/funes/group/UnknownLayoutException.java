@@ -8,7 +8,7 @@ public final class UnknownLayoutException extends IllegalArgumentException {
 
   UnknownLayoutException(long layout, long known) {
     super(
-        "a group record of layout %d is there, and this version of Funes reads layout %d: upgrade the node"
+        "found a group record with layout %d, but this version of Funes reads layout %d: upgrade the node"
             .formatted(layout, known));
   }
 }

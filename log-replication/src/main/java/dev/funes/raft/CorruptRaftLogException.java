@@ -12,7 +12,7 @@ public final class CorruptRaftLogException extends IOException {
   private final long position;
 
   public CorruptRaftLogException(Path file, long position, String why) {
-    super(file + " is damaged at position " + position + ": " + why);
+    super(file + " is corrupt at position " + position + ": " + why);
     this.file = file;
     this.position = position;
   }

@@ -44,7 +44,7 @@ public final class FatalErrors implements UncaughtExceptionHandler {
     if (isFatal(failure)) {
       fatal.fatal("thread " + thread.getName() + " failed: " + failure, failure);
     } else {
-      LOG.error("thread {} ended", thread.getName(), failure);
+      LOG.error("thread {} terminated with an uncaught exception", thread.getName(), failure);
     }
   }
 }

@@ -82,7 +82,8 @@ public interface GroupStateMachine extends AutoCloseable {
    */
   default CompletableFuture<@Nullable TermIndexed> fetchCheckpoint(NodeId leader, long firstIndex) {
     return CompletableFuture.failedFuture(
-        new IOException("this state cannot be copied from another node"));
+        new IOException(
+            "this state machine does not support copying a checkpoint from another node"));
   }
 
   /**

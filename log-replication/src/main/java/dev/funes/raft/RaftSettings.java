@@ -44,7 +44,7 @@ public record RaftSettings(
     require(electionMillisMin >= 50, "election-millis-min must be at least 50", electionMillisMin);
     require(
         electionMillisMax > electionMillisMin,
-        "election-millis-max must be above election-millis-min",
+        "election-millis-max must be greater than election-millis-min",
         electionMillisMax);
     require(proposalMillisMax > 0, "proposal-millis-max must be positive", proposalMillisMax);
     require(

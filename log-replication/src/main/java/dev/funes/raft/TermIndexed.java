@@ -13,7 +13,8 @@ public record TermIndexed(long term, long index) {
 
   public TermIndexed {
     if (term < 0 || index < -1) {
-      throw new IllegalArgumentException("no such place: term " + term + ", index " + index);
+      throw new IllegalArgumentException(
+          "invalid Raft log position: term " + term + ", index " + index);
     }
   }
 

@@ -45,7 +45,7 @@ class ClusterViewTest {
   @Test
   void refusesTwoTopicsOfOneNameOrId() {
     assertThatThrownBy(() -> empty.with(topic("a", 1, 1)).with(topic("a", 2, 1)))
-        .hasMessage("topic a exists with another id");
+        .hasMessage("topic a already exists with a different id");
     assertThatThrownBy(
             () ->
                 ClusterView.of(
@@ -54,12 +54,12 @@ class ClusterViewTest {
                     List.of(topic("a", 1, 1), topic("b", 1, 1)),
                     1,
                     1))
-        .hasMessage("topic id 1 is there twice");
+        .hasMessage("topic id 1 is duplicated");
     assertThatThrownBy(
             () ->
                 ClusterView.of(
                     empty.placement(), ClusterMembers.NONE, List.of(topic("a", 2, 1)), 1, 1))
-        .hasMessageContaining("above the last one given");
+        .hasMessageContaining("greater than the last assigned id");
   }
 
   @Test

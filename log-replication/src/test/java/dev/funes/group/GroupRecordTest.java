@@ -70,7 +70,7 @@ class GroupRecordTest {
     }
     assertThatThrownBy(() -> GroupRecord.decode(Arrays.copyOf(whole, whole.length + 1)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("too many");
+        .hasMessageContaining("unexpected trailing bytes");
   }
 
   @Test
@@ -105,7 +105,7 @@ class GroupRecordTest {
 
     assertThatThrownBy(() -> GroupRecord.decode(bytes))
         .isInstanceOf(UnknownLayoutException.class)
-        .hasMessageContaining("layout 2 is there, and this version of Funes reads layout 1");
+        .hasMessageContaining("layout 2, but this version of Funes reads layout 1");
   }
 
   @Test

@@ -83,20 +83,20 @@ final class ManifestFile {
   /** The file is for the messages. */
   static Manifest decode(byte[] bytes, Path file) throws IOException {
     if (bytes.length < BYTES_MIN) {
-      throw new CorruptLogException(file, bytes.length, "the file is cut short");
+      throw new CorruptLogException(file, bytes.length, "the file is truncated");
     }
     int content = bytes.length - CRC_BYTES;
     if (ByteBuffer.wrap(bytes).getInt(content) != crc(bytes, content)) {
-      throw new CorruptLogException(file, content, "the checksum does not match the manifest");
+      throw new CorruptLogException(file, content, "manifest checksum mismatch");
     }
     var in = new DataInputStream(new ByteArrayInputStream(bytes, 0, content));
     if (in.readInt() != MAGIC) {
-      throw new CorruptLogException(file, 0, "this is not a manifest");
+      throw new CorruptLogException(file, 0, "the file is not a checkpoint manifest");
     }
     int version = in.readInt();
     if (version != VERSION) {
       throw new IOException(
-          "%s has version %d, and this version of Funes reads version %d: upgrade the node"
+          "%s has version %d, but this version of Funes reads version %d: upgrade the node"
               .formatted(file, version, VERSION));
     }
     return readContent(in);

@@ -75,7 +75,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     if (!Integer.toString(Greeting.VERSION).equals(version)) {
       call.close(
           Status.FAILED_PRECONDITION.withDescription(
-              "this node takes streams of entries of version %d, that one sends version %s"
+              "this node supports replication stream version %d, but the peer uses version %s"
                   .formatted(Greeting.VERSION, version)),
           new Metadata());
       return new ServerCall.Listener<>() {};
@@ -110,7 +110,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       } catch (ClosedChannelException e) {
         return;
       } catch (IOException e) {
-        LOG.warn("cannot accept a stream of entries", e);
+        LOG.warn("cannot accept a replication connection", e);
         pause();
       }
     }
@@ -131,7 +131,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       UUID ticket = Greeting.ticket(channel);
       FollowerCall followed = expected.remove(ticket);
       if (followed == null) {
-        LOG.info("{} shows a ticket that nobody waits for", channel);
+        LOG.info("{} presented an unknown or expired replication ticket", channel);
         return;
       }
       MessageConnection connection = new MessageConnection(channel, messageBytesMax);
@@ -141,7 +141,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
           .start(() -> followed.run(connection));
       welcome = true;
     } catch (IOException e) {
-      LOG.warn("{} is not a stream of entries: {}", channel, e.toString());
+      LOG.warn("{} is not a valid replication connection: {}", channel, e.toString());
     } finally {
       if (!welcome) {
         close(channel);
@@ -153,7 +153,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.debug("{} does not close well", channel, e);
+      LOG.debug("failed to close {}", channel, e);
     }
   }
 

@@ -67,7 +67,7 @@ final class FollowerCall
   /** Takes messages until the connection ends, on this thread. */
   void run(MessageConnection incoming) {
     connection = incoming;
-    Status status = Status.UNAVAILABLE.withDescription("the stream of entries has ended");
+    Status status = Status.UNAVAILABLE.withDescription("the replication stream has ended");
     try {
       while (!isClosed()) {
         AppendEntriesRequestProto message = incoming.receive(AppendEntriesRequestProto.parser());
@@ -82,9 +82,10 @@ final class FollowerCall
             });
       }
     } catch (IOException e) {
-      status = status.withCause(e).withDescription("the stream of entries failed: " + e);
+      status = status.withCause(e).withDescription("the replication stream failed: " + e);
     } catch (RuntimeException e) {
-      status = Status.INTERNAL.withCause(e).withDescription("entries were not taken: " + e);
+      status =
+          Status.INTERNAL.withCause(e).withDescription("failed to process Raft log entries: " + e);
     } finally {
       close(status, new Metadata());
     }
@@ -145,7 +146,7 @@ final class FollowerCall
       open.send(reply);
     } catch (IOException e) {
       close(
-          Status.UNAVAILABLE.withCause(e).withDescription("a reply could not be sent: " + e),
+          Status.UNAVAILABLE.withCause(e).withDescription("failed to send a response: " + e),
           new Metadata());
     }
   }

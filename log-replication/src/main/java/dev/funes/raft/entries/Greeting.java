@@ -55,12 +55,14 @@ record Greeting(int port, UUID ticket) {
     String ticket = headers.get(TICKET_KEY);
     if (port == null || ticket == null) {
       throw new IOException(
-          "it does not offer streams of entries of version " + VERSION + ", as this node does");
+          "the peer does not support replication stream version "
+              + VERSION
+              + ", which this node uses");
     }
     try {
       return new Greeting(Integer.parseInt(port), UUID.fromString(ticket));
     } catch (IllegalArgumentException e) {
-      throw new IOException("port " + port + " or ticket " + ticket + " is not well formed", e);
+      throw new IOException("port " + port + " or ticket " + ticket + " is malformed", e);
     }
   }
 

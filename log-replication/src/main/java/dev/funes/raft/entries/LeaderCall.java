@@ -106,7 +106,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
       Greeting greeting = Greeting.of(headers);
       if (!(carrier.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
           instanceof InetSocketAddress follower)) {
-        throw new IOException("the address of the follower is not known");
+        throw new IOException("the follower's address is unknown");
       }
       try (MessageConnection open =
           new MessageConnection(greeting.connect(follower), REPLY_BYTES_MAX)) {
@@ -114,12 +114,12 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
         Thread.currentThread().setName("funes-entries-out-" + follower.getPort());
         receive(open, told);
       }
-      giveUp(new IOException("the stream of entries has ended"));
+      giveUp(new IOException("the replication stream has ended"));
     } catch (IOException e) {
       giveUp(e);
     } catch (RuntimeException e) {
-      LOG.warn("a reply to entries was not taken", e);
-      giveUp(new IOException("a reply to entries was not taken", e));
+      LOG.warn("failed to process an AppendEntries response", e);
+      giveUp(new IOException("failed to process an AppendEntries response", e));
     }
   }
 
@@ -187,7 +187,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     if (open == null) { // Ratis has given it up before it was ready.
       replaced = true;
       ended = true;
-      carrier.cancel("it was given up before it was ready", null);
+      carrier.cancel("the replication stream was closed before it was ready", null);
       return;
     }
     if (stream == null) {
@@ -196,7 +196,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     try {
       open.send(message);
     } catch (IOException e) {
-      LOG.debug("{} takes no more entries", open, e); // It is closed now: see run.
+      LOG.debug("{} no longer accepts entries", open, e); // It is closed now: see run.
     }
   }
 
@@ -213,7 +213,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
     if (before != null) {
       before.replaced = true;
       before.ended = true;
-      before.carrier.cancel("another stream has taken its place", null);
+      before.carrier.cancel("replaced by a newer replication stream", null);
       before.disconnect();
     }
   }

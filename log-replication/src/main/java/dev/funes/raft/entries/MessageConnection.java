@@ -126,7 +126,7 @@ final class MessageConnection implements Closeable {
     while (in.remaining() < Integer.BYTES) {
       if (!more()) {
         if (in.hasRemaining()) {
-          throw new IOException("the connection ended within the length of a message");
+          throw new IOException("the connection closed in the middle of a message length prefix");
         }
         return null;
       }
@@ -146,7 +146,7 @@ final class MessageConnection implements Closeable {
       }
       in = roomFor(in, sizeBytes - done);
       if (!more()) {
-        throw new IOException("the connection ended within a message");
+        throw new IOException("the connection closed in the middle of a message");
       }
     }
     CodedInputStream coder = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
@@ -184,7 +184,7 @@ final class MessageConnection implements Closeable {
       for (MessageConnection connection : OPEN) {
         long since = connection.writingSince;
         if (since != 0 && now - since > TimeUnit.MILLISECONDS.toNanos(STUCK_MILLIS)) {
-          LOG.warn("{} takes nothing any more, and is closed", connection);
+          LOG.warn("closing {}: the peer has stopped reading", connection);
           connection.close();
         }
       }
@@ -198,7 +198,7 @@ final class MessageConnection implements Closeable {
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.debug("{} does not close well", this, e);
+      LOG.debug("failed to close {}", this, e);
     }
   }
 

@@ -44,7 +44,7 @@ final class Backlogs {
               if (failure != null) {
                 throw new CompletionException(
                     new RaftUnavailableException(
-                        "raft group %s: node %s does not say what it has applied"
+                        "raft group %s: node %s did not report its applied index"
                             .formatted(id, node),
                         Submissions.unwrapped(failure)));
               }

@@ -91,7 +91,7 @@ final class FastFailover {
                 answer.complete(
                     reply.hasLastEntry() ? TermIndex.valueOf(reply.getLastEntry()) : null);
               } catch (IOException | RuntimeException e) {
-                LOG.debug("raft group {}: node {} does not say what it has", id, of, e);
+                LOG.debug("raft group {}: node {} did not report its Raft log position", id, of, e);
                 answer.complete(null);
               }
             });
@@ -124,7 +124,7 @@ final class FastFailover {
           .getServerReply()
           .getSuccess();
     } catch (IOException | RuntimeException e) {
-      LOG.debug("raft group {}: no election", id, e);
+      LOG.debug("raft group {}: could not start an election", id, e);
       return false;
     } finally {
       adapter.turn().unlock();
@@ -149,7 +149,7 @@ final class FastFailover {
     try {
       return division.getRaftLog().getLastEntryTermIndex();
     } catch (IllegalStateException e) {
-      LOG.debug("raft group {}: its log is closed", id, e);
+      LOG.debug("raft group {}: the Raft log is closed", id, e);
       return null;
     }
   }

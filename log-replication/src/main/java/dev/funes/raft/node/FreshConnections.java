@@ -57,7 +57,7 @@ final class FreshConnections {
 
   private void renew(Set<RaftPeerId> peers) {
     try {
-      IOException reason = new IOException("the node does not answer");
+      IOException reason = new IOException("the node is not responding");
       peers.forEach(peer -> server.getServerRpc().handleException(peer, reason, true));
     } finally {
       closing.set(false);

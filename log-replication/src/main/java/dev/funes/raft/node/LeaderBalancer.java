@@ -65,13 +65,16 @@ final class LeaderBalancer {
       if (shouldTransfer(status)) {
         RaftGroupId id = status.group();
         NodeId to = placements.get().preferredLeader(id);
-        LOG.info("raft group {}: giving the lead to node {}, where it belongs", id, to);
+        LOG.info("raft group {}: transferring leadership to preferred leader node {}", id, to);
         moving =
             group
                 .transferLeadership(to, TRANSFER_MILLIS_MAX)
                 .exceptionally(
                     failure -> {
-                      LOG.info("raft group {}: it stays here for now", id, failure);
+                      LOG.info(
+                          "raft group {}: leadership transfer failed; this node remains the leader",
+                          id,
+                          failure);
                       return null;
                     });
       }

@@ -134,7 +134,8 @@ final class LeaderLoss implements AutoCloseable {
       for (int turn = 0; turn < TURNS_MAX && !closed && isLeaderless(group, gone); turn++) {
         if (group.failover().isOurTurn(order, before - turn)) {
           if (group.failover().ask(gone)) {
-            LOG.info("raft group {}: node {} is gone, asking for its lead", group.id(), gone);
+            LOG.info(
+                "raft group {}: leader node {} is down; starting an election", group.id(), gone);
           }
           return;
         }

@@ -42,7 +42,7 @@ final class LeadershipTransfer {
                 .exceptionally(
                     failure -> {
                       LOG.info(
-                          "raft group {}: node {} did not take the lead: {}",
+                          "raft group {}: leadership transfer to node {} failed: {}",
                           group.id(),
                           heir,
                           Submissions.unwrapped(failure).toString());
@@ -51,7 +51,7 @@ final class LeadershipTransfer {
       }
     }
     if (!all.isEmpty()) {
-      LOG.info("node {} gives away its leads of {} raft groups", self, all.size());
+      LOG.info("node {} is transferring leadership of {} raft groups", self, all.size());
       CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
           .completeOnTimeout(null, MILLIS_MAX, MILLISECONDS)
           .join();

@@ -119,7 +119,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
           new Submission.Rejected(
               "command of "
                   + bytes
-                  + " bytes is above the limit of "
+                  + " bytes exceeds the limit of "
                   + RaftSettings.COMMAND_BYTES_MAX));
     }
     CompletableFuture<Submission> result = new CompletableFuture<>();
@@ -210,7 +210,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
 
   private CompletableFuture<Void> changeVoters(List<RaftPeer> current, List<RaftPeer> next) {
     return ratis.make(
-        "change of voters",
+        "voter change",
         VOTERS_MILLIS_MAX,
         () ->
             server.setConfigurationAsync(
@@ -247,7 +247,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
         .handle(
             (_, failure) -> {
               if (failure != null) {
-                LOG.debug("raft group {}: no checkpoint", id, failure);
+                LOG.debug("raft group {}: checkpoint failed", id, failure);
               }
               adapter.findPurgeable();
               return null;

@@ -168,7 +168,7 @@ public final class RaftNode implements AutoCloseable {
     try {
       state.foundUpTo(directory.repair(state.latestCheckpoint(), state.isCheckpointCopied()));
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
-        throw new IllegalStateException("raft group " + id + " is on this node already");
+        throw new IllegalStateException("raft group " + id + " already exists on this node");
       }
       RaftGroup group = RaftGroup.valueOf(ratisId, founders.stream().map(RatisIds::peer).toList());
       CompletableFuture<Void> added =
@@ -248,10 +248,10 @@ public final class RaftNode implements AutoCloseable {
               .orTimeout(REMOVAL_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .join();
       if (!reply.isSuccess()) {
-        throw new IOException("raft group " + id + " does not stop", reply.getException());
+        throw new IOException("raft group " + id + " failed to stop", reply.getException());
       }
     } catch (CompletionException e) {
-      throw new IOException("raft group " + id + " does not stop", Submissions.unwrapped(e));
+      throw new IOException("raft group " + id + " failed to stop", Submissions.unwrapped(e));
     } finally {
       close(id, adapter);
     }
@@ -438,7 +438,7 @@ public final class RaftNode implements AutoCloseable {
     try {
       adapter.close();
     } catch (IOException | RuntimeException e) {
-      LOG.warn("state of raft group {} did not close well", group, e);
+      LOG.warn("failed to close the state machine of raft group {}", group, e);
     }
   }
 }

@@ -67,7 +67,7 @@ final class RaftWatch implements AutoCloseable {
             directory,
             e -> {
               if (!over.get()) {
-                fatal.fatal("cannot write a file of " + directory + ": " + Submissions.text(e), e);
+                fatal.fatal("cannot write a file in " + directory + ": " + Submissions.text(e), e);
               }
             });
   }
@@ -107,7 +107,7 @@ final class RaftWatch implements AutoCloseable {
                 work.run();
               } catch (RuntimeException e) {
                 // One failed look must not be the last one.
-                LOG.warn("raft watch: {}", Submissions.text(e), e);
+                LOG.warn("Raft health check failed: {}", Submissions.text(e), e);
               }
             },
             millis,
@@ -118,13 +118,13 @@ final class RaftWatch implements AutoCloseable {
   private void look() {
     long stoodStillMillis = pauses.tooLongMillis();
     if (stoodStillMillis > 0) {
-      end("this process stood still for " + stoodStillMillis + " ms");
+      end("this process was paused for " + stoodStillMillis + " ms");
     }
     if (heap.look(HeapExhaustionDetector.Collections.ofThisProcess())) {
-      end("there is no heap left: this process is busy with collecting garbage (-Xmx)");
+      end("out of heap memory: this process spends its time in garbage collection; increase -Xmx");
     }
     if (hasStopped(server.getLifeCycleState())) {
-      end("the Raft server of this node has stopped by itself");
+      end("the Raft server on this node stopped unexpectedly");
     }
     stoppedAtNanos.keySet().retainAll(groups.values());
     for (LocalRaftGroup group : groups.values()) {
@@ -135,7 +135,7 @@ final class RaftWatch implements AutoCloseable {
       }
       long since = stoppedAtNanos.computeIfAbsent(group, _ -> System.nanoTime());
       if (System.nanoTime() - since > STOPPED_NANOS_MAX) {
-        end("raft group " + group.id() + " of this node has stopped by itself");
+        end("raft group " + group.id() + " on this node stopped unexpectedly");
       }
     }
   }

@@ -74,7 +74,7 @@ final class RatisServer {
       try {
         server.close();
       } catch (IOException | RuntimeException e) {
-        LOG.warn("raft groups did not close well", e);
+        LOG.warn("failed to close the raft groups", e);
       }
     }
   }

@@ -80,7 +80,7 @@ final class AppendTimeouts implements TimeoutExecutor {
     if (oldest != null) {
       long millis = Math.ceilDiv(Math.max(0, oldest.dueNanos - nanos.getAsLong()), 1_000_000);
       TimeDuration left = TimeDuration.valueOf(millis, TimeUnit.MILLISECONDS);
-      timer.onTimeout(left, this::runDue, LOG, () -> "a timeout of entries has failed");
+      timer.onTimeout(left, this::runDue, LOG, () -> "failed to process AppendEntries timeouts");
     }
   }
 

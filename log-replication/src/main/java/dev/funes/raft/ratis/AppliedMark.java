@@ -60,13 +60,13 @@ public final class AppliedMark implements AutoCloseable {
       bytes = Files.readAllBytes(path);
     } catch (NoSuchFileException e) {
       if (isExpected) {
-        LOG.warn("{} is missing, and is made again with the next entry", path);
+        LOG.warn("{} is missing and will be recreated with the next entry", path);
       }
       return NONE;
     }
     long index = decode(bytes);
     if (index == NONE) {
-      LOG.warn("{} is damaged, and is made again with the next entry", path);
+      LOG.warn("{} is corrupt and will be recreated with the next entry", path);
       Files.delete(path);
     }
     return index;

@@ -123,7 +123,7 @@ final class DataBesideLog implements StateMachine.DataApi {
     try {
       data.force();
     } catch (IOException | RuntimeException | Error e) {
-      throw failures.stop("cannot force the data of index " + first.entry.getIndex(), e);
+      throw failures.stop("cannot fsync the data of index " + first.entry.getIndex(), e);
     }
     fileBytes.addAndGet(bytes);
     together.forEach(Write::done);
@@ -203,12 +203,11 @@ final class DataBesideLog implements StateMachine.DataApi {
     withheldLastNanos = now;
     if (now - withheldFirstNanos >= WITHHELD_NANOS_MAX) {
       throw failures.stop(
-          "cannot lead",
+          "cannot become leader",
           new IOException(
               "the batches of index "
                   + index
-                  + " are missing from its segments, and no majority has confirmed them;"
-                  + " start this node again when the other replicas run"));
+                  + " are missing from its segments, and no majority has confirmed them; restart this node when the other replicas are running"));
     }
     return new CompletableFuture<>();
   }

@@ -56,7 +56,7 @@ public final class PurgeableFiles {
     try {
       var _ = source.raftLog().purge(ends.get(Math.min(files, ends.size()) - 1));
     } catch (IOException | RuntimeException e) {
-      LOG.debug("{}: no purge, the Raft log is being closed", where.get(), e);
+      LOG.debug("{}: skipping the purge because the Raft log is closing", where.get(), e);
     }
   }
 
@@ -74,7 +74,7 @@ public final class PurgeableFiles {
       }
       return ends;
     } catch (IOException | RuntimeException e) {
-      LOG.debug("{}: no purge, the Raft log is being closed", where.get(), e);
+      LOG.debug("{}: skipping the purge because the Raft log is closing", where.get(), e);
       return List.of();
     }
   }

@@ -43,7 +43,7 @@ public final class RatisCalls {
                 CompletableFuture.failedFuture(
                     failure instanceof TimeoutException
                         ? new RaftUnavailableException(
-                            message(what) + " took more than " + millisMax + " ms")
+                            message(what) + " timed out after " + millisMax + " ms")
                         : failure));
   }
 

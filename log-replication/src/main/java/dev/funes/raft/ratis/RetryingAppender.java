@@ -106,7 +106,7 @@ public class RetryingAppender extends GrpcLogAppender {
     Rejection rejection = new Rejection(replyNextIndex, getFollower().getMatchIndex());
     if (requestFirstIndex == RaftLog.INVALID_LOG_INDEX && lasts(rejection)) {
       LOG.warn(
-          "{}: the follower has lost entries {} to {}, which it had; they are sent again",
+          "{}: the follower has lost acknowledged entries {} to {}; resending them",
           this,
           replyNextIndex,
           rejection.acknowledged());
@@ -204,7 +204,7 @@ public class RetryingAppender extends GrpcLogAppender {
         if (failures == FAILURES_MAX || !isRunning()) {
           throw e;
         }
-        LOG.warn("{}: goes on after a failure: {}", this, Submissions.text(e), e);
+        LOG.warn("{}: retrying after a failure: {}", this, Submissions.text(e), e);
         forgetRead();
       }
     }

@@ -80,7 +80,7 @@ final class SnapshotInstall {
       discard(log, Objects.requireNonNull(checkpoint));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("raft group " + group + " is being closed", e);
+      throw new IllegalStateException("raft group " + group + " is closing", e);
     }
   }
 
@@ -122,12 +122,12 @@ final class SnapshotInstall {
     try {
       var reply = server.installSnapshot(notice(server, ratisGroup, term, leader, first));
       LOG.info(
-          "raft group {}: leader {} does not ask for the checkpoint that was fetched: {}",
+          "raft group {}: leader {} has not requested installation of the copied checkpoint: {}",
           group,
           leader,
           reply.getResult());
     } catch (IOException | RuntimeException e) {
-      LOG.warn("raft group {} does not go over to the checkpoint that was fetched", group, e);
+      LOG.warn("raft group {}: failed to install the copied checkpoint", group, e);
     }
     return true;
   }

@@ -198,7 +198,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       return Math.max(raftLog().getLastCommittedIndex(), applied.index());
     } catch (IOException e) {
-      LOG.debug("{} is being closed", where(), e);
+      LOG.debug("{} is closing", where(), e);
       return RaftLog.INVALID_LOG_INDEX;
     }
   }
@@ -207,7 +207,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       CachedEntries.closeFile(raftLog());
     } catch (IOException e) {
-      LOG.debug("{} is being closed", where(), e);
+      LOG.debug("{} is closing", where(), e);
     }
   }
 
@@ -215,7 +215,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       entries.release(raftGroup(), index);
     } catch (IOException e) {
-      LOG.debug("{} is being closed", where(), e);
+      LOG.debug("{} is closing", where(), e);
     }
   }
 
@@ -225,7 +225,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       state.advance(term, index);
       applied.advance(index);
     } catch (Throwable e) {
-      throw stop("cannot step over index " + index, e);
+      throw stop("cannot skip index " + index, e);
     }
     updateLastAppliedTermIndex(term, index);
   }
@@ -266,7 +266,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     TermIndexed newest = state.latestCheckpoint();
     if (bound.index() > newest.index()) {
       throw stop(
-          "cannot purge",
+          "cannot purge the Raft log",
           new IllegalStateException(
               "expected a bound up to " + newest + ", the newest checkpoint, was " + bound));
     }
@@ -316,7 +316,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!allServer) {
-      LOG.info("{}: this node is not a voter any more", where());
+      LOG.info("{}: this node is no longer a voter", where());
       onLeft.run();
     }
   }
@@ -338,7 +338,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
               if (fetched == null) {
                 // As a failure Ratis asks anew, and takes entries until then.
                 throw new CompletionException(
-                    new IOException("node " + leader + " has no checkpoint that would help"));
+                    new IOException("node " + leader + " has no usable checkpoint"));
               }
               snapshotInstall.awaited(getServer().join(), getGroupId(), first, termIndex(fetched));
               return termIndex(fetched);
@@ -365,7 +365,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       return first.equals(raftLog().getTermIndex(first.getIndex()));
     } catch (IOException | RuntimeException e) {
-      LOG.debug("{} is being closed", where(), e);
+      LOG.debug("{} is closing", where(), e);
       return false;
     }
   }
@@ -384,7 +384,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     try {
       snapshotInstall.discardLog(raftLog());
     } catch (IOException e) {
-      LOG.debug("{} is being closed", where(), e);
+      LOG.debug("{} is closing", where(), e);
     } catch (ExecutionException | TimeoutException e) {
       throw stop("cannot remove the Raft log that a checkpoint replaces", e);
     }
@@ -401,7 +401,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       data.goOn();
       snapshotInstall.over();
     } catch (Throwable e) {
-      throw stop("cannot go over to the checkpoint that was copied", e);
+      throw stop("cannot install the copied checkpoint", e);
     }
     setLastAppliedTermIndex(termIndex(state.latestCheckpoint()));
     getLifeCycle().transition(LifeCycle.State.RUNNING);

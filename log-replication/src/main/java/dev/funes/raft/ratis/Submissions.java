@@ -29,7 +29,10 @@ public final class Submissions {
               : RatisIds.node(notLeader.getSuggestedLeader().getId());
       return new Submission.NotLeader(suggested, proposal.mayBeInLog());
     }
-    String why = cause instanceof LeaderSteppingDownException ? "leadership moves" : text(cause);
+    String why =
+        cause instanceof LeaderSteppingDownException
+            ? "leadership transfer in progress"
+            : text(cause);
     return proposal.mayBeInLog() ? new Submission.Unknown(why) : new Submission.Rejected(why);
   }
 
@@ -43,7 +46,7 @@ public final class Submissions {
 
   public static String text(@Nullable Throwable cause) {
     if (cause == null) {
-      return "no answer";
+      return "no response";
     }
     String message = cause.getMessage();
     return cause.getClass().getSimpleName() + (message == null ? "" : ": " + firstLine(message));

@@ -116,7 +116,7 @@ public final class RaftGroupDirectory {
       throw new CorruptRaftLogException(
           log.sequencedValues().getFirst(),
           0,
-          "the Raft log begins after index " + (checkpointIndex + 1) + ", which is needed");
+          "the Raft log begins after index " + (checkpointIndex + 1) + ", which is required");
     }
     if (log.isEmpty() || log.firstKey() > 0) {
       requireVoters(used);
@@ -131,7 +131,9 @@ public final class RaftGroupDirectory {
       Path file = each.getValue();
       if (expected >= 0 && each.getKey() != expected) {
         throw new CorruptRaftLogException(
-            file, 0, "the entries from index " + expected + " on are missing before it");
+            file,
+            0,
+            "the entries between index " + expected + " and the start of this file are missing");
       }
       Matcher name = matched(file);
       if (name.group(2) == null) {
@@ -152,9 +154,9 @@ public final class RaftGroupDirectory {
         throw new CorruptRaftLogException(
             file,
             scan.end(),
-            "its last whole record is index "
+            "its last complete record is index "
                 + scan.lastIndex()
-                + ", but it was closed at "
+                + ", but the file name ends at index "
                 + last);
       }
     }
@@ -181,7 +183,7 @@ public final class RaftGroupDirectory {
       }
       // Files of before there were checksums end with a setting.
       if (!MetaChecksum.matches(file, bytes) && !WITHOUT_CHECKSUM.matcher(text).find()) {
-        throw new IllegalArgumentException("they do not match their checksum");
+        throw new IllegalArgumentException("checksum mismatch");
       }
     } catch (NoSuchFileException e) {
       throw new CorruptRaftLogException(file, 0, "term and vote are missing");
@@ -203,15 +205,16 @@ public final class RaftGroupDirectory {
       voters = entry.getConfigurationEntry().getPeersCount();
       // Files of before there were checksums have no field that is not known.
       if (!MetaChecksum.matches(file, bytes) && !entry.getUnknownFields().asMap().isEmpty()) {
-        throw new CorruptRaftLogException(file, 0, "the voters do not match their checksum");
+        throw new CorruptRaftLogException(file, 0, "the voter list does not match its checksum");
       }
     } catch (NoSuchFileException e) {
-      throw new CorruptRaftLogException(file, 0, "the voters are missing");
+      throw new CorruptRaftLogException(file, 0, "the voter list is missing");
     } catch (InvalidProtocolBufferException e) {
-      throw new CorruptRaftLogException(file, 0, "the voters cannot be read: " + e.getMessage());
+      throw new CorruptRaftLogException(
+          file, 0, "the voter list cannot be read: " + e.getMessage());
     }
     if (voters == 0) {
-      throw new CorruptRaftLogException(file, 0, "there are no voters in it");
+      throw new CorruptRaftLogException(file, 0, "the voter list is empty");
     }
   }
 
@@ -233,7 +236,7 @@ public final class RaftGroupDirectory {
       Matcher name = matched(file);
       long first = Long.parseLong(name.group(1) != null ? name.group(1) : name.group(3));
       if (log.put(first, file) != null) {
-        throw new CorruptRaftLogException(file, 0, "there is another file with its first entry");
+        throw new CorruptRaftLogException(file, 0, "another file starts at the same index");
       }
     }
     return log;

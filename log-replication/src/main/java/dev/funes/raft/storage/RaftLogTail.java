@@ -53,7 +53,7 @@ final class RaftLogTail {
     }
     if (open.size() > 1) {
       throw new CorruptRaftLogException(
-          open.getFirst(), 0, "only one file of a Raft log can be in progress, here are " + open);
+          open.getFirst(), 0, "a Raft log can have only one in-progress file, but found " + open);
     }
     for (Path file : open) {
       repairFile(file, firstIndex(file), checkpointIndex, appliedIndex);
@@ -80,7 +80,7 @@ final class RaftLogTail {
         return;
       }
       LOG.warn(
-          "cutting the torn tail of {}: {} bytes from position {}, of which nothing was applied",
+          "truncating the torn tail of {}: {} bytes from position {}, none of which were applied",
           file,
           channel.size() - cutAt,
           cutAt);
@@ -94,7 +94,7 @@ final class RaftLogTail {
     try {
       channel.force(true);
     } catch (IOException e) {
-      LOG.warn("the disk had failed to write a part of a Raft log: {}", e.toString());
+      LOG.warn("an earlier write to the Raft log failed to reach the disk: {}", e.toString());
       channel.force(true);
     }
   }
@@ -117,14 +117,14 @@ final class RaftLogTail {
       int behind = scan.wholeRecordBehind();
       if (behind >= 0) {
         throw new CorruptRaftLogException(
-            file, scan.end(), "a whole record follows at position " + behind);
+            file, scan.end(), "a complete record follows at position " + behind);
       }
     }
     if (scan.lastIndex() < needed) {
       throw new CorruptRaftLogException(
           file,
           scan.end(),
-          "its last whole record is index "
+          "its last complete record is index "
               + scan.lastIndex()
               + ", but index "
               + needed

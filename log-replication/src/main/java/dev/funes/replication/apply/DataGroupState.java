@@ -157,7 +157,7 @@ public final class DataGroupState implements GroupStateMachine {
       context.smallProducers.applied(group, entry);
     } catch (MalformedEntryException e) {
       // Total: every replica has the same bytes, and none of them does anything.
-      LOG.error("raft group {}: entry {} makes no sense and is skipped", group, index, e);
+      LOG.error("raft group {}: skipping malformed entry {}", group, index, e);
       reply = new Reply(List.of());
     } catch (UnknownCommandException e) {
       failed = true;
@@ -231,7 +231,7 @@ public final class DataGroupState implements GroupStateMachine {
     open = next;
     applied = next.checkpointer().latest();
     appliedBytes = 0;
-    LOG.info("raft group {}: went over to the checkpoint of index {}", group, applied.index());
+    LOG.info("raft group {}: installed the checkpoint of index {}", group, applied.index());
     former.partitions().all().forEach(partition -> listener.accept(partition.id()));
     next.partitions().all().forEach(partition -> listener.accept(partition.id()));
     copies.goneOver();

@@ -246,7 +246,7 @@ public final class DirectData implements EntryData {
         }
       }
     } catch (MalformedEntryException | UnknownCommandException e) {
-      LOG.debug("an entry makes no sense", e);
+      LOG.debug("malformed entry", e);
     }
     return appends;
   }

@@ -32,7 +32,7 @@ public final class CatchUp {
   RemoteCheckpoints remote() throws IOException {
     RemoteCheckpoints others = remote;
     if (others == null) {
-      throw new IOException("this node does not reach the others yet");
+      throw new IOException("this node is not connected to the other nodes yet");
     }
     return others;
   }

@@ -76,7 +76,7 @@ public final class CheckpointCopies implements AutoCloseable {
     public void receive(int bytes) throws IOException {
       requireGoingOn();
       if (disk.get().isShort()) {
-        throw new DiskFullException("the disk of this node is below its reserve");
+        throw new DiskFullException("free disk space on this node is below the reserve");
       }
       throttle.take(bytes);
       have(bytes);
@@ -88,14 +88,15 @@ public final class CheckpointCopies implements AutoCloseable {
       long room = now.freeBytes() - now.reserveBytes();
       if (bytes > room) {
         throw new DiskFullException(
-            "it takes %d bytes more, and the disk of this node has %d beside its reserve"
+            "the copy needs %d more bytes, but this node has only %d bytes free above its disk reserve"
                 .formatted(bytes, Math.max(0, room)));
       }
     }
 
     void requireGoingOn() throws IOException {
       if (cancelled) {
-        throw new IOException("node " + from + " does not lead any more, or this node stops");
+        throw new IOException(
+            "node " + from + " is no longer the leader, or this node is shutting down");
       }
     }
   }
@@ -118,9 +119,9 @@ public final class CheckpointCopies implements AutoCloseable {
    * of the copy, or at once when it is given up.
    */
   public synchronized CompletableFuture<@Nullable TermIndexed> start(NodeId from, Job job) {
-    giveUp("a newer copy begins");
+    giveUp("superseded by a newer copy");
     if (closed) {
-      return CompletableFuture.failedFuture(new IOException("this node stops"));
+      return CompletableFuture.failedFuture(new IOException("this node is shutting down"));
     }
     Running next = new Running(from, catchUp.throttle(), catchUp.disk());
     Thread former = thread;
@@ -137,7 +138,7 @@ public final class CheckpointCopies implements AutoCloseable {
   public synchronized void leaderIs(NodeId leader) {
     Running now = running;
     if (now != null && !now.from.equals(leader)) {
-      giveUp("node " + now.from + " does not lead any more");
+      giveUp("node " + now.from + " is no longer the leader");
     }
   }
 
@@ -154,7 +155,7 @@ public final class CheckpointCopies implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("given up before the copy began");
+      throw new InterruptedIOException("cancelled before the copy started");
     }
   }
 
@@ -170,7 +171,7 @@ public final class CheckpointCopies implements AutoCloseable {
     Thread last;
     synchronized (this) {
       closed = true;
-      giveUp("this node stops");
+      giveUp("this node is shutting down");
       last = thread;
     }
     join(last);
@@ -200,7 +201,7 @@ public final class CheckpointCopies implements AutoCloseable {
           "raft group {}: {}",
           group,
           copied == null
-              ? "node " + now.from + " has no checkpoint that would help"
+              ? "node " + now.from + " has no usable checkpoint"
               : "copied the checkpoint of index " + copied.index() + " from node " + now.from);
       ended(now, true, copied != null);
       now.done.complete(copied);
@@ -219,14 +220,14 @@ public final class CheckpointCopies implements AutoCloseable {
       catchUp.fatal().fatal("raft group " + group + ": " + failure.getMessage(), failure);
     } else if (!now.cancelled) {
       LOG.warn(
-          "raft group {}: the copy of a checkpoint from node {} stopped and will go on: {}",
+          "raft group {}: copying a checkpoint from node {} failed and will be retried: {}",
           group,
           now.from,
           failure.toString());
       try {
         Thread.sleep(retryMillis());
       } catch (InterruptedException e) {
-        LOG.debug("the wait ends early", e);
+        LOG.debug("retry backoff interrupted", e);
       }
     }
     ended(now, false, false);

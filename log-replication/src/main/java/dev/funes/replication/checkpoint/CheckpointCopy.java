@@ -108,7 +108,7 @@ public final class CheckpointCopy {
               + running.from()
               + " sent the manifest of index "
               + manifest.index()
-              + " for that of "
+              + " instead of index "
               + listing.index());
     }
     Files.move(

@@ -96,7 +96,7 @@ final class CheckpointPins {
     dropOld();
     Pin pin = pins.get(index);
     if (pin == null) {
-      throw new IOException("the checkpoint of index " + index + " is not kept any more");
+      throw new IOException("the checkpoint of index " + index + " is no longer retained");
     }
     Source source = pin.files.get(name);
     if (source == null) {

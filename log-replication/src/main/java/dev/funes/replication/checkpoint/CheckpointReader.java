@@ -39,7 +39,7 @@ public final class CheckpointReader implements AutoCloseable {
     ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(bytesMax, end - position));
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, position + bytes.position()) < 0) {
-        throw new IOException("a file of the checkpoint ends too early, before byte " + end);
+        throw new IOException("a checkpoint file is truncated: it ends before byte " + end);
       }
     }
     position += bytes.capacity();

@@ -66,7 +66,7 @@ final class CopiedFile {
     long size = receive(remote, running, group, index, wanted.name(), file, 0);
     if (size != wanted.sizeBytes() || CheckpointPins.crc(file) != wanted.crc32c()) {
       Files.delete(file);
-      throw new IOException("node " + running.from() + " sent " + wanted.name() + " damaged");
+      throw new IOException("node " + running.from() + " sent a corrupt copy of " + wanted.name());
     }
   }
 }

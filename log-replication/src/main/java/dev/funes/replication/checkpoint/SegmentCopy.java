@@ -124,7 +124,13 @@ final class SegmentCopy {
       Files.delete(part);
       if (tries == TRIES_MAX) {
         throw new IOException(
-            "node " + running.from() + " sent " + name(file) + " damaged " + tries + " times");
+            "node "
+                + running.from()
+                + " sent a corrupt copy of "
+                + name(file)
+                + " "
+                + tries
+                + " times");
       }
     }
     Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
@@ -158,7 +164,7 @@ final class SegmentCopy {
       return true;
     }
     LOG.warn(
-        "raft group {}: {} from node {} is damaged at byte {} of {}, of which {} came from here; copying all of it again",
+        "raft group {}: {} from node {} is corrupt at byte {} of {} ({} bytes were reused from local files); copying the whole file again",
         group,
         name(file),
         running.from(),
@@ -200,7 +206,7 @@ final class SegmentCopy {
     try {
       return isWhole(here, segment, true);
     } catch (IOException e) {
-      LOG.info("{} cannot be read, and is copied", here, e);
+      LOG.info("{} cannot be read; copying it from the other node", here, e);
       return false;
     }
   }
@@ -217,7 +223,7 @@ final class SegmentCopy {
           if (!each.corrupt()) {
             throw e;
           }
-          LOG.info("{} cannot be read to its end", here, e);
+          LOG.info("{} can be read only in part", here, e);
           Files.deleteIfExists(part);
         }
       }
@@ -245,7 +251,7 @@ final class SegmentCopy {
             FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       copy(in, Math.min(in.size(), segment.positionBytes()), out);
     } catch (NoSuchFileException e) {
-      LOG.trace("nothing of {} is here", part, e);
+      LOG.trace("no local data for {}", part, e);
     }
   }
 

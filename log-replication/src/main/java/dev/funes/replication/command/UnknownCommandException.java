@@ -19,7 +19,7 @@ public final class UnknownCommandException extends RuntimeException {
    */
   public UnknownCommandException(String what, long found, String known) {
     super(
-        "%s %d is there, and this version of Funes reads %s: upgrade the node"
+        "found %s %d, but this version of Funes reads %s: upgrade the node"
             .formatted(what, found, known));
   }
 

@@ -69,14 +69,14 @@ public final class Wire {
   public static int readCount(ByteBuffer in, int bytesEach) {
     int count = readInt(in);
     if (count < 0 || count > in.remaining() / bytesEach) {
-      throw new MalformedEntryException("count " + count + " does not fit what follows");
+      throw new MalformedEntryException("count " + count + " does not fit the remaining bytes");
     }
     return count;
   }
 
   public static void readEnd(ByteBuffer in) {
     if (in.hasRemaining()) {
-      throw new MalformedEntryException(in.remaining() + " bytes too many");
+      throw new MalformedEntryException(in.remaining() + " unexpected trailing bytes");
     }
   }
 
@@ -85,7 +85,7 @@ public final class Wire {
     int bytes = text.getBytes(UTF_8).length;
     if (bytes > STRING_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "a text must have at most " + STRING_BYTES_MAX + " bytes, has " + bytes);
+          "a string must have at most " + STRING_BYTES_MAX + " bytes, has " + bytes);
     }
     return Short.BYTES + bytes;
   }
@@ -104,7 +104,7 @@ public final class Wire {
     try {
       return UTF_8.newDecoder().decode(bytes).toString();
     } catch (CharacterCodingException e) {
-      throw new MalformedEntryException("a text is not UTF-8: " + e.getMessage());
+      throw new MalformedEntryException("string is not valid UTF-8: " + e.getMessage());
     }
   }
 

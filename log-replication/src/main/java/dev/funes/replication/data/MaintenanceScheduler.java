@@ -30,7 +30,7 @@ public final class MaintenanceScheduler {
     try {
       maintenance.execute(safe(task));
     } catch (RejectedExecutionException e) {
-      LOG.debug("upkeep is closed", e);
+      LOG.debug("the maintenance scheduler is closed", e);
     }
   }
 
@@ -44,9 +44,10 @@ public final class MaintenanceScheduler {
       try {
         task.run();
       } catch (StateClosedException e) {
-        LOG.debug("a state is just replaced, or the node closes", e);
+        LOG.debug(
+            "skipping maintenance: the state is being replaced or the node is shutting down", e);
       } catch (RuntimeException e) {
-        LOG.error("upkeep failed; it goes on with the next round", e);
+        LOG.error("maintenance failed and will be retried in the next round", e);
       } catch (Error e) {
         FatalErrors.raise(e); // The executor would keep it to itself.
         throw e;

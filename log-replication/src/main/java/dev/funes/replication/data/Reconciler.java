@@ -88,7 +88,7 @@ final class Reconciler {
       }
     }
     if (!proposed.isEmpty()) {
-      LOG.debug("raft group {}: {} partitions made or dropped", group.id(), proposed.size());
+      LOG.debug("raft group {}: created or deleted {} partitions", group.id(), proposed.size());
     }
     for (CompletableFuture<Outcome> each : proposed) {
       var _ = each.thenAccept(this::retryUnlessApplied);

@@ -100,7 +100,7 @@ public final class DiskReserve {
       free = Math.max(0, fileSystem.usableBytes() - expectedBytes.getAsLong());
     } catch (IOException e) {
       if (!hasFailed) {
-        LOG.error("node {} cannot see how much room its disk has", self, e);
+        LOG.error("node {} cannot determine its free disk space", self, e);
       }
       hasFailed = true;
       return;
@@ -111,14 +111,13 @@ public final class DiskReserve {
     own = new Known(new State(free, reserveBytes, isShort), before, nanoClock.getAsLong());
     if (isShort && !wasShort) {
       LOG.warn(
-          "node {} has {} bytes free, less than its reserve of {} (disk-reserve-bytes): no records and"
-              + " topics are taken where it has a replica until {} are free",
+          "node {} has {} bytes free, less than its reserve of {} (disk-reserve-bytes): its raft groups reject new records and topics until {} bytes are free",
           self,
           free,
           reserveBytes,
           resumeBytes());
     } else if (wasShort && !isShort) {
-      LOG.info("node {} has {} bytes free again, and takes records", self, free);
+      LOG.info("node {} has {} bytes free and accepts records again", self, free);
     }
   }
 

@@ -51,17 +51,17 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
     long files = OTHER_FILES + 4L * partitions / 3;
     if (openFilesMax < OTHER_FILES * 2) {
       lines.add(
-          "open files (ulimit -n) are limited to %d; a node should have %d, and %d for %d partitions"
+          "open files (ulimit -n) are limited to %d; a node needs at least %d, and %d for %d partitions"
               .formatted(openFilesMax, OTHER_FILES * 2, files, partitions));
     } else if (openFilesMax < files) {
       lines.add(
-          "open files (ulimit -n) are limited to %d: of %d partitions not all are kept open, which costs time; %d would do"
+          "open files (ulimit -n) are limited to %d, too few to keep all %d partitions open, which reduces performance; raise the limit to %d"
               .formatted(openFilesMax, partitions, files));
     }
     long mappings = OTHER_MAPPINGS + 2L * partitions;
     if (mappingsMax < mappings) {
       lines.add(
-          "memory mappings (vm.max_map_count) are limited to %d; %d partitions that are all read need %d"
+          "memory mappings (vm.max_map_count) are limited to %d; reading all %d partitions requires %d"
               .formatted(mappingsMax, partitions, mappings));
     }
     return lines;

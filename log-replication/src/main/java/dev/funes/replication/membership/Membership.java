@@ -120,11 +120,10 @@ public final class Membership implements AutoCloseable {
             try {
               marks.setRejoin(id, "this node is not one of its voters any more");
             } catch (IOException e) {
-              LOG.error("metadata raft group: cannot note that it has to be joined again", e);
+              LOG.error("metadata raft group: cannot write the rejoin marker", e);
             }
             fatal.fatal(
-                "this node is not a voter of the metadata raft group any more; it asks to be added"
-                    + " when it starts again",
+                "this node is no longer a voter of the metadata raft group; it will ask to rejoin when it restarts",
                 null);
           });
       return;
@@ -158,7 +157,10 @@ public final class Membership implements AutoCloseable {
               dataGroups.start(id, List.of());
             }
           } catch (IOException | RuntimeException e) {
-            LOG.error("raft group {}: its replica does not start again, and joins as new", id, e);
+            LOG.error(
+                "raft group {}: the local replica failed to restart and will rejoin as a new replica",
+                id,
+                e);
           }
           return Optional.empty();
         },
@@ -222,9 +224,9 @@ public final class Membership implements AutoCloseable {
         quarantine.keep(id);
         dataGroups.start(id, List.of());
       }
-      LOG.info("raft group {}: has an empty replica here, which waits to be added", id);
+      LOG.info("raft group {}: created an empty replica, waiting to be added as a voter", id);
     } catch (IOException | RuntimeException e) {
-      LOG.error("raft group {}: no replica could be made; it is tried again", id, e);
+      LOG.error("raft group {}: failed to create the local replica; will retry", id, e);
     }
   }
 
@@ -237,7 +239,7 @@ public final class Membership implements AutoCloseable {
     try {
       if (!question.stopped) {
         // It might have been made a voter since the answer; from here on it cannot be.
-        LOG.info("raft group {}: this node is not a voter, its replica stops", id);
+        LOG.info("raft group {}: stopping the local replica because this node is not a voter", id);
         dataGroups.stop(id);
         question.stopped = true;
         return; // to ask once more
@@ -246,9 +248,9 @@ public final class Membership implements AutoCloseable {
       questions.remove(id);
       quarantine.delete(id);
       marks.clearJoined(id);
-      LOG.info("raft group {}: its replica here is deleted", id);
+      LOG.info("raft group {}: deleted the local replica", id);
     } catch (IOException | RuntimeException e) {
-      LOG.error("raft group {}: its replica could not be removed; it is tried again", id, e);
+      LOG.error("raft group {}: failed to delete the local replica; will retry", id, e);
     }
   }
 
@@ -284,10 +286,10 @@ public final class Membership implements AutoCloseable {
       questions.remove(id);
       toldToLeave.remove(id);
       dataGroups.start(id, List.of());
-      LOG.info("raft group {}: this node is a voter after all, its replica runs again", id);
+      LOG.info("raft group {}: restarted the local replica because this node is still a voter", id);
     } catch (IOException | RuntimeException e) {
       questions.put(id, question);
-      LOG.error("raft group {}: cannot start its replica again; it is tried again", id, e);
+      LOG.error("raft group {}: failed to restart the local replica; will retry", id, e);
     }
   }
 
@@ -295,7 +297,7 @@ public final class Membership implements AutoCloseable {
     if (question.asked > 0 && System.nanoTime() - question.linesAtNanos > WAITING_LINE_NANOS) {
       question.linesAtNanos = System.nanoTime();
       LOG.warn(
-          "raft group {}: {} for {} s already, its leader has not agreed: {}",
+          "raft group {}: still {} after {} s, waiting for the leader's approval: {}",
           id,
           question.doing,
           TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - question.sinceNanos),
@@ -314,7 +316,7 @@ public final class Membership implements AutoCloseable {
       return null;
     }
     if (question.asked == 0) {
-      LOG.info("raft group {}: {}, asking its leader", id, question.doing);
+      LOG.info("raft group {}: {}, requesting the leader's approval", id, question.doing);
     }
     NodeEndpoint to = others.get(question.asked % others.size());
     NodeId hint = question.hint;
@@ -338,7 +340,7 @@ public final class Membership implements AutoCloseable {
     try {
       // A replica may be coming just now; it must be whole before everything is closed.
       if (!thread.awaitTermination(60, TimeUnit.SECONDS)) {
-        LOG.warn("a replica is still coming or going");
+        LOG.warn("timed out waiting for a replica to be added or removed");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -110,7 +110,7 @@ public final class VoterReconciler {
           begin(
               id,
               known,
-              "giving the lead to node " + heir + ", as this node goes",
+              "transferring leadership to node " + heir + " before this node leaves",
               () -> raft.transferLeadership(id, heir));
     }
   }
@@ -159,19 +159,19 @@ public final class VoterReconciler {
       if (failure == null) {
         known.failures = 0;
         known.announced = "";
-        LOG.info("raft group {}: done with {}, voters are {}", id, what, raft.voters(id).nodes());
+        LOG.info("raft group {}: finished {}, voters are {}", id, what, raft.voters(id).nodes());
         return;
       }
       if (failure.getCause() instanceof ReplicaBehindException) {
         known.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MIN);
-        LOG.debug("raft group {}: {} waits", id, what, failure);
+        LOG.debug("raft group {}: {} is postponed", id, what, failure);
         return;
       }
       known.failures++;
       long millis = Math.min(WAIT_MILLIS_MIN << Math.min(known.failures - 1, 10), WAIT_MILLIS_MAX);
       known.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       if (Integer.bitCount(known.failures) == 1) { // 1, 2, 4, 8: more and more rarely
-        LOG.info("raft group {}: {} did not work, it is tried again", id, what, failure);
+        LOG.info("raft group {}: {} failed; will retry", id, what, failure);
       }
     }
   }
@@ -201,7 +201,7 @@ public final class VoterReconciler {
     Steps known = steps.computeIfAbsent(id, _ -> new Steps());
     synchronized (known) {
       if (!voters.settled() || !known.doing.isEmpty()) {
-        return notYet("the voters are changing: " + known.doing);
+        return notYet("a voter change is in progress: " + known.doing);
       }
       return begin(
               id,

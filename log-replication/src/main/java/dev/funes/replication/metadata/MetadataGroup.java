@@ -121,7 +121,7 @@ public final class MetadataGroup {
   private static TopicOutcome topicOutcome(ByteBuffer reply) {
     return MetadataReply.decode(reply) instanceof MetadataReply.OfTopic(TopicOutcome outcome)
         ? outcome
-        : new TopicOutcome.UnknownOutcome("the reply is that of another command");
+        : new TopicOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** A producer id that nobody was given before. */
@@ -143,7 +143,7 @@ public final class MetadataGroup {
   private static ProducerIdOutcome producerIdOutcome(ByteBuffer reply) {
     return MetadataReply.decode(reply) instanceof MetadataReply.ProducerId(long producerId)
         ? new ProducerIdOutcome.Allocated(producerId)
-        : new ProducerIdOutcome.UnknownOutcome("the reply is that of another command");
+        : new ProducerIdOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** Stores the placement that the founding nodes have from their configuration, once. */
@@ -206,7 +206,7 @@ public final class MetadataGroup {
   private static PlacementOutcome placementOutcome(ByteBuffer reply) {
     return MetadataReply.decode(reply) instanceof MetadataReply.OfPlacement(var outcome)
         ? outcome
-        : new PlacementOutcome.UnknownOutcome("the reply is that of another command");
+        : new PlacementOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   private CompletableFuture<Submission> submit(MetadataCommand command) {

@@ -67,7 +67,8 @@ sealed interface MetadataReply {
                 TopicOutcome.Busy _,
                 TopicOutcome.DiskFull _,
                 TopicOutcome.UnknownOutcome _ ->
-                throw new IllegalStateException("apply never answers " + outcome);
+                throw new IllegalStateException(
+                    "unexpected outcome of an applied command: " + outcome);
           };
     };
   }
@@ -89,7 +90,7 @@ sealed interface MetadataReply {
       case PlacementOutcome.Busy(long retryAfterMillis) ->
           allocate(NOT_YET, Long.BYTES).putLong(retryAfterMillis).flip();
       case PlacementOutcome.NotLeader _, PlacementOutcome.UnknownOutcome _ ->
-          throw new IllegalStateException("apply never answers " + outcome);
+          throw new IllegalStateException("unexpected outcome of an applied command: " + outcome);
     };
   }
 

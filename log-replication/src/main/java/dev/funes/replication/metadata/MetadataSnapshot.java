@@ -142,7 +142,7 @@ record MetadataSnapshot(
     }
     int expected = Wire.readInt(in);
     if (checksum(in) != expected) {
-      throw new MalformedEntryException("its checksum is wrong");
+      throw new MalformedEntryException("checksum mismatch");
     }
     long term = Wire.readLong(in);
     long index = Wire.readLong(in);

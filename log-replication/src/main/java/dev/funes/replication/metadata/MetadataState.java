@@ -129,10 +129,10 @@ public final class MetadataState implements GroupStateMachine {
       copied = MetadataSnapshot.read(directory);
     }
     if (copied == null) {
-      throw new IOException("there is no snapshot in " + directory);
+      throw new IOException("no snapshot found in " + directory);
     }
     load(copied);
-    LOG.info("metadata raft group: went over to the snapshot of index {}", applied.index());
+    LOG.info("metadata raft group: installed the snapshot of index {}", applied.index());
     publish(view);
     copies.goneOver();
   }
@@ -178,7 +178,7 @@ public final class MetadataState implements GroupStateMachine {
       reply = apply(MetadataCommand.decode(command)).encode();
     } catch (MalformedEntryException e) {
       // Total: every replica has the same bytes, and none of them does anything.
-      LOG.error("metadata raft group: entry {} makes no sense and is skipped", index, e);
+      LOG.error("metadata raft group: skipping malformed entry {}", index, e);
       reply = ByteBuffer.allocate(0);
     } catch (UnknownCommandException e) {
       failed = true;

@@ -180,7 +180,7 @@ final class ReplicaStart {
     if (marks.mustRejoin(id)) {
       List<Path> kept = quarantine.keep(id); // A crash may have come before.
       LOG.warn(
-          "raft group {}: was found damaged before, and has to be joined again; files in {}",
+          "raft group {}: the local replica was quarantined earlier and must rejoin; its files are in {}",
           id,
           kept);
       return false;
@@ -201,8 +201,7 @@ final class ReplicaStart {
     marks.setRejoin(id, String.valueOf(cause));
     List<Path> kept = quarantine.keep(id);
     LOG.error(
-        "raft group {}: its replica here is damaged and is not used any more: {}. All of it is now"
-            + " in {}; this node takes a new one from the other replicas",
+        "raft group {}: the local replica is corrupt: {}. It is quarantined in {}; this node will rebuild it from the other replicas",
         id,
         String.valueOf(cause),
         kept);

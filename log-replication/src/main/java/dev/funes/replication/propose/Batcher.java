@@ -86,7 +86,7 @@ public final class Batcher implements AutoCloseable {
     this.deadlines =
         new Deadlines<>(
             limits.proposalMillisMax(),
-            () -> new UnknownOutcome("no answer within " + limits.proposalMillisMax() + " ms"));
+            () -> new UnknownOutcome("no response within " + limits.proposalMillisMax() + " ms"));
     this.sender = Thread.ofPlatform().daemon().name("funes-propose-" + name).start(this::run);
   }
 

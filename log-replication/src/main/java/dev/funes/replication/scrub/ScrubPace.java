@@ -40,7 +40,7 @@ final class ScrubPace implements Pace {
       left = nanos - System.nanoTime();
     }
     if (closed) {
-      throw new InterruptedException("the node closes");
+      throw new InterruptedException("the node is shutting down");
     }
   }
 

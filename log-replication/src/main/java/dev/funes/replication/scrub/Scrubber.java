@@ -127,11 +127,11 @@ public final class Scrubber implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      LOG.debug("the node closes", e);
+      LOG.debug("the node is shutting down", e);
     } catch (UncheckedIOException e) {
       fatal.fatal("a repaired segment could not be made durable: " + e.getMessage(), e);
     } catch (RuntimeException | Error e) {
-      LOG.error("no more damage is looked for: this is a bug", e);
+      LOG.error("the scrubber has stopped and no longer checks for corruption: this is a bug", e);
       running = false;
     }
   }
@@ -147,7 +147,7 @@ public final class Scrubber implements AutoCloseable {
     running = true;
     wanted.set(false);
     ScrubStatus before = status();
-    LOG.info("scrub of {} segments with {} bytes begins", tasks.size(), total);
+    LOG.info("scrub started: {} segments, {} bytes", tasks.size(), total);
     long done = 0;
     for (Task task : tasks) {
       lookAtSuspects();
@@ -159,7 +159,7 @@ public final class Scrubber implements AutoCloseable {
     running = false;
     ScrubStatus after = status();
     LOG.info(
-        "scrub ends: {} damaged batches found, {} repaired, {} segments still damaged",
+        "scrub finished: {} corrupt batches found, {} repaired, {} segments still corrupt",
         after.corruptBatches() - before.corruptBatches(),
         after.repairedBatches() - before.repairedBatches(),
         after.damagedSegments());
@@ -211,10 +211,9 @@ public final class Scrubber implements AutoCloseable {
       repairer.look(
           new SegmentRepairer.Target(task.partition, task.log, task.baseOffset), fromDisk);
     } catch (IOException e) {
-      LOG.warn(
-          "a segment of partition {} could not be looked at: {}", task.partition, e.toString());
+      LOG.warn("failed to scrub a segment of partition {}: {}", task.partition, e.toString());
     } catch (IllegalStateException e) {
-      LOG.debug("a segment of partition {} went while it was looked at", task.partition, e);
+      LOG.debug("a segment of partition {} was removed during the scrub", task.partition, e);
     }
   }
 

@@ -117,7 +117,7 @@ final class SegmentRepairer {
       case SegmentFinding.Intact(long bytes, boolean indexRebuilt) -> {
         if (indexRebuilt) {
           LOG.warn(
-              "partition {}: the index of segment {} was damaged and is written anew",
+              "partition {}: rebuilt the corrupt index of segment {}",
               target.partition,
               target.baseOffset);
         }
@@ -162,7 +162,7 @@ final class SegmentRepairer {
     }
     if (news > LOGGED_MAX) {
       LOG.error(
-          "partition {}: {} more damaged places in {}",
+          "partition {}: {} more corrupt ranges in {}",
           target.partition,
           news - LOGGED_MAX,
           corrupt.file());
@@ -178,7 +178,7 @@ final class SegmentRepairer {
     LogScrub scrub = new LogScrub(target.log);
     long neededBytes = scrub.bytes(target.baseOffset) + ROOM_BYTES;
     if (directory.toFile().getUsableSpace() < neededBytes) {
-      failed(target, "that needs " + neededBytes + " bytes of disk, and they are not free");
+      failed(target, "not enough free disk space: the repair needs " + neededBytes + " bytes");
       return;
     }
     SegmentRepair outcome =
@@ -187,7 +187,7 @@ final class SegmentRepairer {
       case SegmentRepair.Gone _ -> over(target, 0, 0);
       case SegmentRepair.Done(int batches, long bytes) -> {
         LOG.warn(
-            "partition {}: segment {} is repaired, {} batches came from another replica",
+            "partition {}: repaired segment {} with {} batches from another replica",
             target.partition,
             target.baseOffset,
             batches);
@@ -205,7 +205,7 @@ final class SegmentRepairer {
     known.why =
         "segment %d of partition %s cannot be repaired: %s"
             .formatted(target.baseOffset, target.partition, why);
-    LOG.error("{}; tried again in {} ms", known.why, known.retryMillis);
+    LOG.error("{}; retrying in {} ms", known.why, known.retryMillis);
     known.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(known.retryMillis);
     known.retryMillis = Math.min(RETRY_MILLIS_MAX, known.retryMillis * 2);
   }

@@ -94,9 +94,9 @@ public final class StallRecovery implements AutoCloseable {
     if (failure == null) {
       return;
     }
-    LOG.error("raft group {}: the stalled replica does not stop", id, failure);
+    LOG.error("raft group {}: the stalled replica failed to stop", id, failure);
     try {
-      while (!closed && !exitIfSafe(id, reason + ", and it does not stop")) {
+      while (!closed && !exitIfSafe(id, reason + ", and it failed to stop")) {
         TimeUnit.SECONDS.sleep(BETWEEN_EXIT_ATTEMPTS_SECONDS);
       }
     } catch (InterruptedException e) {

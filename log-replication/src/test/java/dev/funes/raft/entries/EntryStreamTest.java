@@ -276,8 +276,8 @@ final class EntryStreamTest {
       await().until(() -> leader.failure != null);
 
       assertThat(leader.failure)
-          .hasMessageContaining("takes streams of entries of version 1")
-          .hasMessageContaining("sends version 9");
+          .hasMessageContaining("supports replication stream version 1")
+          .hasMessageContaining("uses version 9");
     } finally {
       toStrict.shutdownNow();
       strict.shutdownNow();
@@ -311,7 +311,8 @@ final class EntryStreamTest {
 
       await().until(() -> !stream.isReady() && leader.failure != null);
 
-      assertThat(leader.failure).hasMessageContaining("does not offer streams of entries");
+      assertThat(leader.failure)
+          .hasMessageContaining("does not support replication stream version");
     } finally {
       toOld.shutdownNow();
       old.shutdownNow();

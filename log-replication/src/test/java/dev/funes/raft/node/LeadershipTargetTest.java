@@ -80,7 +80,7 @@ class LeadershipTargetTest {
               (_, _) -> CompletableFuture.failedFuture(new IOException("connection refused")));
       assertThatThrownBy(() -> transfer(cluster, leader, heir))
           .hasCauseInstanceOf(RaftUnavailableException.class)
-          .hasMessageContaining("node " + heir + " does not say what it has applied")
+          .hasMessageContaining("node " + heir + " did not report its applied index")
           .hasRootCauseMessage("connection refused");
       cluster
           .node(leader)

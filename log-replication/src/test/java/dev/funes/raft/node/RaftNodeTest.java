@@ -172,7 +172,7 @@ class RaftNodeTest {
           .untilAsserted(
               () ->
                   assertThat(cluster.fatals())
-                      .contains("raft group 1 of this node has stopped by itself"));
+                      .contains("raft group 1 on this node stopped unexpectedly"));
     }
   }
 

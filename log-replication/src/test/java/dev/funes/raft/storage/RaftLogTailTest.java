@@ -127,7 +127,7 @@ class RaftLogTailTest {
               e -> {
                 assertThat(e.file()).isEqualTo(file);
                 assertThat(e.position()).isLessThan(lastRecord);
-                assertThat(e).hasMessageContaining("a whole record follows");
+                assertThat(e).hasMessageContaining("a complete record follows");
               });
       assertThat(Files.readAllBytes(file)).isEqualTo(flipped);
     }

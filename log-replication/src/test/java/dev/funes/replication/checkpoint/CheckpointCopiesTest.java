@@ -61,7 +61,7 @@ class CheckpointCopiesTest {
 
     assertThatThrownBy(() -> second.get(20, TimeUnit.SECONDS))
         .hasCauseInstanceOf(IOException.class)
-        .hasMessageContaining("does not lead any more");
+        .hasMessageContaining("is no longer the leader");
   }
 
   @Test

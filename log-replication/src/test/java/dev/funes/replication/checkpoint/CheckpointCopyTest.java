@@ -276,7 +276,7 @@ class CheckpointCopyTest {
 
       assertThatThrownBy(() -> copy(follower, directory, new CheckpointSwitch(directory), 0))
           .as(what)
-          .hasMessageContaining("damaged");
+          .hasMessageContaining("sent a corrupt copy");
 
       follower.state.reopen();
       assertThat(follower.fingerprint()).isEqualTo(before);
@@ -288,7 +288,7 @@ class CheckpointCopyTest {
   void nothingIsCopiedOntoADiskBelowItsReserve() throws IOException {
     StateHarness follower = follower();
     disk = new DiskReserve.State(Long.MAX_VALUE, 1_000, true);
-    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("below its reserve");
+    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("below the reserve");
     assertThat(root.resolve("follower").resolve("incoming")).doesNotExist();
     disk = ROOMY;
     assertThat(copy(follower)).isEqualTo(leader.state.latestCheckpoint());
@@ -301,7 +301,7 @@ class CheckpointCopyTest {
     disk = new DiskReserve.State(1_000_000, 1_000, false);
     assertThatThrownBy(() -> copy(follower))
         .hasMessageContaining(
-            "bytes more, and the disk of this node has 999000 beside its reserve");
+            "more bytes, but this node has only 999000 bytes free above its disk reserve");
     assertThat(reads).isEmpty();
     assertThat(root.resolve("follower").resolve("incoming")).doesNotExist();
     follower.abandon();
@@ -342,13 +342,13 @@ class CheckpointCopyTest {
   void aFileThatComesTooShortOrTooLongIsNotTaken() throws IOException {
     StateHarness follower = follower();
     way = (_, _, bytes) -> bytes.slice(0, bytes.remaining() - 1);
-    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("damaged");
+    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("sent a corrupt copy");
     way =
         (_, _, bytes) -> {
           ByteBuffer longer = ByteBuffer.allocate(bytes.remaining() + 1);
           return longer.put(bytes).rewind();
         };
-    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("damaged");
+    assertThatThrownBy(() -> copy(follower)).hasMessageContaining("sent a corrupt copy");
     follower.abandon();
   }
 

@@ -70,7 +70,7 @@ class CheckpointPinsTest {
     assertThat(deletions).hasValue(1);
     assertThat(pins.oldest(later)).isEqualTo(later);
     assertThatThrownBy(() -> pins.open(20, "state/x", 0))
-        .hasMessageContaining("index 20 is not kept any more");
+        .hasMessageContaining("index 20 is no longer retained");
   }
 
   @Test

@@ -89,12 +89,11 @@ class PlacementCommandsTest {
     assertThatThrownBy(() -> MetadataCommand.decode(entry.duplicate().put(0, (byte) 2)))
         .isInstanceOf(UnknownCommandException.class)
         .hasMessageContaining(
-            "metadata entry version 2 is there, and this version of Funes reads version 1");
+            "metadata entry version 2, but this version of Funes reads version 1");
     entry.put(0, (byte) 1);
     assertThatThrownBy(() -> MetadataCommand.decode(entry.duplicate().put(1, (byte) 12)))
         .isInstanceOf(UnknownCommandException.class)
-        .hasMessageContaining(
-            "metadata command type 12 is there, and this version of Funes reads 1 to 11");
+        .hasMessageContaining("metadata command type 12, but this version of Funes reads 1 to 11");
   }
 
   @Test
@@ -251,8 +250,7 @@ class PlacementCommandsTest {
     Files.write(file, bytes);
 
     assertThatThrownBy(() -> restore(THREE))
-        .hasMessageContaining(
-            "version 3 is there, and this version of Funes reads versions 1 to 2");
+        .hasMessageContaining("version 3, but this version of Funes reads versions 1 to 2");
   }
 
   @Test

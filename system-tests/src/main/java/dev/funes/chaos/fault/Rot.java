@@ -28,15 +28,15 @@ public record Rot(FileKind kind, Damage damage) implements Fault {
   /** A node looks through all its segments, and their indexes, a minute after its start. */
   private static final int SCRUB_SECONDS_MAX = 300;
 
-  private static final String SCRUBBED = "scrub ends: ";
+  private static final String SCRUBBED = "scrub finished: ";
   private static final int KILLS_MAX = 5;
   private static final long YOUNG_MILLIS = 5_000;
 
   /** How a node reports damage, in whatever words, in a line of its log. */
   private static final Pattern REPORT =
       Pattern.compile(
-          "(?im)^(?!.*scrub (of|ends: 0)).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
-              + "|not whole|is missing|made again|cutting the torn tail)\\b.*$");
+          "(?im)^(?!.*scrub (started|finished: 0)).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|quarantin\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
+              + "|not whole|is missing|made again|truncating the torn tail)\\b.*$");
 
   @Override
   public String name() {

@@ -20,7 +20,7 @@ import java.util.Locale;
 public enum KnownBad {
   /** Ratis' unsafe flush: an entry counts before its force has ended; and that on a slow disk. */
   UNSAFE_FLUSH(
-      "the Raft log is not forced before an entry counts",
+      "a Raft log entry is acknowledged before it is fsynced",
       "C1",
       List.of(
           new ClassPatch(
@@ -41,7 +41,7 @@ public enum KnownBad {
           new ClassPatch("log-core-", "dev/funes/state/ProducerState", "judge", new AlwaysNext()))),
   /** A file that replaces another is forced, its directory is not, as in Ratis' own class. */
   NO_DIRECTORY_FORCE(
-      "the directory of term and vote is not forced",
+      "the directory of the term and vote file is not fsynced",
       "term",
       List.of(
           new ClassPatch(

@@ -53,7 +53,7 @@ class UnreadableSegmentTest {
       nodes.awaitEqual();
 
       assertThat(shim.fired()).as("a read has failed").isNotEmpty();
-      assertThat(Files.readString(nodes.log(3))).contains("it cannot be read: Input/output error");
+      assertThat(Files.readString(nodes.log(3))).contains("read failed: Input/output error");
       load.assertAllIsThere();
       nodes.stop(3);
       nodes.start(3, Map.of());

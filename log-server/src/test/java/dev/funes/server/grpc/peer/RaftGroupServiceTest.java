@@ -77,7 +77,7 @@ class RaftGroupServiceTest {
           .isInstanceOf(IOException.class)
           .hasMessageContaining("has no file ../../node.json");
       assertThatThrownBy(() -> read(checkpoints, group, index + 1_000_000, "manifest", 0))
-          .hasMessageContaining("is not kept any more");
+          .hasMessageContaining("is no longer retained");
       assertThatThrownBy(() -> read(checkpoints, new RaftGroupId(999), 1, "manifest", 0))
           .hasMessageContaining("raft group 999");
       assertThat(checkpoints.describe(NODE, new RaftGroupId(999))).isNull();
