@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Damages a batch at every byte and checks that it is never taken for a whole one. */
-class BatchDamageTest {
+class BatchCorruptionTest {
   private static final BatchValidator VALIDATOR = new BatchValidator(1 << 20, 1 << 20);
 
   @ParameterizedTest
