@@ -57,13 +57,13 @@ public final class Errors {
     return overLimit(
         ErrorCode.OFFSET_CONFLICT,
         "expected_offset",
-        "partition %d of topic %s ends at offset %d, not at the expected %d; nothing was written"
+        "partition %d of topic %s ends at offset %d, not at the expected offset %d; nothing was written"
             .formatted(partition, topic, endOffset, expectedOffset),
         endOffset);
   }
 
   public static BrokerError unknownGroup(String group) {
-    return of(ErrorCode.UNKNOWN_GROUP, "group " + group + " has no stored offsets")
+    return of(ErrorCode.UNKNOWN_GROUP, "group " + group + " has no committed offsets")
         .withField("group");
   }
 
@@ -73,15 +73,15 @@ public final class Errors {
   }
 
   public static BrokerError bookmarkExists(String group, String name) {
-    String message = "group %s has a bookmark %s already".formatted(group, name);
+    String message = "group %s already has a bookmark %s".formatted(group, name);
     return of(ErrorCode.BOOKMARK_EXISTS, message).withField("name");
   }
 
   public static BrokerError notLeader(Placement placement, @Nullable NodeId leader) {
     if (leader == null) {
-      return unavailable("no leader is known at the moment");
+      return unavailable("no leader is currently known");
     }
-    return of(ErrorCode.NOT_LEADER, "this node does not lead; node " + leader + " does")
+    return of(ErrorCode.NOT_LEADER, "this node is not the leader; the leader is node " + leader)
         .withLeader(LeaderHint.of(placement, leader));
   }
 
@@ -91,7 +91,7 @@ public final class Errors {
 
   public static BrokerError diskFull(DiskReserve.Shortage shortage) {
     String message =
-        "node %s has %d bytes of disk free, less than its reserve (disk-reserve-bytes) of %d; nothing was written"
+        "node %s has %d bytes of free disk space, less than its reserve (disk-reserve-bytes) of %d; nothing was written"
             .formatted(
                 shortage.node(), shortage.state().freeBytes(), shortage.state().reserveBytes());
     return overLimit(
@@ -101,7 +101,7 @@ public final class Errors {
 
   public static BrokerError tooManyConnections(int connectionsMax) {
     String message =
-        "this node serves %d connections, as many as connections-max allows; close some, or ask another node"
+        "this node has reached its limit of %d connections (connections-max); close some or connect to another node"
             .formatted(connectionsMax);
     return retry(message, CONNECTION_RETRY_MILLIS)
         .withField("connections-max")
@@ -119,7 +119,7 @@ public final class Errors {
   /** Retriable: another replica can serve the request, and this one will be repaired. */
   public static BrokerError damaged(Corruption corruption) {
     return unavailable(
-        "the replica on this node is damaged at offset %d and waits for repair: %s"
+        "the replica on this node is corrupt at offset %d and is awaiting repair: %s"
             .formatted(corruption.offset(), corruption.problem()));
   }
 
@@ -134,7 +134,7 @@ public final class Errors {
       return rejection.error();
     }
     if (cause instanceof StateClosedException) {
-      return unavailable("this replica is just replaced by a newer copy, or stops");
+      return unavailable("this replica is shutting down or being replaced by a newer copy");
     }
     LOG.error("a request failed unexpectedly", cause);
     FatalErrors.raise(cause);

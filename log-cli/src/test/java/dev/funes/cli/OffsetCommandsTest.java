@@ -76,8 +76,7 @@ class OffsetCommandsTest {
     assertThat(cli.run("offsets", "undo", group).succeeded().lines())
         .anyMatch(line -> line.matches("orders/1 +0 +7 +0 +7"));
     assertThat(shown()).isEqualTo(before);
-    cli.run("offsets", "undo", group)
-        .failedWith(ExitCode.CONFLICT, "no reset that could be undone");
+    cli.run("offsets", "undo", group).failedWith(ExitCode.CONFLICT, "no reset to undo");
     assertThat(cli.run("offsets", "history", group).succeeded().lines())
         .hasSize(4)
         .anyMatch(

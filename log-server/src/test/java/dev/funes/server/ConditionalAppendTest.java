@@ -110,7 +110,7 @@ class ConditionalAppendTest {
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException conflict
           && conflict.code() == ErrorCode.OFFSET_CONFLICT) {
-        assertThat(conflict).hasMessageContaining("not at the expected " + end);
+        assertThat(conflict).hasMessageContaining("not at the expected offset " + end);
         return conflict.limit();
       }
       throw e;

@@ -46,7 +46,7 @@ class DiskReserveRefusalTest {
           .allMatch(NodeDescription::diskShort)
           .allMatch(node -> node.diskReserveBytes() == RESERVE_BYTES);
       assertThat(cluster.problems())
-          .filteredOn(problem -> problem.contains("disk free"))
+          .filteredOn(problem -> problem.contains("free disk space"))
           .hasSize(3);
     }
   }

@@ -76,7 +76,7 @@ class HistoryReachTest {
             .isInstanceOfSatisfying(
                 FunesException.class,
                 e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT))
-            .hasMessageContaining("the history of group trimmed reaches back to entry 16 of 20");
+            .hasMessageContaining("the history of group trimmed only goes back to entry 16 of 20");
       }
       admin.undoReset(group, false);
       assertThat(admin.committedOffsets(group)).isEmpty();

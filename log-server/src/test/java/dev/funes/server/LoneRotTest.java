@@ -58,7 +58,7 @@ class LoneRotTest {
 
       assertThat(read).containsExactly("first", "second");
       assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-      assertThat(failure).hasMessageContaining("damaged at offset 2");
+      assertThat(failure).hasMessageContaining("corrupt at offset 2");
       for (int times = 0; times < 2; times++) {
         admin.startScrub(0);
         await().atMost(PATIENCE).until(() -> !scrub(admin).running());
@@ -68,7 +68,7 @@ class LoneRotTest {
         ClusterDescription cluster = admin.describeCluster();
         assertThat(cluster.healthy()).isFalse();
         assertThat(cluster.problems())
-            .anySatisfy(each -> assertThat(each).contains("replication factor of 1"));
+            .anySatisfy(each -> assertThat(each).contains("replication factor 1"));
       }
 
       Files.write(file, right); // As if the disk had thought better of it.

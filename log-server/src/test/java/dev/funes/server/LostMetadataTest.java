@@ -96,7 +96,7 @@ class LostMetadataTest {
       assertThatThrownBy(
               () -> RaftGroupServiceGrpc.newBlockingStub(channel).describeReplica(request))
           .isInstanceOf(StatusRuntimeException.class)
-          .hasMessageContaining("does not have the cluster's metadata yet");
+          .hasMessageContaining("does not have the cluster metadata yet");
     } finally {
       channel.shutdownNow();
     }

@@ -125,8 +125,8 @@ class ProcessClusterIT {
       assertThat(second).isNotNull();
       assertThat(second.getError().getCode()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
       assertThat(second.getError().getMessage())
-          .contains("node " + leader.nodeId() + " did not answer, and node ")
-          .endsWith(" leads now");
+          .contains("node " + leader.nodeId() + " did not respond, and node ")
+          .endsWith(" is now the leader");
       assertThat(second.getLeader().getNodeId()).isNotEqualTo(leader.nodeId());
     } finally {
       channel.shutdownNow();

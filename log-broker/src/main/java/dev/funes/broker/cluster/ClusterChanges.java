@@ -151,7 +151,7 @@ final class ClusterChanges {
       throw new BrokerException(
           Errors.invalid(
               "node_id",
-              "node %s has no replica of raft group %s; nodes %s have one"
+              "node %s has no replica of raft group %s; its replicas are on nodes %s"
                   .formatted(node, group, replicas)));
     }
     List<NodeId> next = new ArrayList<>(replicas);
@@ -176,7 +176,8 @@ final class ClusterChanges {
               case PlacementOutcome.Busy(long retryAfterMillis) ->
                   throw new BrokerException(
                       Errors.retry(
-                          "the metadata takes no changes now", Math.max(1, retryAfterMillis)));
+                          "the cluster metadata cannot be changed right now",
+                          Math.max(1, retryAfterMillis)));
               case PlacementOutcome.UnknownOutcome(String why) ->
                   throw new BrokerException(Errors.unknownOutcome(why));
             });

@@ -40,7 +40,7 @@ final class ClusterNodes {
       throw invalid("host", "host must be a host name or an IP address, without a port");
     }
     if (!node.getZone().isEmpty() && !node.getZone().matches(NodeEndpoint.ZONE)) {
-      throw invalid("zone", "zone must be 1 to 249 of [a-zA-Z0-9._-]");
+      throw invalid("zone", "zone must be 1 to 249 characters from [a-zA-Z0-9._-]");
     }
     try {
       return new NodeEndpoint(

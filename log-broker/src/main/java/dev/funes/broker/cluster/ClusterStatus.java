@@ -74,19 +74,19 @@ final class ClusterStatus {
       DescribeClusterResponse answer = answer(answers, node.id());
       if (answer == null) {
         merged.addNodes(Node.newBuilder().setAddress(NodeAddresses.of(node)));
-        problems.add("node " + node.id() + " at " + node.clientAddress() + " does not answer");
+        problems.add("node " + node.id() + " at " + node.clientAddress() + " is unreachable");
       } else {
         Node answered = answer.getNodes(0);
         merged.addNodes(answered);
         if (answered.getDiskShort()) {
           problems.add(
-              "node %s has %d bytes of disk free and a reserve of %d: no records and topics are taken where it has a replica"
+              "node %s has %d bytes of free disk space and a reserve of %d: raft groups with a replica on it reject new records and topics"
                   .formatted(
                       node.id(), answered.getDataBytesFree(), answered.getDiskReserveBytes()));
         }
         if (answered.getScrub().getDamagedSegments() > 0) {
           problems.add(
-              "node %s has %d damaged segments: %s"
+              "node %s has %d corrupt segments: %s"
                   .formatted(
                       node.id(),
                       answered.getScrub().getDamagedSegments(),
@@ -138,7 +138,8 @@ final class ClusterStatus {
       List<Integer> missing = new ArrayList<>(merged.getWishedList());
       missing.removeAll(leading.getVotersList());
       if (!missing.isEmpty()) {
-        problems.add("raft group " + group + " has no vote yet on nodes " + missing);
+        problems.add(
+            "raft group " + group + " is waiting for these nodes to become voters: " + missing);
       }
       List<Integer> without =
           leading.getVotersList().stream()
@@ -173,7 +174,7 @@ final class ClusterStatus {
   }
 
   private static String copying(RaftGroupId group, NodeId node, CheckpointCopy copy) {
-    return "raft group %s: node %s copies a checkpoint from node %d, %d of %d bytes are there"
+    return "raft group %s: node %s is copying a checkpoint from node %d (%d of %d bytes)"
         .formatted(group, node, copy.getFromNodeId(), copy.getDoneBytes(), copy.getTotalBytes());
   }
 

@@ -26,7 +26,7 @@ final class ClusterWatch {
                 look.run();
               } catch (RuntimeException e) {
                 // An exception would end a repeated task without a word.
-                LOG.warn("a look at the cluster failed; it goes on with the next one", e);
+                LOG.warn("a periodic cluster check failed and will be retried", e);
               }
             },
             LOOK_MILLIS,

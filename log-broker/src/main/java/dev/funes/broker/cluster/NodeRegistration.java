@@ -63,7 +63,7 @@ final class NodeRegistration {
         LOG.warn("node {} was removed from the cluster; it can be stopped", self);
       } else if (!isSaid) {
         isSaid = true;
-        LOG.info("node {} waits to be added: funes cluster add-node --id {} ...", self, self);
+        LOG.info("node {} is waiting to be added: funes cluster add-node --id {} ...", self, self);
       }
       return;
     }
@@ -71,7 +71,7 @@ final class NodeRegistration {
     if (!knownId.isEmpty() && !knownId.equals(dataId)) {
       isOver = true;
       fatal.fatal(
-          "the cluster knows node %s with another data directory; a lost one is replaced under a new node id: funes cluster replace-node %s ..."
+          "node %s is registered with a different data directory; if that directory is lost, replace the node under a new node id: funes cluster replace-node %s ..."
               .formatted(self, self),
           null);
       return;
@@ -88,9 +88,7 @@ final class NodeRegistration {
     if (!isSaid && !known.raftAddress().equals(address)) {
       isSaid = true;
       LOG.warn(
-          "the other nodes look for node {} at {} and not at {}: host and raft-port of a node"
-              + " cannot be changed; give it its old ones, or replace it by a node with another"
-              + " id: funes cluster replace-node {} ...",
+          "node {} is registered at {}, not at {}: host and raft-port of a node cannot be changed; restore the previous values, or replace the node under a new node id: funes cluster replace-node {} ...",
           known.id(),
           known.raftAddress(),
           address,

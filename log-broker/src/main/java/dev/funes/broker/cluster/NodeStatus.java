@@ -54,7 +54,7 @@ final class NodeStatus {
       if (!described.hasLeader()) {
         response
             .setHealthy(false)
-            .addProblems("raft group " + group + " has no leader that this node knows");
+            .addProblems("raft group " + group + " has no leader known to this node");
       }
     }
     ClusterNodes.describe(replica.view(), response);
@@ -149,7 +149,7 @@ final class NodeStatus {
     if (status.leaderReady()) {
       described.addAllVoters(ClusterNodes.values(movement.voters()));
       if (!movement.settled() && movement.doing().isEmpty()) {
-        described.setState("changing its voters");
+        described.setState("changing voters");
       }
     }
     NodeAddress leader = NodeAddresses.of(replica.placement(), status.leader());

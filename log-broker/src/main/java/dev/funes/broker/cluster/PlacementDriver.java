@@ -52,7 +52,7 @@ final class PlacementDriver {
                 (_, failure) -> {
                   busy = false;
                   if (failure != null) {
-                    LOG.warn("the placement could not be looked at; it is tried again", failure);
+                    LOG.warn("the replica placement check failed and will be retried", failure);
                   }
                 });
   }
@@ -68,7 +68,7 @@ final class PlacementDriver {
     if (!reason.equals(lastReason)) {
       lastReason = reason;
       if (!reason.isEmpty()) {
-        LOG.info("the placement waits: {}", reason);
+        LOG.info("replica placement is waiting: {}", reason);
       }
     }
     if (!reason.isEmpty()) {
@@ -76,15 +76,15 @@ final class PlacementDriver {
     }
     Move move = PlacementPlan.next(view.placement(), view.members());
     if (move != null) {
-      LOG.info("raft group {}: goes from nodes {} to {}", move.group(), move.from(), move.to());
+      LOG.info("raft group {}: moving from nodes {} to {}", move.group(), move.from(), move.to());
       return said(replica.metadata().setReplicas(move.group(), move.from(), move.to()));
     }
     NodeId gone = gone(view);
     if (gone != null) {
-      LOG.info("node {} is replaced, and removed", gone);
+      LOG.info("node {} has been replaced; removing it from the cluster", gone);
       return said(replica.metadata().removeNode(gone));
     }
-    LOG.info("raft groups are spread evenly");
+    LOG.info("raft groups are balanced across the nodes");
     return said(replica.metadata().setBalancing(false));
   }
 
@@ -104,19 +104,19 @@ final class PlacementDriver {
     for (RaftGroup group : status.getRaftGroupsList()) {
       String name = "raft group " + group.getRaftGroup() + ": ";
       if (!group.hasLeader()) {
-        return name + "it has no leader";
+        return name + "no leader";
       }
       if (!group.getState().isEmpty()) {
         return name + group.getState();
       }
       if (group.getVotersCount() == 0) {
-        return name + "its voters are not known just now"; // its lead moves
+        return name + "its voters are currently unknown"; // its lead moves
       }
       for (RaftReplica member : group.getReplicasList()) {
         NodeId node = new NodeId(member.getAddress().getNodeId());
         // A node that is to go may be down; of the others, each one counts.
         if (!member.hasAppliedIndex() && view.members().duty(node).isActive()) {
-          return name + "node " + node + " does not answer";
+          return name + "node " + node + " is unreachable";
         }
       }
     }
@@ -128,7 +128,8 @@ final class PlacementDriver {
     return change.thenApply(
         outcome -> {
           if (!(outcome instanceof PlacementOutcome.Done)) {
-            LOG.info("the placement was not changed, it is looked at again: {}", outcome);
+            LOG.info(
+                "the replica placement change was not applied and will be retried: {}", outcome);
           }
           return outcome;
         });

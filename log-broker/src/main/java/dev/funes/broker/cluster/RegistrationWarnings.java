@@ -30,10 +30,11 @@ final class RegistrationWarnings {
     }
     toldNanos = now;
     Throwable cause = Errors.unwrap(failure);
-    return ("node %s cannot register as %s with the cluster (try %d): %s. It goes on trying; until then"
-            + " the others look for it where it was. See that it reaches the client ports of the other"
-            + " nodes (funes cluster describe), and that its 'id', 'host' and ports in the"
-            + " configuration are right")
+    return ("node %s cannot register as %s with the cluster (attempt %d): %s. It will keep"
+            + " retrying; until then the other nodes use its previous address."
+            + " Check that it can reach the client ports of the other nodes"
+            + " (funes cluster describe), and that 'id', 'host' and the ports in its"
+            + " configuration are correct")
         .formatted(
             self.id(),
             self.clientAddress(),

@@ -34,12 +34,12 @@ final class Removals {
     for (RaftGroup group : now.getRaftGroupsList()) {
       if (group.getVotersCount() == 0) {
         throw notYet(
-            "raft group %d: its voters are not known just now, so node %s stays"
+            "raft group %d: its voters are currently unknown, so node %s cannot be removed yet"
                 .formatted(group.getRaftGroup(), node));
       }
       if (isMetadata(group) && !group.getWishedList().containsAll(group.getVotersList())) {
         throw notYet(
-            "raft group 0: the node that was removed before is still a voter, so node %s stays"
+            "raft group 0: a previously removed node is still a voter, so node %s cannot be removed yet"
                 .formatted(node));
       }
       if (isMetadata(group)) {
@@ -47,7 +47,7 @@ final class Removals {
       }
       if (!isMetadata(group) && group.getVotersList().contains(node.value())) {
         throw notYet(
-            "raft group %d: node %s is still a voter, it is being taken out (see funes cluster status)"
+            "raft group %d: node %s is still a voter; its removal from the voters is in progress (see funes cluster status)"
                 .formatted(group.getRaftGroup(), node));
       }
     }
@@ -64,7 +64,7 @@ final class Removals {
             .count();
     if (answering <= staying.size() / 2) {
       throw notYet(
-          "raft group 0: of nodes %s, which would stay, %d answer, and that is no majority, so node %s stays"
+          "raft group 0: the remaining nodes %s would have no majority (%d reachable), so node %s cannot be removed yet"
               .formatted(staying, answering, node));
     }
   }

@@ -214,7 +214,7 @@ public final class Coordinator implements AutoCloseable {
         count++;
       }
     }
-    LOG.debug("raft group {}: coordinates {} consumer groups with members", raftGroup, count);
+    LOG.debug("raft group {}: coordinating {} consumer groups with members", raftGroup, count);
   }
 
   private LiveGroup take(String group, GroupRecord record) {
@@ -323,11 +323,11 @@ public final class Coordinator implements AutoCloseable {
   private GroupProblem notHere(RaftGroupId raftGroup) {
     return new GroupProblem(
         new Kind.NotCoordinator(store.leader(raftGroup)),
-        "this node does not coordinate the consumer group");
+        "this node is not the coordinator of the consumer group");
   }
 
   private static GroupProblem closing() {
-    return GroupProblem.unavailable("the node is closing");
+    return GroupProblem.unavailable("the node is shutting down");
   }
 
   private final class Here implements CoordinatorContext {

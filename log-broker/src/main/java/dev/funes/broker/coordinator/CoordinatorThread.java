@@ -65,7 +65,7 @@ final class CoordinatorThread implements AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException e) {
-        LOG.error("the coordinator failed at something; it goes on with the rest", e);
+        LOG.error("a coordinator task failed; other tasks continue", e);
       }
     };
   }

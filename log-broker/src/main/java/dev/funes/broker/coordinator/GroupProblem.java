@@ -64,8 +64,7 @@ public final class GroupProblem extends RuntimeException {
 
   static GroupProblem unknownMember(String group, String memberId) {
     return new GroupProblem(
-        new Kind.UnknownMember(),
-        "group %s has no member %s (any more)".formatted(group, memberId));
+        new Kind.UnknownMember(), "group %s has no member %s".formatted(group, memberId));
   }
 
   static GroupProblem replaced() {
@@ -74,26 +73,26 @@ public final class GroupProblem extends RuntimeException {
   }
 
   static GroupProblem kicked() {
-    return new GroupProblem(new Kind.Kicked(), "the member was sent away by an operator");
+    return new GroupProblem(new Kind.Kicked(), "the member was removed by an operator");
   }
 
   static GroupProblem membersFull(String group, int membersMax) {
     return new GroupProblem(
         new Kind.MembersFull(membersMax),
-        "group %s has %d members, as many as group-members-max allows"
+        "group %s has reached its limit of %d members (group-members-max)"
             .formatted(group, membersMax));
   }
 
   static GroupProblem notEmpty(String group, int memberCount) {
     return new GroupProblem(
         new Kind.NotEmpty(memberCount),
-        "group %s has %d member%s; only an empty one can be deleted"
+        "group %s has %d member%s; only an empty group can be deleted"
             .formatted(group, memberCount, memberCount == 1 ? "" : "s"));
   }
 
   static GroupProblem resetting(String group) {
     return new GroupProblem(
-        new Kind.Resetting(), "another reset of group " + group + " is under way");
+        new Kind.Resetting(), "another reset of group " + group + " is in progress");
   }
 
   static GroupProblem tooLarge(String group, String why) {
@@ -106,11 +105,13 @@ public final class GroupProblem extends RuntimeException {
     return switch (outcome) {
       case Outcome.NotLeader(var leader, boolean unknown) ->
           unknown
-              ? unknownOutcome("leadership moved while it was under way")
+              ? unknownOutcome("leadership changed while the request was in flight")
               : new GroupProblem(
                   new Kind.NotCoordinator(leader), "another node coordinates group " + group);
-      case Outcome.VersionConflict _ -> unavailable("group " + group + " changed meanwhile");
-      case null, default -> unknownOutcome("it is not known whether it was stored: " + outcome);
+      case Outcome.VersionConflict _ ->
+          unavailable("group " + group + " was modified concurrently");
+      case null, default ->
+          unknownOutcome("the outcome of the group update is unknown: " + outcome);
     };
   }
 

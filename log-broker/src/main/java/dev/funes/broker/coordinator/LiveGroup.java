@@ -332,7 +332,7 @@ final class LiveGroup {
   private void finish(List<Queued> taken, GroupStep step, long historyId) {
     if (closed) {
       GroupProblem unknown =
-          GroupProblem.unknownOutcome("the coordinator changed while it was under way");
+          GroupProblem.unknownOutcome("the coordinator changed while the request was in flight");
       taken.forEach(each -> each.failed.accept(unknown));
       return;
     }
@@ -392,7 +392,7 @@ final class LiveGroup {
     deletions.forEach(each -> each.completeExceptionally(problem));
     // What was asked for is stored with the record, and the next coordinator goes on with it.
     GroupProblem unknown =
-        GroupProblem.unknownOutcome("the coordinator changed while the reset was under way");
+        GroupProblem.unknownOutcome("the coordinator changed while the reset was in progress");
     resets.forEach(each -> each.completeExceptionally(unknown));
   }
 }

@@ -135,7 +135,8 @@ final class Sessions {
       }
       if (session.isSilent(now, member.sessionTimeoutMillis())) {
         String message =
-            "nothing was heard of the member for %d ms".formatted(member.sessionTimeoutMillis());
+            "the session timed out: no heartbeat from the member for %d ms"
+                .formatted(member.sessionTimeoutMillis());
         due.timeUp(member.id(), session, Why.SESSION_ENDED, message);
       } else if (session.isLateToRelease(now, member.rebalanceTimeoutMillis())) {
         String message =

@@ -201,7 +201,7 @@ final class StickyAssignment {
     while (to != start) {
       Owner from = to.from;
       if (from == null) {
-        throw new IllegalStateException("expected a way from " + start.member);
+        throw new IllegalStateException("expected a path from " + start.member);
       }
       PartitionId partition = choose(from, to);
       from.give(partition);

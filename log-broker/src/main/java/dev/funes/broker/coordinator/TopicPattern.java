@@ -36,7 +36,8 @@ final class TopicPattern {
           .formatted(LENGTH_MAX, expression.length());
     }
     if (repetitions(expression) > REPETITIONS_MAX) {
-      return "topic_pattern must not repeat by counts whose product is above " + REPETITIONS_MAX;
+      return "topic_pattern must not have repetition counts whose product exceeds "
+          + REPETITIONS_MAX;
     }
     try {
       Pattern.compile(expression);

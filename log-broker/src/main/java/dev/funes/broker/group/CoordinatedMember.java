@@ -156,7 +156,8 @@ final class CoordinatedMember implements MemberSession {
   private void validateAndJoin(JoinGroup join) {
     if (!group.isEmpty() && !group.equals(join.getGroup())) {
       throw new BrokerException(
-          Errors.invalid("group", "group must stay " + group + " for the life of the stream"));
+          Errors.invalid(
+              "group", "group must remain " + group + " for the lifetime of the stream"));
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
     boolean forwarded = connection.quota().isFromNode() && !join.getForwardedHost().isEmpty();
@@ -164,7 +165,8 @@ final class CoordinatedMember implements MemberSession {
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {
       throw new BrokerException(
-          Errors.invalid("join", "join must not come again before the first one is answered"));
+          Errors.invalid(
+              "join", "join must not be sent again before the response to the first join"));
     }
     group = join.getGroup();
     coordinator.join(group, joining, events);
@@ -173,7 +175,9 @@ final class CoordinatedMember implements MemberSession {
   private String requireJoined() {
     if (memberId.isEmpty()) {
       throw new BrokerException(
-          Errors.invalid("request", "join must come first, and be answered before anything else"));
+          Errors.invalid(
+              "request",
+              "join must be the first request; wait for its response before sending others"));
     }
     return memberId;
   }

@@ -64,7 +64,8 @@ final class JoinRequests {
     if (join.getTopicsCount() > TOPICS_MAX) {
       throw invalid(
           "topics",
-          "topics must have at most %d, has %d".formatted(TOPICS_MAX, join.getTopicsCount()));
+          "topics must have at most %d entries, has %d"
+              .formatted(TOPICS_MAX, join.getTopicsCount()));
     }
     SortedSet<String> topics = new TreeSet<>();
     for (int i = 0; i < join.getTopicsCount(); i++) {
@@ -113,7 +114,7 @@ final class JoinRequests {
           "%s must have at most %d characters, has %d".formatted(field, lengthMax, text.length()));
     }
     if (text.codePoints().anyMatch(c -> Character.isISOControl(c) || (c >= 0xd800 && c < 0xe000))) {
-      throw invalid(field, field + " must not have control characters");
+      throw invalid(field, field + " must not contain control characters");
     }
   }
 

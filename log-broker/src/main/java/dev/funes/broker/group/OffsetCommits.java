@@ -100,7 +100,8 @@ final class OffsetCommits {
     int count = asked.size();
     if (count == 0 || count > OFFSETS_MAX) {
       throw new BrokerException(
-          Errors.invalid("offsets", "offsets must have 1 to " + OFFSETS_MAX + ", has " + count));
+          Errors.invalid(
+              "offsets", "offsets must have 1 to " + OFFSETS_MAX + " entries, has " + count));
     }
   }
 
@@ -115,7 +116,7 @@ final class OffsetCommits {
         throw new BrokerException(Errors.topicRecreated(ifRecreated, asked.topic()));
       }
       PartitionId partition = Topics.partition(found.get(i), asked.partition());
-      require(seen.add(partition), field, field + " names a partition again");
+      require(seen.add(partition), field, field + " is a duplicate partition");
       require(
           asked.offset() >= 0,
           field + ".offset",
@@ -167,7 +168,7 @@ final class OffsetCommits {
     require(
         asked.offset() <= end.offset(),
         field,
-        "%s is %d, beyond the end of partition %d of %s, which is %d"
+        "%s is %d, beyond the end of partition %d of %s (end offset %d)"
             .formatted(field, asked.offset(), asked.partition(), asked.topic(), end.offset()));
   }
 

@@ -92,12 +92,12 @@ final class OffsetResets {
       require(
           count > 0 && count <= TARGETS_MAX,
           "targets",
-          "targets must have 1 to " + TARGETS_MAX + ", has " + count);
+          "targets must have 1 to " + TARGETS_MAX + " entries, has " + count);
     }
     require(
         request.getTopicsCount() == 0 || !(request.hasTargets() || request.hasUndo()),
         "topics",
-        "topics must be empty with targets and undo");
+        "topics must be empty when targets or undo is set");
   }
 
   private static void requireCause(ResetOffsetsRequest request) {
@@ -108,7 +108,10 @@ final class OffsetResets {
           case OFFSET_CAUSE_UNDO -> request.hasUndo();
           case OFFSET_CAUSE_COMMIT, OFFSET_CAUSE_DELETE, UNRECOGNIZED -> false;
         };
-    require(holds, "cause", "cause must be RESET, IMPORT or COPY, and UNDO only with undo");
+    require(
+        holds,
+        "cause",
+        "cause must be RESET, IMPORT or COPY; UNDO is allowed only when undo is set");
   }
 
   private static void require(boolean holds, String field, String message) {
@@ -175,14 +178,15 @@ final class OffsetResets {
       throw new BrokerException(
           Errors.of(
               ErrorCode.GROUP_NOT_EMPTY,
-              "shift_by counts from the stored offsets, and the members of group %s move them on: pause it before"
+              "shift_by is relative to the committed offsets, which the members of group %s are advancing; pause the group first"
                   .formatted(request.getGroup())));
     }
   }
 
   private static BrokerException resetting(String group) {
     return new BrokerException(
-        Errors.of(ErrorCode.GROUP_RESETTING, "another reset of group " + group + " is under way"));
+        Errors.of(
+            ErrorCode.GROUP_RESETTING, "another reset of group " + group + " is in progress"));
   }
 
   private static ResetOffsetsResponse.Builder answer(ResetPlan plan) {

@@ -113,7 +113,7 @@ final class PastOffsets {
       }
     }
     throw new BrokerException(
-        Errors.retry("group " + group + " changes all the time", RETRY_MILLIS));
+        Errors.retry("group " + group + " kept changing while its history was read", RETRY_MILLIS));
   }
 
   /** The entry before those that were taken back. */
@@ -157,9 +157,9 @@ final class PastOffsets {
     boolean kept = !oldest.isEmpty() && oldest.getFirst().id() == takenBackFromId;
     String reach =
         kept
-            ? "reaches back to entry %d of %s"
+            ? "only goes back to entry %d of %s"
                 .formatted(takenBackFromId, Instant.ofEpochMilli(oldest.getFirst().timeMillis()))
-            : "has only what came after entry " + (takenBackFromId - 1);
+            : "only contains changes after entry " + (takenBackFromId - 1);
     return new BrokerException(
         Errors.invalid(field, "the history of group " + group + " " + reach));
   }

@@ -98,7 +98,7 @@ final class ResetTargets {
     if (from == null) {
       throw invalid(
           "shift_by",
-          "shift_by needs a stored offset, and partition %d of %s has none"
+          "shift_by requires a committed offset, and partition %d of %s has none"
               .formatted(partition.partition(), states.topicName(partition.topicId())));
     }
     long by = request.getShiftBy();
@@ -131,7 +131,7 @@ final class ResetTargets {
       if (held.isEmpty() || !held.containsAll(asked.getPartitionsList())) {
         throw invalid(
             "topics",
-            "bookmark %s has no offset of %s"
+            "bookmark %s has no offset for %s"
                 .formatted(
                     bookmark.name(),
                     held.isEmpty()
@@ -141,8 +141,7 @@ final class ResetTargets {
     }
     if (targets.isEmpty()) {
       throw invalid(
-          "bookmark",
-          "bookmark " + bookmark.name() + " has no offset of a topic that is still there");
+          "bookmark", "bookmark " + bookmark.name() + " has no offset for any existing topic");
     }
   }
 
@@ -154,7 +153,7 @@ final class ResetTargets {
       PartitionId partition = Topics.partition(topic(asked.getTopic()), asked.getPartition());
       String field = "targets[" + i + "]";
       if (!seen.add(partition)) {
-        throw invalid(field, field + " names a partition again");
+        throw invalid(field, field + " is a duplicate partition");
       }
       if (asked.getOffset() < 0) {
         throw invalid(
@@ -193,8 +192,7 @@ final class ResetTargets {
         throw new BrokerException(
             Errors.of(
                 ErrorCode.NOTHING_TO_UNDO,
-                "the history of group %s has no reset that could be undone"
-                    .formatted(request.getGroup())));
+                "the history of group %s has no reset to undo".formatted(request.getGroup())));
       }
     }
   }

@@ -67,7 +67,8 @@ final class AppendForwarder {
                 failOnLeaderChange(result, group, asked);
               } else {
                 String why =
-                    "node %s did not answer, and node %s leads now".formatted(asked, leader);
+                    "node %s did not respond, and node %s is now the leader"
+                        .formatted(asked, leader);
                 result.complete(new Failed(Errors.unknownOutcome(why), hint(leader)));
               }
             });

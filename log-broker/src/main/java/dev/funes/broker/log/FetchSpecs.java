@@ -24,11 +24,11 @@ final class FetchSpecs {
   /** Returns the form of the results; throws {@link BrokerException} that names the field. */
   static FetchPump.Form validate(FetchSpec spec) {
     List<FetchRange> ranges = spec.ranges();
-    require(!ranges.isEmpty(), "partitions", "partitions must have at least one");
+    require(!ranges.isEmpty(), "partitions", "partitions must have at least one entry");
     require(
         ranges.size() <= PARTITIONS_MAX,
         "partitions",
-        "partitions must have at most " + PARTITIONS_MAX);
+        "partitions must have at most " + PARTITIONS_MAX + " entries");
     require(
         spec.responseBytesMax() >= 0,
         "response_bytes_max",
@@ -51,11 +51,11 @@ final class FetchSpecs {
     require(
         range.untilOffset() >= range.offset(),
         field + ".until_offset",
-        field + ".until_offset must not lie before the offset");
+        field + ".until_offset must not be less than offset");
     require(
         seen.add(Map.entry(range.topic(), range.partition())),
         field,
-        field + " names partition " + range.partition() + " of " + range.topic() + " again");
+        field + " is a duplicate of partition " + range.partition() + " of " + range.topic());
   }
 
   static int responseBytesMax(FetchSpec spec) {
@@ -67,7 +67,7 @@ final class FetchSpecs {
     if (spec.filter().isEmpty()) {
       return null;
     }
-    require(spec.decoded(), "filter", "filter needs the format FETCH_FORMAT_RECORDS");
+    require(spec.decoded(), "filter", "filter requires the format FETCH_FORMAT_RECORDS");
     try {
       return Filter.compile(spec.filter());
     } catch (InvalidFilterException e) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads one partition of a fetch from the local replica. Only the {@link FetchPump} calls it. */
 final class PartitionReader {
   static final BrokerError MOVED =
-      Errors.unavailable("the replica of the partition has left this node");
+      Errors.unavailable("this node no longer has a replica of the partition");
 
   private final Replica replica;
   private final FetchRange range;
@@ -120,7 +120,7 @@ final class PartitionReader {
       new LogScrub(open).distrust(); // The next look at it is a careful one.
       replica.scrubber().suspect(id, open, offset);
       return goOnElsewhere(
-          Errors.unavailable("the replica here cannot be read: " + e.getMessage()));
+          Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     }
   }
 

@@ -33,7 +33,8 @@ final class ProducerIds {
                   case ProducerIdOutcome.NotLeader(var leader) -> forward(context, leader);
                   case ProducerIdOutcome.Busy(long retryAfterMillis) ->
                       throw new BrokerException(
-                          Errors.retry("no producer id can be had now", retryAfterMillis));
+                          Errors.retry(
+                              "a producer id cannot be allocated right now", retryAfterMillis));
                   // An id that no client received is merely unused, so a retry is safe.
                   case ProducerIdOutcome.UnknownOutcome(String why) ->
                       throw new BrokerException(Errors.unavailable(why));

@@ -49,7 +49,8 @@ public final class Barriers {
     return guarded(
         group,
         data == null
-            ? CompletableFuture.failedFuture(new IllegalStateException("it has no replica here"))
+            ? CompletableFuture.failedFuture(
+                new IllegalStateException("it has no replica on this node"))
             : data.readBarrier());
   }
 

@@ -148,7 +148,7 @@ public final class OffsetLookup {
       return local(query);
     } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
       return new Failed(
-          Errors.unavailable("the replica here cannot be read now: " + e.getMessage()));
+          Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     } catch (RuntimeException e) {
       return new Failed(Errors.from(e));
     }

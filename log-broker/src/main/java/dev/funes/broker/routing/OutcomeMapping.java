@@ -11,7 +11,7 @@ import dev.funes.replication.command.Outcome;
 
 /** Maps the outcomes of replicated commands to errors. */
 public final class OutcomeMapping {
-  private static final String OVERTAKEN = "leadership moved while it was under way";
+  private static final String OVERTAKEN = "leadership changed while the request was in flight";
   private static final long CHANGED_RETRY_MILLIS = 10;
 
   private OutcomeMapping() {}
@@ -32,48 +32,50 @@ public final class OutcomeMapping {
               "expected sequence " + expected + ", was " + sequence);
       case Outcome.Fenced(short epoch) ->
           Errors.of(
-              ErrorCode.PRODUCER_FENCED, "a newer producer with epoch " + epoch + " is at work");
+              ErrorCode.PRODUCER_FENCED,
+              "the producer was fenced by a newer one with epoch " + epoch);
       case Outcome.UnknownProducer() ->
           Errors.of(
               ErrorCode.UNKNOWN_PRODUCER,
-              "the producer id is not known here, and the batch is not its first");
+              "the producer id is unknown to this partition, and the batch is not the producer's first");
       case Outcome.Invalid(String why) -> Errors.of(ErrorCode.CORRUPT_BATCH, why);
       case Outcome.NotLeader(var leader, boolean unknownOutcome) ->
           unknownOutcome ? Errors.unknownOutcome(OVERTAKEN) : Errors.notLeader(placement, leader);
       case Outcome.Busy(long retryAfterMillis) ->
-          Errors.retry("too much is in flight on this node", Math.max(1, retryAfterMillis));
+          Errors.retry("this node has too many writes in flight", Math.max(1, retryAfterMillis));
       case Outcome.DiskFull(var shortage) -> Errors.diskFull(shortage);
       case Outcome.UnknownOutcome(String why) -> Errors.unknownOutcome(why);
       case Outcome.Conflict(long endOffset) ->
           Errors.of(
                   ErrorCode.OFFSET_CONFLICT,
-                  "the partition of %s ends at %d, not where the producer expected it to"
+                  "the partition of %s ends at offset %d, not at the expected offset"
                       .formatted(subject, endOffset))
               .withLimit(endOffset);
       case Outcome.NotOwner(PartitionId partition) ->
           Errors.of(
               ErrorCode.NOT_OWNER,
-              "a partition is in the hands of a member of group "
+              "a partition is assigned to a member of group "
                   + subject
-                  + " and not of the one who asks (topic id and partition: "
+                  + " other than the caller (topic id and partition: "
                   + partition
                   + ")");
       case Outcome.UnknownMember() ->
-          Errors.of(
-              ErrorCode.UNKNOWN_MEMBER, "group " + subject + " has no such member (any more)");
+          Errors.of(ErrorCode.UNKNOWN_MEMBER, "group " + subject + " has no such member");
       case Outcome.VersionConflict(long version) ->
-          Errors.retry("group " + subject + " changed meanwhile", CHANGED_RETRY_MILLIS);
+          Errors.retry("group " + subject + " was modified concurrently", CHANGED_RETRY_MILLIS);
       case Outcome.UnknownGroup() -> Errors.unknownGroup(subject);
       case Outcome.BookmarkExists() ->
-          Errors.of(ErrorCode.BOOKMARK_EXISTS, "group " + subject + " has a bookmark of this name");
+          Errors.of(
+              ErrorCode.BOOKMARK_EXISTS,
+              "group " + subject + " already has a bookmark with this name");
       case Outcome.UnknownBookmark() ->
           Errors.of(
-              ErrorCode.UNKNOWN_BOOKMARK, "group " + subject + " has no bookmark of this name");
+              ErrorCode.UNKNOWN_BOOKMARK, "group " + subject + " has no bookmark with this name");
       case Outcome.BookmarksFull(int bookmarksMax) ->
           Errors.overLimit(
               ErrorCode.LIMIT_EXCEEDED,
               "bookmarks-max",
-              "group %s has %d bookmarks, as many as bookmarks-max allows"
+              "group %s has reached its limit of %d bookmarks (bookmarks-max)"
                   .formatted(subject, bookmarksMax),
               bookmarksMax);
       case Outcome.Appended _, Outcome.Done _, Outcome.GroupUpdated _ ->

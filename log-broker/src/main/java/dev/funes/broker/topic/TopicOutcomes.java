@@ -17,7 +17,7 @@ final class TopicOutcomes {
       case TopicOutcome.Created _, TopicOutcome.Altered _, TopicOutcome.Deleted _ -> {}
       case TopicOutcome.TopicExists(Topic topic) ->
           throw new BrokerException(
-              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " exists")
+              Errors.of(ErrorCode.TOPIC_EXISTS, "topic " + topic.name() + " already exists")
                   .withField("name"));
       case TopicOutcome.UnknownTopic(String name) ->
           throw new BrokerException(Errors.unknownTopic(name));
@@ -34,7 +34,9 @@ final class TopicOutcomes {
           throw new BrokerException(Errors.notLeader(placement, leader));
       case TopicOutcome.Busy(long retryAfterMillis) ->
           throw new BrokerException(
-              Errors.retry("the metadata takes no changes now", Math.max(1, retryAfterMillis)));
+              Errors.retry(
+                  "the cluster metadata cannot be changed right now",
+                  Math.max(1, retryAfterMillis)));
       case TopicOutcome.DiskFull(var shortage) ->
           throw new BrokerException(Errors.diskFull(shortage));
       case TopicOutcome.UnknownOutcome(String why) ->

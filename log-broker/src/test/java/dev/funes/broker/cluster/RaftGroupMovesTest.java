@@ -41,7 +41,7 @@ class RaftGroupMovesTest {
     assertThat(
             PlacementDriver.waitsFor(
                 VIEW, cluster(METADATA, raftGroup(1, List.of(1, 2, 3), List.of()))))
-        .isEqualTo("raft group 1: its voters are not known just now");
+        .isEqualTo("raft group 1: its voters are currently unknown");
   }
 
   @Test
@@ -69,12 +69,12 @@ class RaftGroupMovesTest {
         SETTLED,
         raftGroup(2, List.of(1, 2, 3), List.of(1, 2, 3, 4)));
     assertNotYet(
-        "raft group 2: its voters are not known just now",
+        "raft group 2: its voters are currently unknown",
         METADATA,
         SETTLED,
         raftGroup(2, List.of(1, 2, 3), List.of()));
     assertNotYet(
-        "raft group 0: the node that was removed before is still a voter",
+        "raft group 0: a previously removed node is still a voter",
         raftGroup(0, List.of(1, 2, 3, 4), List.of(1, 2, 3, 4, 5)),
         SETTLED);
   }
@@ -91,7 +91,7 @@ class RaftGroupMovesTest {
     metadata.setReplicas(0, replica(1, false));
 
     assertNotYet(
-        "raft group 0: of nodes [1, 2, 3], which would stay, 1 answer, and that is no majority",
+        "raft group 0: the remaining nodes [1, 2, 3] would have no majority (1 reachable)",
         metadata.build(),
         SETTLED);
   }

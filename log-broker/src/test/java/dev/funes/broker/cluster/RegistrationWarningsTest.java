@@ -21,11 +21,11 @@ class RegistrationWarningsTest {
   @Test
   void tellsTheFirstFailureWithItsReasonAndWhatToDo() {
     BrokerException refused =
-        new BrokerException(Errors.unavailable("node 1 did not answer: gone"));
+        new BrokerException(Errors.unavailable("node 1 did not respond: gone"));
 
     assertThat(warnings.failed(SELF, new CompletionException(refused)))
         .startsWith(
-            "node 3 cannot register as here:7070 with the cluster (try 1): node 1 did not answer: gone.")
+            "node 3 cannot register as here:7070 with the cluster (attempt 1): node 1 did not respond: gone.")
         .contains("funes cluster describe", "'id', 'host'")
         .doesNotContain("\n");
   }
@@ -39,7 +39,7 @@ class RegistrationWarningsTest {
     assertThat(warnings.failed(SELF, new IllegalStateException("b"))).isNull();
 
     nanos.addAndGet(1);
-    assertThat(warnings.failed(SELF, new IllegalStateException("c"))).contains("(try 3): c.");
+    assertThat(warnings.failed(SELF, new IllegalStateException("c"))).contains("(attempt 3): c.");
     assertThat(warnings.failed(SELF, new IllegalStateException("d"))).isNull();
   }
 }

@@ -212,7 +212,7 @@ class FilteredFetchTest {
             error -> {
               // No replica has it whole; it may be repaired, so that asking again can help.
               assertThat(error.getCode()).isEqualTo(ErrorCode.UNAVAILABLE);
-              assertThat(error.getMessage()).contains("damaged at offset 10");
+              assertThat(error.getMessage()).contains("corrupt at offset 10");
             });
   }
 
@@ -244,7 +244,7 @@ class FilteredFetchTest {
     assertInvalid(fetch("wrong", "key = 'a'"), "filter 1:5: unexpected '='; to compare, use '=='");
     assertInvalid(
         fetch("wrong", "key == 'a'").setFormat(FetchFormat.FETCH_FORMAT_BATCHES),
-        "filter needs the format FETCH_FORMAT_RECORDS");
+        "filter requires the format FETCH_FORMAT_RECORDS");
     assertInvalid(
         fetch("wrong", "key == '" + "a".repeat(5_000) + "'"),
         "filter 1:1: the expression has 5009 characters; the limit is 4096");

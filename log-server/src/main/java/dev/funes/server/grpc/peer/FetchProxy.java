@@ -54,7 +54,7 @@ final class FetchProxy
   @Override
   public synchronized void close() {
     if (!ended && call != null) {
-      call.cancel("the client left", null);
+      call.cancel("the client disconnected", null);
     }
     ended = true;
     arrived.clear();
@@ -86,7 +86,7 @@ final class FetchProxy
     BrokerError error =
         carried != null
             ? carried
-            : Errors.unavailable("the replica did not answer: " + failure.getMessage());
+            : Errors.unavailable("the replica did not respond: " + failure.getMessage());
     spec.ranges().forEach(range -> events.failed(range.topic(), range.partition(), error));
     synchronized (this) {
       if (!ended) {

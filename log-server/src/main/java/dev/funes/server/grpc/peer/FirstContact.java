@@ -77,7 +77,7 @@ public final class FirstContact {
     } catch (TimeoutException e) {
       return List.copyOf(answers); // what has come is what there is
     } catch (ExecutionException e) {
-      throw new IllegalStateException("expected answers or none", e);
+      throw new IllegalStateException("expected zero or more responses", e);
     } finally {
       channels.forEach(ManagedChannel::shutdownNow);
     }

@@ -149,7 +149,7 @@ public final class GrpcPeerClient implements PeerClient {
                   carried != null
                       ? carried
                       : noResponse.apply(
-                          "node " + node + " did not answer: " + cause.getMessage()));
+                          "node " + node + " did not respond: " + cause.getMessage()));
             });
   }
 

@@ -41,8 +41,7 @@ final class PeerBatches implements ReplicaBatches {
         new ArrayList<>(replica.placement().replicas(replica.placement().raftGroupOf(partition)));
     others.remove(replica.self());
     if (others.isEmpty()) {
-      throw new IOException(
-          "there is no other replica: with a replication factor of 1 nothing can be repaired");
+      throw new IOException("there is no other replica to repair from (replication factor 1)");
     }
     Collections.shuffle(others);
     List<String> problems = new ArrayList<>();

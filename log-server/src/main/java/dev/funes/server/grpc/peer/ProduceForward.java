@@ -43,7 +43,7 @@ final class ProduceForward implements PeerClient.AppendStream, StreamObserver<Pr
     inFlight.put(message.getCorrelationId(), result);
     requests.onNext(message);
     if (broken) {
-      failAll("the connection to it was lost"); // It may have broken before the put.
+      failAll("the connection was lost"); // It may have broken before the put.
     }
     return result;
   }
@@ -69,13 +69,13 @@ final class ProduceForward implements PeerClient.AppendStream, StreamObserver<Pr
   @Override
   public void onCompleted() {
     broken = true;
-    failAll("it ended the stream");
+    failAll("the stream was closed");
   }
 
   private void failAll(String why) {
     AppendResult lost =
         new AppendResult.Failed(
-            Errors.unknownOutcome("node " + leader + " did not answer: " + why));
+            Errors.unknownOutcome("node " + leader + " did not respond: " + why));
     List.copyOf(inFlight.keySet()).forEach(id -> complete(id, lost));
   }
 

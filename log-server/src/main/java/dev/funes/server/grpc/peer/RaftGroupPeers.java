@@ -75,7 +75,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
 
   private synchronized ManagedChannel channel(NodeEndpoint to) {
     if (closed) {
-      throw new IllegalStateException("the node closes");
+      throw new IllegalStateException("the node is shutting down");
     }
     ManagedChannel channel = channels.computeIfAbsent(to, node -> Peers.channelTo(node).build());
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

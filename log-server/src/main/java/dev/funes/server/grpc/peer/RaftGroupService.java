@@ -125,7 +125,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
     if (!id.isMetadata() && !replica.view().members().founded()) {
       // Whoever asks wants to give it the lead, and its clients would find no topic here.
       throw new BrokerException(
-          Errors.unavailable("this node does not have the cluster's metadata yet"));
+          Errors.unavailable("this node does not have the cluster metadata yet"));
     }
     return replica.status(id).appliedIndex();
   }
@@ -191,7 +191,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
     } catch (BrokerException e) {
       taker.responses.onError(ErrorMapping.status(e.error()));
     } catch (InterruptedException e) {
-      LOG.debug("this node stops while it sends a checkpoint", e);
+      LOG.debug("this node is shutting down and cannot finish sending the checkpoint", e);
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       taker.responses.onError(ErrorMapping.status(Errors.from(e)));

@@ -53,7 +53,7 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
     PartitionId id = new PartitionId(request.getTopicId(), request.getPartition());
     PartitionLog log = replica.log(id);
     if (log == null) {
-      throw new BrokerException(Errors.unavailable("it has no replica of the partition"));
+      throw new BrokerException(Errors.unavailable("no replica of the partition"));
     }
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
     return switch (new LogScrub(log).stored(request.getOffset(), bytes)) {
@@ -62,11 +62,12 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
       case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _) ->
           throw new BrokerException(
-              Errors.unavailable("its batch begins at offset " + first + ", not at this one"));
+              Errors.unavailable(
+                  "the batch starts at offset " + first + ", not at the requested offset"));
       case PartitionLog.Fetch.AtEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BeyondEnd(long end) -> throw behind(end);
       case PartitionLog.Fetch.BelowStart _ ->
-          throw new BrokerException(Errors.unavailable("it has deleted the segment"));
+          throw new BrokerException(Errors.unavailable("the segment was deleted"));
       case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
         replica.scrubber().suspect(id, log, corruption.offset());
         throw new BrokerException(Errors.damaged(corruption));
@@ -75,6 +76,6 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
   }
 
   private static BrokerException behind(long end) {
-    return new BrokerException(Errors.unavailable("its replica ends at offset " + end));
+    return new BrokerException(Errors.unavailable("the replica ends at offset " + end));
   }
 }

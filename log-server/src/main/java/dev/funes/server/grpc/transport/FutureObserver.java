@@ -31,6 +31,7 @@ public final class FutureObserver<T> implements StreamObserver<T> {
   @Override
   public void onCompleted() {
     answer.completeExceptionally(
-        new BrokerException(Errors.unavailable("the other node answered nothing")));
+        new BrokerException(
+            Errors.unavailable("the other node ended the call without a response")));
   }
 }

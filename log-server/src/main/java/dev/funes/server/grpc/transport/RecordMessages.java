@@ -130,7 +130,7 @@ public final class RecordMessages {
           Errors.overLimit(
               ErrorCode.RECORD_TOO_LARGE,
               field,
-              "%s has %d bytes, more than the %d of a record"
+              "%s has %d bytes, more than the limit of %d for a record"
                   .formatted(field, bytes, limits.recordBytesMax()),
               limits.recordBytesMax()));
     }
@@ -140,7 +140,7 @@ public final class RecordMessages {
     return Errors.overLimit(
         ErrorCode.BATCH_TOO_LARGE,
         "records",
-        "records make a batch of more than " + limits.batchBytesMax() + " bytes",
+        "records exceed the batch size limit of " + limits.batchBytesMax() + " bytes",
         limits.batchBytesMax());
   }
 
