@@ -117,7 +117,7 @@ public final class Errors {
   }
 
   /** Retriable: another replica can serve the request, and this one will be repaired. */
-  public static BrokerError damaged(Corruption corruption) {
+  public static BrokerError corrupt(Corruption corruption) {
     return unavailable(
         "the replica on this node is corrupt at offset %d and is awaiting repair: %s"
             .formatted(corruption.offset(), corruption.problem()));

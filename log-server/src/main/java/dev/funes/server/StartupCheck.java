@@ -141,7 +141,7 @@ final class StartupCheck {
     if (!known.clusterId().equals(cluster)) {
       throw new StartException(
           "node %d belongs to cluster %s, but 'cluster' is %s in the configuration"
-              .formatted(known.answeredBy(), known.clusterId(), cluster));
+              .formatted(known.respondedBy(), known.clusterId(), cluster));
     }
     if (known.retired().contains(self)) {
       throw new StartException(

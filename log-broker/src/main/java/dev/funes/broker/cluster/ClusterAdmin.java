@@ -184,9 +184,9 @@ public final class ClusterAdmin implements ClusterApi {
     return context.forwarded()
         ? preferred
         : preferred.thenApply(
-            answer -> {
+            response -> {
               askToLead(request, group, to, context.peers());
-              return answer;
+              return response;
             });
   }
 

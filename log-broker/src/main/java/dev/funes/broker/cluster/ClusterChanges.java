@@ -59,7 +59,7 @@ final class ClusterChanges {
     return context
         .peers()
         .write(leader, forward, responseType)
-        .thenCompose(answer -> barriers.viewOrStale().thenApply(_ -> answer));
+        .thenCompose(response -> barriers.viewOrStale().thenApply(_ -> response));
   }
 
   CompletableFuture<Void> add(NodeEndpoint node) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks every node how it fares and puts the answers together. */
 final class ClusterStatus {
-  private static final int ANSWER_MILLIS_MAX = 2_000;
+  private static final int RESPONSE_MILLIS_MAX = 2_000;
 
   /** More than lies between two looks at a busy raft group; less than a restart leaves behind. */
   private static final long LAG_ENTRIES_MAX = 1_000;
@@ -43,59 +43,60 @@ final class ClusterStatus {
 
   /** Takes two seconds at most: a node that has not answered by then is unreachable. */
   CompletableFuture<DescribeClusterResponse> describe() {
-    Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
+    Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses = new TreeMap<>();
     for (NodeEndpoint node : replica.placement().nodes()) {
-      answers.put(
+      responses.put(
           node.id(),
           node.id().equals(replica.self())
               ? CompletableFuture.completedFuture(Optional.of(self.describe()))
               : ask(node.id()));
     }
-    return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(_ -> merge(answers));
+    return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> merge(responses));
   }
 
   private CompletableFuture<Optional<DescribeClusterResponse>> ask(NodeId node) {
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
     return peers
-        .call(node, request, DescribeClusterResponse.class, ANSWER_MILLIS_MAX, Errors::unavailable)
+        .call(
+            node, request, DescribeClusterResponse.class, RESPONSE_MILLIS_MAX, Errors::unavailable)
         .thenApply(Optional::of)
         .exceptionally(_ -> Optional.empty());
   }
 
   DescribeClusterResponse merge(
-      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers) {
+      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses) {
     List<String> problems = new ArrayList<>();
     DescribeClusterResponse.Builder merged =
         DescribeClusterResponse.newBuilder()
             .setClusterId(replica.placement().clusterId())
             .setNodeId(replica.self().value());
     for (NodeEndpoint node : replica.placement().nodes()) {
-      DescribeClusterResponse answer = answer(answers, node.id());
-      if (answer == null) {
+      DescribeClusterResponse response = response(responses, node.id());
+      if (response == null) {
         merged.addNodes(Node.newBuilder().setAddress(NodeAddresses.of(node)));
         problems.add("node " + node.id() + " at " + node.clientAddress() + " is unreachable");
       } else {
-        Node answered = answer.getNodes(0);
-        merged.addNodes(answered);
-        if (answered.getDiskShort()) {
+        Node reported = response.getNodes(0);
+        merged.addNodes(reported);
+        if (reported.getDiskShort()) {
           problems.add(
               "node %s has %d bytes of free disk space and a reserve of %d: raft groups with a replica on it reject new records and topics"
                   .formatted(
-                      node.id(), answered.getDataBytesFree(), answered.getDiskReserveBytes()));
+                      node.id(), reported.getDataBytesFree(), reported.getDiskReserveBytes()));
         }
-        if (answered.getScrub().getDamagedSegments() > 0) {
+        if (reported.getScrub().getDamagedSegments() > 0) {
           problems.add(
               "node %s has %d corrupt segments: %s"
                   .formatted(
                       node.id(),
-                      answered.getScrub().getDamagedSegments(),
-                      answered.getScrub().getProblem()));
+                      reported.getScrub().getDamagedSegments(),
+                      reported.getScrub().getProblem()));
         }
       }
     }
     for (RaftGroupId group : replica.placement().raftGroups()) {
-      merged.addRaftGroups(merge(group, answers, problems));
+      merged.addRaftGroups(merge(group, responses, problems));
     }
     ClusterNodes.describe(replica.view(), merged);
     merged.setMovesLeft(merged.getMovesLeft() + moving(merged.getRaftGroupsList()));
@@ -104,19 +105,19 @@ final class ClusterStatus {
 
   private RaftGroup merge(
       RaftGroupId group,
-      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers,
+      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses,
       List<String> problems) {
     // While a raft group moves, a node may have it that should not, and may lead it.
     Map<NodeId, RaftGroup> seen = new TreeMap<>();
-    for (NodeId node : answers.keySet()) {
-      RaftGroup said = find(answer(answers, node), group);
-      if (said != null) {
-        seen.put(node, said);
+    for (NodeId node : responses.keySet()) {
+      RaftGroup report = find(response(responses, node), group);
+      if (report != null) {
+        seen.put(node, report);
       }
     }
     RaftGroup.Builder merged = RaftGroup.newBuilder().setRaftGroup(group.value());
-    List<NodeId> wished = replica.placement().replicas(group);
-    NodeId leader = leader(wished, seen);
+    List<NodeId> desired = replica.placement().replicas(group);
+    NodeId leader = leader(desired, seen);
     RaftGroup leading = leader == null ? null : seen.get(leader);
     NodeAddress address = NodeAddresses.of(replica.placement(), leader);
     if (leading == null || address == null) {
@@ -124,15 +125,15 @@ final class ClusterStatus {
     } else {
       merged.setLeader(address);
     }
-    for (RaftGroup said : leading == null ? seen.values() : List.of(leading)) {
-      if (said.getTerm() >= merged.getTerm()) {
-        merged.setTerm(said.getTerm()).setPartitionCount(said.getPartitionCount());
+    for (RaftGroup report : leading == null ? seen.values() : List.of(leading)) {
+      if (report.getTerm() >= merged.getTerm()) {
+        merged.setTerm(report.getTerm()).setPartitionCount(report.getPartitionCount());
       }
     }
     List<Integer> behind = addReplicas(merged, group, leading, seen, problems);
     // A node that is to go need not catch up before it may.
     behind.removeIf(node -> !stays(new NodeId(node)));
-    merged.addAllWished(ClusterNodes.values(wished));
+    merged.addAllWished(ClusterNodes.values(desired));
     if (leading != null) {
       merged.addAllVoters(leading.getVotersList());
       List<Integer> missing = new ArrayList<>(merged.getWishedList());
@@ -143,7 +144,7 @@ final class ClusterStatus {
       }
       List<Integer> without =
           leading.getVotersList().stream()
-              .filter(voter -> isWithout(seen, answers, new NodeId(voter)))
+              .filter(voter -> isWithout(seen, responses, new NodeId(voter)))
               .toList();
       if (!without.isEmpty()) {
         problems.add("raft group " + group + " has no replica yet on nodes " + without);
@@ -155,10 +156,10 @@ final class ClusterStatus {
   /** Whether a node answers and has no replica, as after it was found damaged. */
   private static boolean isWithout(
       Map<NodeId, RaftGroup> seen,
-      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers,
+      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses,
       NodeId node) {
-    RaftGroup said = seen.get(node);
-    return answer(answers, node) != null && (said == null || said.getReplicasCount() == 0);
+    RaftGroup report = seen.get(node);
+    return response(responses, node) != null && (report == null || report.getReplicasCount() == 0);
   }
 
   /** Data raft groups whose voters are not, or may not be, those that are wished. */
@@ -194,15 +195,15 @@ final class ClusterStatus {
       states.add(moving.isEmpty() && leading != null ? leading.getState() : moving);
     }
     seen.forEach(
-        (node, said) -> {
-          if (said.getReplicasCount() > 0 && said.getReplicas(0).hasCopying() && stays(node)) {
-            CheckpointCopy copy = said.getReplicas(0).getCopying();
+        (node, report) -> {
+          if (report.getReplicasCount() > 0 && report.getReplicas(0).hasCopying() && stays(node)) {
+            CheckpointCopy copy = report.getReplicas(0).getCopying();
             states.add(
                 "node %s has copied %d of %d bytes"
                     .formatted(node, copy.getDoneBytes(), copy.getTotalBytes()));
           }
-          if (!node.equals(leader) && !said.getState().isEmpty()) {
-            states.add("node " + node + " " + said.getState());
+          if (!node.equals(leader) && !report.getState().isEmpty()) {
+            states.add("node " + node + " " + report.getState());
           }
         });
     states.removeIf(String::isEmpty);
@@ -210,7 +211,7 @@ final class ClusterStatus {
   }
 
   /** Who says so itself; else who is said to, and answers. */
-  private static @Nullable NodeId leader(List<NodeId> wished, Map<NodeId, RaftGroup> seen) {
+  private static @Nullable NodeId leader(List<NodeId> desired, Map<NodeId, RaftGroup> seen) {
     NodeId leader = null;
     long term = -1;
     for (Map.Entry<NodeId, RaftGroup> each : seen.entrySet()) {
@@ -222,12 +223,12 @@ final class ClusterStatus {
     if (leader != null) {
       return leader;
     }
-    for (NodeId node : wished) {
-      RaftGroup said = seen.get(node);
-      if (said != null && said.hasLeader() && said.getTerm() > term) {
-        NodeId named = new NodeId(said.getLeader().getNodeId());
+    for (NodeId node : desired) {
+      RaftGroup report = seen.get(node);
+      if (report != null && report.hasLeader() && report.getTerm() > term) {
+        NodeId named = new NodeId(report.getLeader().getNodeId());
         leader = seen.containsKey(named) ? named : null;
-        term = said.getTerm();
+        term = report.getTerm();
       }
     }
     return leader;
@@ -244,21 +245,21 @@ final class ClusterStatus {
     Set<NodeId> nodes = new LinkedHashSet<>(replica.placement().replicas(group));
     nodes.addAll(seen.keySet());
     for (NodeId node : nodes) {
-      RaftGroup said = seen.get(node);
+      RaftGroup report = seen.get(node);
       NodeAddress address = NodeAddresses.of(replica.placement(), node);
       RaftReplica.Builder described = RaftReplica.newBuilder();
       if (address != null) {
         described.setAddress(address);
       }
-      if (said != null && said.getReplicasCount() > 0) {
-        RaftReplica answered = said.getReplicas(0);
-        long applied = answered.getAppliedIndex();
+      if (report != null && report.getReplicasCount() > 0) {
+        RaftReplica reported = report.getReplicas(0);
+        long applied = reported.getAppliedIndex();
         described.setAppliedIndex(applied);
-        if (answered.hasCopying()) {
-          described.setCopying(answered.getCopying());
-          problems.add(copying(group, node, answered.getCopying()));
+        if (reported.hasCopying()) {
+          described.setCopying(reported.getCopying());
+          problems.add(copying(group, node, reported.getCopying()));
         }
-        String stall = stall(node, answered, leading);
+        String stall = stall(node, reported, leading);
         if (!stall.isEmpty()) {
           described.setStall(stall);
           problems.add(NodeStatus.stalled(group, node, stall));
@@ -286,16 +287,16 @@ final class ClusterStatus {
         : leading.getStalledFollowersOrDefault(node.value(), "");
   }
 
-  private static @Nullable DescribeClusterResponse answer(
-      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers, NodeId node) {
-    CompletableFuture<Optional<DescribeClusterResponse>> answer = answers.get(node);
-    return answer == null ? null : answer.join().orElse(null);
+  private static @Nullable DescribeClusterResponse response(
+      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses, NodeId node) {
+    CompletableFuture<Optional<DescribeClusterResponse>> response = responses.get(node);
+    return response == null ? null : response.join().orElse(null);
   }
 
   private static @Nullable RaftGroup find(
-      @Nullable DescribeClusterResponse answer, RaftGroupId group) {
-    if (answer != null) {
-      for (RaftGroup seen : answer.getRaftGroupsList()) {
+      @Nullable DescribeClusterResponse response, RaftGroupId group) {
+    if (response != null) {
+      for (RaftGroup seen : response.getRaftGroupsList()) {
         if (seen.getRaftGroup() == group.value()) {
           return seen;
         }

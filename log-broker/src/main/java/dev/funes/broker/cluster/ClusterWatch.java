@@ -8,29 +8,29 @@ import org.slf4j.LoggerFactory;
 /** Looks again and again at what the cluster knows of this node, and at where raft groups are. */
 final class ClusterWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
-  private static final int LOOK_MILLIS = 500;
+  private static final int CHECK_MILLIS = 500;
 
   private ClusterWatch() {}
 
   static void start(
       ScheduledExecutorService timer, NodeRegistration registration, PlacementDriver driver) {
-    every(timer, registration::look);
-    every(timer, driver::look);
+    every(timer, registration::check);
+    every(timer, driver::check);
   }
 
-  private static void every(ScheduledExecutorService timer, Runnable look) {
+  private static void every(ScheduledExecutorService timer, Runnable check) {
     var _ =
         timer.scheduleWithFixedDelay(
             () -> {
               try {
-                look.run();
+                check.run();
               } catch (RuntimeException e) {
                 // An exception would end a repeated task without a word.
                 LOG.warn("a periodic cluster check failed and will be retried", e);
               }
             },
-            LOOK_MILLIS,
-            LOOK_MILLIS,
+            CHECK_MILLIS,
+            CHECK_MILLIS,
             TimeUnit.MILLISECONDS);
   }
 }

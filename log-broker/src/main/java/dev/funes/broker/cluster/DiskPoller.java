@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
  * Polls the free disk space of followers, so that a leader rejects writes that they cannot store.
  */
 final class DiskPoller {
-  private static final int ASK_MILLIS = 1_000;
-  private static final int ANSWER_MILLIS_MAX = 2_000;
+  private static final int POLL_MILLIS = 1_000;
+  private static final int RESPONSE_MILLIS_MAX = 2_000;
 
   /** What was admitted that many polls ago is taken to have reached every follower. */
   private static final int LAG_POLLS = 5;
@@ -36,7 +36,7 @@ final class DiskPoller {
   }
 
   void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::poll, 0, ASK_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void poll() {
@@ -67,16 +67,18 @@ final class DiskPoller {
                 node,
                 DiskStateRequest.getDefaultInstance(),
                 DiskStateResponse.class,
-                ANSWER_MILLIS_MAX,
+                RESPONSE_MILLIS_MAX,
                 Errors::unavailable)
             .thenAccept(
-                answer ->
+                response ->
                     replica
                         .diskReserve()
                         .heard(
                             node,
                             new DiskReserve.State(
-                                answer.getFreeBytes(), answer.getReserveBytes(), answer.getShort()),
+                                response.getFreeBytes(),
+                                response.getReserveBytes(),
+                                response.getShort()),
                             mark))
             .exceptionally(_ -> null); // an older node, or none: it is asked again
   }

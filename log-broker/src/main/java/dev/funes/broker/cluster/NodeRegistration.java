@@ -30,7 +30,7 @@ final class NodeRegistration {
   private final FatalHandler fatal;
   private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
   private volatile boolean asking;
-  private boolean isSaid;
+  private boolean isLogged;
   private boolean isOver;
 
   NodeRegistration(
@@ -50,7 +50,7 @@ final class NodeRegistration {
     return DATA_ID.matcher(text).matches();
   }
 
-  void look() {
+  void check() {
     ClusterView view = replica.view();
     if (isOver || asking || !view.members().founded()) {
       return;
@@ -61,8 +61,8 @@ final class NodeRegistration {
       if (view.members().retired().contains(self)) {
         isOver = true;
         LOG.warn("node {} was removed from the cluster; it can be stopped", self);
-      } else if (!isSaid) {
-        isSaid = true;
+      } else if (!isLogged) {
+        isLogged = true;
         LOG.info("node {} is waiting to be added: funes cluster add-node --id {} ...", self, self);
       }
       return;
@@ -85,8 +85,8 @@ final class NodeRegistration {
   /** Then it may hear of no leader, and stay behind without a word of anybody. */
   private void warnOfAnotherAddress(NodeEndpoint known) {
     String address = replica.endpoint().raftAddress();
-    if (!isSaid && !known.raftAddress().equals(address)) {
-      isSaid = true;
+    if (!isLogged && !known.raftAddress().equals(address)) {
+      isLogged = true;
       LOG.warn(
           "node {} is registered at {}, not at {}: host and raft-port of a node cannot be changed; restore the previous values, or replace the node under a new node id: funes cluster replace-node {} ...",
           known.id(),
@@ -98,23 +98,23 @@ final class NodeRegistration {
 
   private void register() {
     asking = true;
-    CompletableFuture<?> answer;
+    CompletableFuture<?> response;
     try {
-      answer = ask();
+      response = ask();
     } catch (RuntimeException e) {
-      answer = CompletableFuture.failedFuture(e);
+      response = CompletableFuture.failedFuture(e);
     }
     var _ =
-        answer.whenComplete(
+        response.whenComplete(
             (_, failure) -> {
               asking = false; // the view tells whether it has come through
               if (failure != null) {
-                tell(failure);
+                logFailure(failure);
               }
             });
   }
 
-  private void tell(Throwable failure) {
+  private void logFailure(Throwable failure) {
     String warning = warnings.failed(replica.endpoint(), failure);
     if (warning == null) {
       LOG.debug("this node is not registered yet", failure);

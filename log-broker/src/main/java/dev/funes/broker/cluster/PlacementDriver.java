@@ -35,7 +35,7 @@ final class PlacementDriver {
     this.cluster = cluster;
   }
 
-  void look() {
+  void check() {
     if (busy || !replica.metadata().leads()) {
       return;
     }
@@ -77,15 +77,15 @@ final class PlacementDriver {
     Move move = PlacementPlan.next(view.placement(), view.members());
     if (move != null) {
       LOG.info("raft group {}: moving from nodes {} to {}", move.group(), move.from(), move.to());
-      return said(replica.metadata().setReplicas(move.group(), move.from(), move.to()));
+      return logIfRejected(replica.metadata().setReplicas(move.group(), move.from(), move.to()));
     }
     NodeId gone = gone(view);
     if (gone != null) {
       LOG.info("node {} has been replaced; removing it from the cluster", gone);
-      return said(replica.metadata().removeNode(gone));
+      return logIfRejected(replica.metadata().removeNode(gone));
     }
     LOG.info("raft groups are balanced across the nodes");
-    return said(replica.metadata().setBalancing(false));
+    return logIfRejected(replica.metadata().setBalancing(false));
   }
 
   /** A replaced node on which nothing is placed any more. */
@@ -123,7 +123,7 @@ final class PlacementDriver {
     return "";
   }
 
-  private static CompletableFuture<PlacementOutcome> said(
+  private static CompletableFuture<PlacementOutcome> logIfRejected(
       CompletableFuture<PlacementOutcome> change) {
     return change.thenApply(
         outcome -> {

@@ -11,16 +11,16 @@ final class RaftGroupState {
   /**
    * Empty when all is as it should be.
    *
-   * @param wished nodes where it should be
+   * @param desired nodes where it should be
    * @param voters nodes that vote, as its leader says
    * @param behind wished nodes that have not caught up
    */
-  static String of(List<Integer> wished, List<Integer> voters, List<Integer> behind) {
-    List<Integer> missing = wished.stream().filter(node -> !voters.contains(node)).toList();
+  static String of(List<Integer> desired, List<Integer> voters, List<Integer> behind) {
+    List<Integer> missing = desired.stream().filter(node -> !voters.contains(node)).toList();
     if (!missing.isEmpty()) {
       return "adding " + nodes(missing);
     }
-    List<Integer> tooMany = voters.stream().filter(node -> !wished.contains(node)).toList();
+    List<Integer> tooMany = voters.stream().filter(node -> !desired.contains(node)).toList();
     if (!tooMany.isEmpty()) {
       return "removing " + nodes(tooMany);
     }

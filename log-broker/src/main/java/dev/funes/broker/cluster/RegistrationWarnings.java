@@ -15,7 +15,7 @@ final class RegistrationWarnings {
 
   private final LongSupplier nanoClock;
   private int failures;
-  private @Nullable Long toldNanos;
+  private @Nullable Long warnedNanos;
 
   RegistrationWarnings(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
@@ -25,10 +25,10 @@ final class RegistrationWarnings {
   synchronized @Nullable String failed(NodeEndpoint self, Throwable failure) {
     failures++;
     long now = nanoClock.getAsLong();
-    if (toldNanos != null && now - toldNanos < SILENCE_NANOS) {
+    if (warnedNanos != null && now - warnedNanos < SILENCE_NANOS) {
       return null;
     }
-    toldNanos = now;
+    warnedNanos = now;
     Throwable cause = Errors.unwrap(failure);
     return ("node %s cannot register as %s with the cluster (attempt %d): %s. It will keep"
             + " retrying; until then the other nodes use its previous address."

@@ -57,15 +57,15 @@ final class Removals {
   private static void demandQuorumWithout(NodeId node, RaftGroup metadata) {
     List<Integer> staying =
         metadata.getVotersList().stream().filter(voter -> voter != node.value()).toList();
-    long answering =
+    long reachable =
         metadata.getReplicasList().stream()
             .filter(RaftReplica::hasAppliedIndex)
             .filter(replica -> staying.contains(replica.getAddress().getNodeId()))
             .count();
-    if (answering <= staying.size() / 2) {
+    if (reachable <= staying.size() / 2) {
       throw notYet(
           "raft group 0: the remaining nodes %s would have no majority (%d reachable), so node %s cannot be removed yet"
-              .formatted(staying, answering, node));
+              .formatted(staying, reachable, node));
     }
   }
 

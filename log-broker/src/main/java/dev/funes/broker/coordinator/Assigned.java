@@ -20,14 +20,14 @@ public record Assigned(
   /**
    * A partition that it may read.
    *
-   * @param storedOffset as stored now; null when nothing is
+   * @param committedOffset as stored now; null when nothing is
    */
   public record Granted(
       String topic,
       long topicId,
       int partition,
       long grantedGeneration,
-      @Nullable Long storedOffset) {
+      @Nullable Long committedOffset) {
 
     // Written out, so that callers see what may be null.
     public Granted(
@@ -35,12 +35,12 @@ public record Assigned(
         long topicId,
         int partition,
         long grantedGeneration,
-        @Nullable Long storedOffset) {
+        @Nullable Long committedOffset) {
       this.topic = topic;
       this.topicId = topicId;
       this.partition = partition;
       this.grantedGeneration = grantedGeneration;
-      this.storedOffset = storedOffset;
+      this.committedOffset = committedOffset;
     }
   }
 

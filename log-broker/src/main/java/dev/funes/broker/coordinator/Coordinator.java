@@ -66,13 +66,13 @@ public final class Coordinator implements AutoCloseable {
     Coordinator coordinator =
         new Coordinator(new ReplicaGroupStore(replica), clock, new SecureRandom());
     replica.addLeadershipListener(
-        raftGroup -> coordinator.thread.execute(() -> coordinator.lookAt(raftGroup)));
+        raftGroup -> coordinator.thread.execute(() -> coordinator.checkLeadership(raftGroup)));
     replica.metadata().addListener(_ -> coordinator.viewChanged());
     coordinator.viewChanged(); // it may have, before anyone listened
     for (RaftGroupId raftGroup : replica.placement().raftGroupsOf(replica.self())) {
       if (!raftGroup.isMetadata()) {
         // Leadership may have come before anyone listened.
-        coordinator.thread.execute(() -> coordinator.lookAt(raftGroup));
+        coordinator.thread.execute(() -> coordinator.checkLeadership(raftGroup));
       }
     }
     coordinator.startTicking();
@@ -106,8 +106,8 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /** The member lives. */
-  public void heard(String group, String memberId, MemberSink sink) {
-    ifLive(group, live -> live.heard(memberId, sink));
+  public void keepAlive(String group, String memberId, MemberSink sink) {
+    ifLive(group, live -> live.keepAlive(memberId, sink));
   }
 
   /** The member does not read these partitions any more. */
@@ -133,7 +133,7 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /** Runs something when all that was asked for before has been looked at. */
-  public void afterThat(Runnable task) {
+  public void afterPending(Runnable task) {
     thread.execute(task);
   }
 
@@ -184,12 +184,12 @@ public final class Coordinator implements AutoCloseable {
   }
 
   private void tick() {
-    List.copyOf(leaderships.keySet()).forEach(this::lookAt);
+    List.copyOf(leaderships.keySet()).forEach(this::checkLeadership);
     List.copyOf(groups.values()).forEach(LiveGroup::tick);
   }
 
   /** Takes over, or lets go of, the consumer groups of a raft group when leadership changed. */
-  void lookAt(RaftGroupId raftGroup) {
+  void checkLeadership(RaftGroupId raftGroup) {
     int leadership = store.leadership(raftGroup);
     Integer known = leaderships.get(raftGroup);
     if (leadership < 0 ? known == null : known != null && known == leadership) {
@@ -229,7 +229,7 @@ public final class Coordinator implements AutoCloseable {
   /** The group in memory; throws {@link GroupProblem} when this node does not coordinate it. */
   private LiveGroup live(String group) {
     RaftGroupId raftGroup = store.raftGroup(group);
-    lookAt(raftGroup);
+    checkLeadership(raftGroup);
     if (!leaderships.containsKey(raftGroup)) {
       throw notHere(raftGroup);
     }
@@ -253,14 +253,14 @@ public final class Coordinator implements AutoCloseable {
 
   private <T> CompletableFuture<T> with(
       String group, Function<LiveGroup, CompletableFuture<T>> call, boolean mustExist) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+    CompletableFuture<T> result = new CompletableFuture<>();
     boolean taken =
         thread.execute(
             () -> {
               try {
                 LiveGroup live = live(group);
                 if (mustExist && live.record().version() == 0 && !store.exists(group)) {
-                  live.forgetWhenIdle();
+                  live.evictWhenIdle();
                   throw new GroupProblem(
                       new Kind.UnknownGroup(), "group " + group + " does not exist");
                 }
@@ -269,20 +269,20 @@ public final class Coordinator implements AutoCloseable {
                         .whenComplete(
                             (value, failure) -> {
                               if (failure != null) {
-                                answer.completeExceptionally(failure);
+                                result.completeExceptionally(failure);
                               } else {
-                                answer.complete(value);
+                                result.complete(value);
                               }
                             });
-                live.forgetWhenIdle();
+                live.evictWhenIdle();
               } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
+                result.completeExceptionally(e);
               }
             });
     if (!taken) {
-      answer.completeExceptionally(closing());
+      result.completeExceptionally(closing());
     }
-    return answer;
+    return result;
   }
 
   private void ifLive(String group, Consumer<LiveGroup> call) {
@@ -371,7 +371,7 @@ public final class Coordinator implements AutoCloseable {
     }
 
     @Override
-    public void forget(LiveGroup group) {
+    public void evict(LiveGroup group) {
       if (groups.remove(group.name(), group)) {
         later(READ_AGAIN_MILLIS, () -> takeAgain(group.name()));
       }

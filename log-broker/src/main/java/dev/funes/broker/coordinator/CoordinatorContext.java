@@ -23,5 +23,5 @@ interface CoordinatorContext {
   void later(long millis, Runnable task);
 
   /** The group has nothing to keep in memory, or must be read again. */
-  void forget(LiveGroup group);
+  void evict(LiveGroup group);
 }

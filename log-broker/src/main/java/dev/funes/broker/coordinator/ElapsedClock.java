@@ -11,17 +11,17 @@ final class ElapsedClock {
   private static final int LATE_MILLIS_MAX = 1_000;
 
   private long elapsedMillis;
-  private long lookedAtNanos = System.nanoTime();
+  private long checkedNanos = System.nanoTime();
 
   long millis() {
     long now = System.nanoTime();
-    long millis = TimeUnit.NANOSECONDS.toMillis(now - lookedAtNanos);
+    long millis = TimeUnit.NANOSECONDS.toMillis(now - checkedNanos);
     if (millis > LATE_MILLIS_MAX) {
       elapsedMillis += LATE_MILLIS_MAX;
-      lookedAtNanos = now;
+      checkedNanos = now;
     } else {
       elapsedMillis += millis;
-      lookedAtNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+      checkedNanos += TimeUnit.MILLISECONDS.toNanos(millis);
     }
     return elapsedMillis;
   }

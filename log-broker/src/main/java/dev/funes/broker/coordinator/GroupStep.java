@@ -62,7 +62,7 @@ record GroupStep(
     events.forEach(event -> results.add(draft.take(event)));
 
     Holdings holdings = new Holdings(draft.members());
-    holdings.forgetIf(partition -> !subscriptions.mayExist(partition.topicId()));
+    holdings.removeIf(partition -> !subscriptions.mayExist(partition.topicId()));
     Set<PartitionId> resetting = resetting(draft.pendingReset());
     Map<PartitionId, String> target = target(draft, holdings, subscriptions, resetting);
     holdings.revokeIf(
@@ -78,9 +78,9 @@ record GroupStep(
       draft.resetDone();
       kept = Set.of();
     }
-    for (Map.Entry<PartitionId, String> wish : target.entrySet()) {
-      if (!holdings.isHeld(wish.getKey()) && !kept.contains(wish.getKey())) {
-        holdings.grant(wish.getKey(), wish.getValue(), draft.nextGeneration());
+    for (Map.Entry<PartitionId, String> desired : target.entrySet()) {
+      if (!holdings.isHeld(desired.getKey()) && !kept.contains(desired.getKey())) {
+        holdings.grant(desired.getKey(), desired.getValue(), draft.nextGeneration());
       }
     }
     draft.replaceMembers(holdings.members());
@@ -158,7 +158,7 @@ record GroupStep(
       return held.contains(partition);
     }
 
-    void forgetIf(java.util.function.Predicate<PartitionId> isGone) {
+    void removeIf(java.util.function.Predicate<PartitionId> isGone) {
       for (Member member : members) {
         for (PartitionId partition : member.held().keySet()) {
           if (isGone.test(partition)) {

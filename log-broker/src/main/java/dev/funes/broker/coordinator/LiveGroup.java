@@ -43,7 +43,7 @@ final class LiveGroup {
 
   private GroupRecord record;
   private Map<PartitionId, String> target = Map.of();
-  private boolean underWay;
+  private boolean inFlight;
   private boolean advancing;
   private boolean closed;
 
@@ -98,13 +98,13 @@ final class LiveGroup {
   }
 
   void heartbeat(String memberId, MemberSink sink) {
-    if (sessions.heard(memberId, sink) != null) {
+    if (sessions.keepAlive(memberId, sink) != null) {
       sink.heartbeat(record.generation());
     }
   }
 
-  void heard(String memberId, MemberSink sink) {
-    sessions.heard(memberId, sink);
+  void keepAlive(String memberId, MemberSink sink) {
+    sessions.keepAlive(memberId, sink);
   }
 
   void release(String memberId, MemberSink sink, Set<PartitionId> partitions) {
@@ -115,7 +115,7 @@ final class LiveGroup {
 
   /** Who has an instance id comes back, and keeps what it holds for its session timeout. */
   void leave(String memberId, MemberSink sink) {
-    Session session = sessions.heard(memberId, sink);
+    Session session = sessions.keepAlive(memberId, sink);
     if (session == null || session.isLeaving()) {
       return;
     }
@@ -185,14 +185,14 @@ final class LiveGroup {
   }
 
   /** Lets go of the memory unless there are members or something is to be done. */
-  void forgetWhenIdle() {
+  void evictWhenIdle() {
     advanceSoon();
   }
 
   /** Whether topics of these names may concern a member, also one that is being stored. */
   boolean reads(Set<String> topicNames) {
-    return underWay
-        || sessions.isAnyUntold()
+    return inFlight
+        || sessions.isAnyAssignmentUnsent()
         || record.members().stream()
             .anyMatch(
                 member ->
@@ -205,7 +205,7 @@ final class LiveGroup {
     sessions.tick(record, this::timeUp);
     long now = coordinator.elapsedMillis();
     if (sentAway.values().removeIf(until -> until <= now) && sentAway.isEmpty()) {
-      forgetWhenIdle();
+      evictWhenIdle();
     }
   }
 
@@ -224,7 +224,7 @@ final class LiveGroup {
   }
 
   private void advanceSoon() {
-    if (!advancing && !underWay) {
+    if (!advancing && !inFlight) {
       advancing = true;
       coordinator.soon(
           () -> {
@@ -247,7 +247,7 @@ final class LiveGroup {
   }
 
   private void advance() {
-    if (underWay || closed) {
+    if (inFlight || closed) {
       return;
     }
     if (!queue.isEmpty()) {
@@ -256,7 +256,7 @@ final class LiveGroup {
       deleteNow();
     } else if (record.members().isEmpty() && resets.isEmpty() && sentAway.isEmpty()) {
       closed = true;
-      coordinator.forget(this);
+      coordinator.evict(this);
     }
   }
 
@@ -270,21 +270,21 @@ final class LiveGroup {
             store.membersMax(),
             coordinator.nowMillis());
     queue.clear();
-    underWay = true;
+    inFlight = true;
     if (step.next().version() == record.version()) {
       finish(taken, step, 0);
       return;
     }
     coordinator.whenDone(
         store.update(name, record.version(), step.next(), step.offsets()),
-        outcome -> guarded(taken, () -> answered(taken, step, outcome)));
+        outcome -> guarded(taken, () -> onOutcome(taken, step, outcome)));
   }
 
-  private void answered(List<Queued> taken, GroupStep step, @Nullable Outcome outcome) {
+  private void onOutcome(List<Queued> taken, GroupStep step, @Nullable Outcome outcome) {
     switch (outcome) {
       case Outcome.GroupUpdated(_, long historyId) -> finish(taken, step, historyId);
       case Outcome.Busy(long millis) -> again(millis, taken);
-      case Outcome.Invalid(String why) -> refuseJoins(taken, why);
+      case Outcome.Invalid(String why) -> rejectJoins(taken, why);
       case null, default -> {
         GroupProblem problem = GroupProblem.of(name, outcome);
         taken.forEach(each -> each.failed.accept(problem));
@@ -294,7 +294,7 @@ final class LiveGroup {
   }
 
   /** The record would not fit into a command; those who are members go on with what they have. */
-  private void refuseJoins(List<Queued> taken, String why) {
+  private void rejectJoins(List<Queued> taken, String why) {
     GroupProblem problem = GroupProblem.tooLarge(name, why);
     boolean joins = taken.stream().anyMatch(each -> each.event instanceof GroupEvent.Join);
     List<Queued> since = List.copyOf(queue);
@@ -307,7 +307,7 @@ final class LiveGroup {
       }
     }
     queue.addAll(since);
-    underWay = false;
+    inFlight = false;
     advance();
   }
 
@@ -324,7 +324,7 @@ final class LiveGroup {
           queue.clear();
           queue.addAll(taken);
           queue.addAll(since);
-          underWay = false;
+          inFlight = false;
           advance();
         });
   }
@@ -342,7 +342,7 @@ final class LiveGroup {
     for (int i = 0; i < taken.size(); i++) {
       taken.get(i).then.accept(step.results().get(i));
     }
-    sessions.tell(before, record);
+    sessions.notifyMembers(before, record);
     if (step.offsets() != null) {
       HistoryEntry entry = historyId == 0 ? null : store.history(name, historyId);
       OffsetsUpdated updated =
@@ -350,7 +350,7 @@ final class LiveGroup {
       resets.forEach(each -> each.complete(updated));
       resets.clear();
     }
-    underWay = false;
+    inFlight = false;
     advance();
   }
 
@@ -362,14 +362,14 @@ final class LiveGroup {
       taken.forEach(each -> each.completeExceptionally(notEmpty));
       return;
     }
-    underWay = true;
+    inFlight = true;
     coordinator.whenDone(
         store.delete(name, record.version()),
         outcome -> {
           if (outcome instanceof Outcome.Done) {
             record = GroupRecord.empty(coordinator.nowMillis());
             taken.forEach(each -> each.complete(null));
-            underWay = false;
+            inFlight = false;
             advance();
           } else {
             GroupProblem problem = GroupProblem.of(name, outcome);
@@ -385,7 +385,7 @@ final class LiveGroup {
       return;
     }
     closed = true;
-    coordinator.forget(this);
+    coordinator.evict(this);
     sessions.endAll(problem);
     queue.forEach(each -> each.failed.accept(problem));
     queue.clear();

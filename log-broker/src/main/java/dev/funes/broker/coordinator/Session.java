@@ -7,11 +7,11 @@ final class Session {
   private static final long NOT_REVOKING = -1;
 
   private @Nullable MemberSink sink;
-  private long heardMillis;
+  private long lastSeenMillis;
   private long revokingSinceMillis = NOT_REVOKING;
 
   /** It has not been told what it holds since it connected. */
-  private boolean untold;
+  private boolean assignmentUnsent;
 
   /** It is about to be removed; so nobody decides that twice. */
   private boolean leaving;
@@ -20,13 +20,13 @@ final class Session {
    * @param nowMillis by the coordinator's clock, as everywhere here
    */
   Session(long nowMillis) {
-    this.heardMillis = nowMillis;
+    this.lastSeenMillis = nowMillis;
   }
 
   void connect(MemberSink other, long nowMillis) {
     sink = other;
-    untold = true;
-    heardMillis = nowMillis;
+    assignmentUnsent = true;
+    lastSeenMillis = nowMillis;
   }
 
   /** The stream that is open now; null while it is broken. */
@@ -41,15 +41,15 @@ final class Session {
   /** Its stream is broken: its grace begins now. */
   void disconnect(long nowMillis) {
     sink = null;
-    heardMillis = nowMillis;
+    lastSeenMillis = nowMillis;
   }
 
-  void heard(long nowMillis) {
-    heardMillis = nowMillis;
+  void keepAlive(long nowMillis) {
+    lastSeenMillis = nowMillis;
   }
 
   boolean isSilent(long nowMillis, int timeoutMillis) {
-    return nowMillis - heardMillis >= timeoutMillis;
+    return nowMillis - lastSeenMillis >= timeoutMillis;
   }
 
   /** Tells whether it has partitions to release. */
@@ -65,16 +65,16 @@ final class Session {
     return revokingSinceMillis != NOT_REVOKING && nowMillis - revokingSinceMillis >= timeoutMillis;
   }
 
-  boolean isUntold() {
-    return untold;
+  boolean isAssignmentUnsent() {
+    return assignmentUnsent;
   }
 
-  void untold() {
-    untold = true;
+  void markAssignmentUnsent() {
+    assignmentUnsent = true;
   }
 
-  void told() {
-    untold = false;
+  void assignmentSent() {
+    assignmentUnsent = false;
   }
 
   boolean isLeaving() {

@@ -76,19 +76,19 @@ final class Sessions {
   }
 
   /** The session, when this is its stream; otherwise null. */
-  @Nullable Session heard(String memberId, MemberSink sink) {
+  @Nullable Session keepAlive(String memberId, MemberSink sink) {
     Session session = byId.get(memberId);
     if (session == null || !sink.equals(session.sink())) {
       return null;
     }
-    session.heard(now());
+    session.keepAlive(now());
     return session;
   }
 
   /** The member releases; when that is what it was to release, its time for it begins anew. */
   boolean releases(
       GroupRecord record, String memberId, MemberSink sink, Set<PartitionId> partitions) {
-    Session session = heard(memberId, sink);
+    Session session = keepAlive(memberId, sink);
     if (session == null) {
       return false;
     }
@@ -121,8 +121,8 @@ final class Sessions {
     return connected;
   }
 
-  boolean isAnyUntold() {
-    return byId.values().stream().anyMatch(Session::isUntold);
+  boolean isAnyAssignmentUnsent() {
+    return byId.values().stream().anyMatch(Session::isAssignmentUnsent);
   }
 
   /** Looks for members that were silent, or did not release, for too long. */
@@ -161,7 +161,7 @@ final class Sessions {
   }
 
   /** Tells everyone who is connected what it holds, if that is something else than before. */
-  void tell(GroupRecord before, GroupRecord record) {
+  void notifyMembers(GroupRecord before, GroupRecord record) {
     Map<String, Member> former = new HashMap<>();
     before.members().forEach(member -> former.put(member.id(), member));
     Set<String> ids = new HashSet<>();
@@ -172,11 +172,11 @@ final class Sessions {
       session.revoking(member.held().values().stream().anyMatch(Held::revoking), now());
       Member was = former.get(member.id());
       if (was == null || !was.held().equals(member.held()) || before.paused() != record.paused()) {
-        session.untold();
+        session.markAssignmentUnsent();
       }
       MemberSink sink = session.sink();
-      if (sink != null && session.isUntold() && knowsTopics(member)) {
-        session.told();
+      if (sink != null && session.isAssignmentUnsent() && knowsTopics(member)) {
+        session.assignmentSent();
         sink.assigned(assigned(record, member));
       }
     }

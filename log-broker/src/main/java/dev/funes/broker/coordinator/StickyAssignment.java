@@ -30,7 +30,7 @@ final class StickyAssignment {
     int load;
     boolean settled; // nothing can be moved from it or from whom it could hand on to
     @Nullable Owner from; // on the way that is being looked for
-    int lookedAt;
+    int visitedIn;
 
     Owner(Subscriber member) {
       this.member = member;
@@ -147,7 +147,7 @@ final class StickyAssignment {
       Owner least = reachable(most);
       if (least == null) {
         // All that could be reached have at least one less than this one, and stay so.
-        owners.forEach(owner -> owner.settled |= owner.lookedAt == searches);
+        owners.forEach(owner -> owner.settled |= owner.visitedIn == searches);
       } else {
         shift(most, least);
       }
@@ -168,7 +168,7 @@ final class StickyAssignment {
   private @Nullable Owner reachable(Owner start) {
     searches++;
     start.from = null;
-    start.lookedAt = searches;
+    start.visitedIn = searches;
     Set<Long> topics = new HashSet<>();
     ArrayDeque<Owner> level = new ArrayDeque<>(List.of(start));
     while (!level.isEmpty()) {
@@ -178,8 +178,8 @@ final class StickyAssignment {
         for (Long topicId : owner.byTopic.keySet()) {
           if (topics.add(topicId)) {
             for (Owner reader : readers.getOrDefault(topicId, List.of())) {
-              if (!reader.settled && reader.lookedAt != searches) {
-                reader.lookedAt = searches;
+              if (!reader.settled && reader.visitedIn != searches) {
+                reader.visitedIn = searches;
                 reader.from = owner;
                 next.add(reader);
                 least = least == null || reader.load < least.load ? reader : least;

@@ -17,10 +17,10 @@ import java.util.stream.Collectors;
 
 /** What members subscribe to, of the topics that there are at one moment. One thread. */
 final class Subscriptions {
-  private record Wish(SortedSet<String> topics, String pattern) {}
+  private record Subscription(SortedSet<String> topics, String pattern) {}
 
   private final ClusterView view;
-  private final Map<Wish, Set<Long>> found = new HashMap<>();
+  private final Map<Subscription, Set<Long>> found = new HashMap<>();
   private final Map<RaftGroupId, Set<String>> zones = new HashMap<>();
 
   Subscriptions(ClusterView view) {
@@ -46,15 +46,15 @@ final class Subscriptions {
   /** Ids of the topics that a member reads. */
   Set<Long> topicIds(Member member) {
     return found.computeIfAbsent(
-        new Wish(member.topics(), member.topicPattern()),
-        wish -> {
+        new Subscription(member.topics(), member.topicPattern()),
+        subscription -> {
           Set<Long> ids = new HashSet<>();
-          wish.topics.stream()
+          subscription.topics.stream()
               .map(view::topic)
               .filter(Objects::nonNull)
               .forEach(topic -> ids.add(topic.topicId()));
-          if (!wish.pattern.isEmpty()) {
-            TopicPattern pattern = TopicPattern.of(wish.pattern);
+          if (!subscription.pattern.isEmpty()) {
+            TopicPattern pattern = TopicPattern.of(subscription.pattern);
             view.topics().stream()
                 .filter(topic -> pattern.matches(topic.name()))
                 .forEach(topic -> ids.add(topic.topicId()));
@@ -68,9 +68,9 @@ final class Subscriptions {
     Set<Set<Long>> seen = new HashSet<>();
     Set<Long> ids = new HashSet<>();
     for (Member member : members) {
-      Set<Long> wished = topicIds(member);
-      if (seen.add(wished)) {
-        ids.addAll(wished);
+      Set<Long> subscribed = topicIds(member);
+      if (seen.add(subscribed)) {
+        ids.addAll(subscribed);
       }
     }
     return view.topics().stream().filter(topic -> ids.contains(topic.topicId())).toList();

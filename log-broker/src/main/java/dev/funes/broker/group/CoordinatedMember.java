@@ -85,7 +85,7 @@ final class CoordinatedMember implements MemberSession {
   public void commit(long correlationId, long generation, List<OffsetCommit> offsets) {
     handleJoined(
         id -> {
-          coordinator.heard(group, id, events);
+          coordinator.keepAlive(group, id, events);
           commitsInFlight.incrementAndGet();
           CompletableFuture<List<GroupOffset>> checked = commits.check(offsets, connection.peers());
           proposed =
@@ -145,7 +145,7 @@ final class CoordinatedMember implements MemberSession {
     }
     if (commitsInFlight.get() < COMMITS_IN_FLIGHT_MAX) {
       // Waiting for the coordinator keeps one member from filling its queue.
-      coordinator.afterThat(sink::readNext);
+      coordinator.afterPending(sink::readNext);
     }
   }
 

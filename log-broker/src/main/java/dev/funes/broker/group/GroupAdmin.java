@@ -136,7 +136,7 @@ final class GroupAdmin {
                     KickMemberResponse.class));
   }
 
-  private <T> CompletableFuture<T> here(CompletableFuture<Void> done, Supplier<T> answer) {
-    return GroupProblems.mapped(replica.placement(), done).thenApply(_ -> answer.get());
+  private <T> CompletableFuture<T> here(CompletableFuture<Void> done, Supplier<T> response) {
+    return GroupProblems.mapped(replica.placement(), done).thenApply(_ -> response.get());
   }
 }

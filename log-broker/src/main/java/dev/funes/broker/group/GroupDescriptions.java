@@ -102,7 +102,7 @@ final class GroupDescriptions {
               List<Row> rows = rows(scene);
               return lookup
                   .list(queries(rows, scene), false, peers)
-                  .thenApply(answers -> response(group, scene, rows, answers));
+                  .thenApply(results -> response(group, scene, rows, results));
             },
             executor);
   }
@@ -151,11 +151,11 @@ final class GroupDescriptions {
   }
 
   private DescribeGroupResponse response(
-      String group, Scene scene, List<Row> rows, List<OffsetResult> answers) {
+      String group, Scene scene, List<Row> rows, List<OffsetResult> results) {
     DescribeGroupResponse.Builder response =
         GroupMessages.description(replica.placement(), replica.self(), group, scene.snapshot);
     for (int i = 0; i < rows.size(); i++) {
-      List<OffsetResult> found = answers.subList(i * QUERIES, (i + 1) * QUERIES);
+      List<OffsetResult> found = results.subList(i * QUERIES, (i + 1) * QUERIES);
       response.addPartitions(partition(rows.get(i), scene, found));
     }
     return response.build();

@@ -155,9 +155,9 @@ final class OffsetCommits {
     return lookup
         .list(queries, false, peers)
         .thenAccept(
-            answers -> {
-              for (int i = 0; i < answers.size(); i++) {
-                requireWithin(all, ahead.get(i), answers.get(i));
+            results -> {
+              for (int i = 0; i < results.size(); i++) {
+                requireWithin(all, ahead.get(i), results.get(i));
               }
             });
   }

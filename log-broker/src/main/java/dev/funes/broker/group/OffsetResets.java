@@ -122,7 +122,7 @@ final class OffsetResets {
 
   private CompletableFuture<ResetOffsetsResponse> dryRun(
       RequestContext context, ResetOffsetsRequest request) {
-    return plan(context, request).thenApply(plan -> answer(plan).build());
+    return plan(context, request).thenApply(plan -> response(plan).build());
   }
 
   private CompletableFuture<ResetOffsetsResponse> resetAlone(
@@ -134,7 +134,7 @@ final class OffsetResets {
     return plan(context, request)
         .thenCompose(
             plan ->
-                updates.update(group, plan.update()).thenApply(updated -> answer(plan, updated)))
+                updates.update(group, plan.update()).thenApply(updated -> response(plan, updated)))
         .whenComplete((_, _) -> inFlight.remove(group));
   }
 
@@ -173,7 +173,7 @@ final class OffsetResets {
         plan.moves().stream()
             .anyMatch(
                 move ->
-                    held.contains(new PartitionId(move.topicId(), move.answer().getPartition())));
+                    held.contains(new PartitionId(move.topicId(), move.response().getPartition())));
     if (reads) {
       throw new BrokerException(
           Errors.of(
@@ -189,35 +189,35 @@ final class OffsetResets {
             ErrorCode.GROUP_RESETTING, "another reset of group " + group + " is in progress"));
   }
 
-  private static ResetOffsetsResponse.Builder answer(ResetPlan plan) {
-    ResetOffsetsResponse.Builder answer =
+  private static ResetOffsetsResponse.Builder response(ResetPlan plan) {
+    ResetOffsetsResponse.Builder response =
         ResetOffsetsResponse.newBuilder().setUndoneId(plan.undoneId());
-    plan.moves().forEach(move -> answer.addResets(move.answer()));
-    return answer;
+    plan.moves().forEach(move -> response.addResets(move.response()));
+    return response;
   }
 
   /** Members may have committed between the plan and the move: it began where they were then. */
-  private static ResetOffsetsResponse answer(ResetPlan plan, OffsetUpdates.Updated updated) {
+  private static ResetOffsetsResponse response(ResetPlan plan, OffsetUpdates.Updated updated) {
     Map<PartitionId, OffsetChange> changes = new HashMap<>();
     updated
         .changes()
         .forEach(each -> changes.put(new PartitionId(each.topicId(), each.partition()), each));
-    ResetOffsetsResponse.Builder answer =
+    ResetOffsetsResponse.Builder response =
         ResetOffsetsResponse.newBuilder()
             .setUndoneId(plan.undoneId())
             .setHistoryId(updated.historyId());
     for (Move move : plan.moves()) {
-      ResetOffset.Builder one = move.answer().toBuilder();
+      ResetOffset.Builder one = move.response().toBuilder();
       OffsetChange change =
-          changes.get(new PartitionId(move.topicId(), move.answer().getPartition()));
+          changes.get(new PartitionId(move.topicId(), move.response().getPartition()));
       if (change != null) {
         one.clearFromOffset();
         if (change.from() != null) {
           one.setFromOffset(change.from());
         }
       }
-      answer.addResets(one);
+      response.addResets(one);
     }
-    return answer.build();
+    return response.build();
   }
 }

@@ -20,10 +20,10 @@ record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
   }
 
   /** How one offset moves, as the answer tells it. */
-  record Move(long topicId, ResetOffset answer) {
+  record Move(long topicId, ResetOffset response) {
     OffsetTarget target() {
       return new OffsetTarget(
-          topicId, answer.getPartition(), answer.hasToOffset() ? answer.getToOffset() : null);
+          topicId, response.getPartition(), response.hasToOffset() ? response.getToOffset() : null);
     }
   }
 

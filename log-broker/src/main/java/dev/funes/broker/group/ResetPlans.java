@@ -97,11 +97,11 @@ final class ResetPlans {
     return lookup
         .list(queries, false, peers)
         .thenApply(
-            answers -> {
+            results -> {
               List<Move> moves = new ArrayList<>();
               for (int i = 0; i < targets.size(); i++) {
                 int at = i * QUERIES_EACH;
-                moves.add(move(targets.get(i), answers.subList(at, at + QUERIES_EACH)));
+                moves.add(move(targets.get(i), results.subList(at, at + QUERIES_EACH)));
               }
               return moves;
             });
@@ -110,31 +110,32 @@ final class ResetPlans {
   private static Move move(Target target, List<OffsetResult> found) {
     long start = found.get(0).offset();
     long end = Math.max(start, found.get(1).offset());
-    ResetOffset.Builder answer =
+    ResetOffset.Builder response =
         ResetOffset.newBuilder()
             .setTopic(target.topic().name())
             .setPartition(target.partition())
             .setLogStartOffset(start)
             .setLogEndOffset(end);
     if (target.from() != null) {
-      answer.setFromOffset(target.from());
+      response.setFromOffset(target.from());
     }
     switch (target.aim()) {
-      case Aim.Start() -> answer.setToOffset(start);
-      case Aim.End() -> answer.setToOffset(end);
-      case Aim.AtTime(long _) -> answer.setToOffset(Math.clamp(found.get(2).offset(), start, end));
+      case Aim.Start() -> response.setToOffset(start);
+      case Aim.End() -> response.setToOffset(end);
+      case Aim.AtTime(long _) ->
+          response.setToOffset(Math.clamp(found.get(2).offset(), start, end));
       case Aim.Near(long offset) -> {
-        answer.setToOffset(Math.clamp(offset, start, end));
-        if (answer.getToOffset() != offset) {
-          answer.setAskedOffset(offset);
+        response.setToOffset(Math.clamp(offset, start, end));
+        if (response.getToOffset() != offset) {
+          response.setAskedOffset(offset);
         }
       }
       case Aim.Exactly exactly -> {
         if (exactly.offset() != null) {
-          answer.setToOffset(exactly.offset());
+          response.setToOffset(exactly.offset());
         }
       }
     }
-    return new Move(target.topic().topicId(), answer.build());
+    return new Move(target.topic().topicId(), response.build());
   }
 }

@@ -102,7 +102,7 @@ final class PartitionReader {
     PartitionLog open = openLog();
     if (open == null) {
       // Not made yet: its creation wakes the stream. Or its raft group went to other nodes.
-      return isHere() ? null : goOnElsewhere(MOVED);
+      return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
       return next(open.fetch(offset, bytesMax), bytesMax, decoded, filter);
@@ -115,11 +115,11 @@ final class PartitionReader {
       }
       return isHere()
           ? fail(Errors.unknownTopic(range.topic())) // dropped while it was read
-          : goOnElsewhere(MOVED);
+          : continueElsewhere(MOVED);
     } catch (UncheckedIOException e) {
       new LogScrub(open).distrust(); // The next look at it is a careful one.
       replica.scrubber().suspect(id, open, offset);
-      return goOnElsewhere(
+      return continueElsewhere(
           Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     }
   }
@@ -142,16 +142,16 @@ final class PartitionReader {
       // The offset is within the leader's log, or the stream would not have come to here.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
       case PartitionLog.Fetch.BelowStart _ -> outOfRange();
-      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> passOn(corruption);
+      case PartitionLog.Fetch.Corrupt(Corruption corruption) -> handleCorruption(corruption);
     };
   }
 
   /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
-  private @Nullable FetchResult passOn(Corruption corruption) {
+  private @Nullable FetchResult handleCorruption(Corruption corruption) {
     if (log != null) {
       replica.scrubber().suspect(id, log, corruption.offset());
     }
-    return goOnElsewhere(Errors.damaged(corruption));
+    return continueElsewhere(Errors.corrupt(corruption));
   }
 
   /**
@@ -159,7 +159,7 @@ final class PartitionReader {
    *
    * @param problem what to say when there is none
    */
-  private @Nullable FetchResult goOnElsewhere(BrokerError problem) {
+  private @Nullable FetchResult continueElsewhere(BrokerError problem) {
     NodeId node = elsewhere.node(id);
     if (node == null) {
       return fail(problem);

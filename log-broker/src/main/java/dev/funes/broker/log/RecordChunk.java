@@ -38,23 +38,23 @@ final class RecordChunk implements Predicate<LogRecord> {
    * A filter looks at no more at a time, uncompressed. What is left of a batch is decoded again the
    * next time, so it must not be little.
    */
-  private static final long LOOKED_AT_BYTES_MAX = 4L << 20;
+  private static final long SCANNED_BYTES_MAX = 4L << 20;
 
   /**
    * Nor for longer, counted from the first record that it looks at, unless it took longer to come
    * to that one. Else, on a busy machine, each piece of a large batch would have one record.
    */
-  static final long LOOKED_AT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
+  static final long SCAN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final List<LogRecord> records = new ArrayList<>();
   private final Wanted wanted;
   private final int bytesMax;
   private final LongSupplier nanos;
   private final long startedNanos;
-  private long lookUntilNanos;
+  private long scanUntilNanos;
   private long bytes;
-  private long lookedAtBytes;
-  private boolean looks;
+  private long scannedBytes;
+  private boolean scanning;
   private boolean late;
   private long nextOffset;
 
@@ -70,29 +70,29 @@ final class RecordChunk implements Predicate<LogRecord> {
   @Override
   public boolean test(LogRecord logged) {
     if (logged.offset() >= wanted.from && logged.offset() < wanted.until) {
-      beginToLook();
+      startScan();
       if (wanted.has(logged)) {
         records.add(logged);
         bytes += memoryBytes(logged);
       }
       nextOffset = logged.offset() + 1;
-      lookedAt(logged);
+      scanned(logged);
     }
     return !isFull();
   }
 
-  private void beginToLook() {
-    if (!looks && wanted.filter != null) {
-      looks = true;
+  private void startScan() {
+    if (!scanning && wanted.filter != null) {
+      scanning = true;
       long now = nanos.getAsLong();
-      lookUntilNanos = now + Math.max(LOOKED_AT_NANOS_MAX, now - startedNanos);
+      scanUntilNanos = now + Math.max(SCAN_NANOS_MAX, now - startedNanos);
     }
   }
 
-  private void lookedAt(LogRecord logged) {
+  private void scanned(LogRecord logged) {
     if (wanted.filter != null) {
-      lookedAtBytes += RECORD_BYTES + size(logged.key()) + size(logged.value());
-      late = nanos.getAsLong() - lookUntilNanos > 0;
+      scannedBytes += RECORD_BYTES + size(logged.key()) + size(logged.value());
+      late = nanos.getAsLong() - scanUntilNanos > 0;
     }
   }
 
@@ -113,7 +113,7 @@ final class RecordChunk implements Predicate<LogRecord> {
 
   /** Whether there may be more records where the last ones came from. */
   boolean isFull() {
-    return bytes >= bytesMax || lookedAtBytes >= LOOKED_AT_BYTES_MAX || late;
+    return bytes >= bytesMax || scannedBytes >= SCANNED_BYTES_MAX || late;
   }
 
   /** The offset after the last record that was looked at. */

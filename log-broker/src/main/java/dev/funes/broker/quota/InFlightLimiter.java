@@ -107,9 +107,9 @@ final class InFlightLimiter {
   }
 
   /** Those whose turn it is: one at least when there is any room. */
-  private List<Waiting> take(long room) {
+  private List<Waiting> take(long capacity) {
     List<Waiting> taken = new ArrayList<>();
-    for (long left = room; left > 0 && !waiting.isEmpty(); ) {
+    for (long left = capacity; left > 0 && !waiting.isEmpty(); ) {
       Waiting next = waiting.remove();
       taken.add(next);
       turnBytes = next.turn;

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Leaders {
   private final Replica replica;
-  private final Map<RaftGroupId, Heard> heardOf = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, Candidate> candidates = new ConcurrentHashMap<>();
 
   /** A node of which another one said that it leads, or which is just the next to ask. */
-  private record Heard(NodeId node, boolean said) {}
+  private record Candidate(NodeId node, boolean reported) {}
 
   Leaders(Replica replica) {
     this.replica = replica;
@@ -31,10 +31,10 @@ public final class Leaders {
     if (replica.isHere(group)) {
       return replica.leader(group);
     }
-    Heard heard = heardOf.get(group);
+    Candidate candidate = candidates.get(group);
     // It may have left the cluster since.
-    if (heard != null && replica.placement().node(heard.node) != null) {
-      return heard.node;
+    if (candidate != null && replica.placement().node(candidate.node) != null) {
+      return candidate.node;
     }
     List<NodeId> others = others(group);
     return others.isEmpty() ? null : others.getFirst();
@@ -45,17 +45,19 @@ public final class Leaders {
     if (replica.isHere(group)) {
       return replica.leader(group);
     }
-    Heard heard = heardOf.get(group);
-    return heard != null && heard.said && replica.placement().node(heard.node) != null
-        ? heard.node
+    Candidate candidate = candidates.get(group);
+    return candidate != null
+            && candidate.reported
+            && replica.placement().node(candidate.node) != null
+        ? candidate.node
         : null;
   }
 
   /** The node that was thought to lead has answered as a leader does. */
   public void confirmed(RaftGroupId group, NodeId asked) {
-    Heard heard = heardOf.get(group);
-    if (heard != null && !heard.said && heard.node.equals(asked)) {
-      heardOf.put(group, new Heard(asked, true));
+    Candidate candidate = candidates.get(group);
+    if (candidate != null && !candidate.reported && candidate.node.equals(asked)) {
+      candidates.put(group, new Candidate(asked, true));
     }
   }
 
@@ -75,7 +77,7 @@ public final class Leaders {
     if (hint != null) {
       NodeId leader = hint.node();
       if (!isSelf(leader)) { // There is no replica here.
-        heardOf.put(group, new Heard(leader, true));
+        candidates.put(group, new Candidate(leader, true));
       }
       return;
     }
@@ -84,7 +86,7 @@ public final class Leaders {
         List<NodeId> others = others(group);
         if (!others.isEmpty()) {
           NodeId next = others.get((others.indexOf(asked) + 1) % others.size());
-          heardOf.put(group, new Heard(next, false));
+          candidates.put(group, new Candidate(next, false));
         }
       }
       default -> {} // It has answered as a leader does.

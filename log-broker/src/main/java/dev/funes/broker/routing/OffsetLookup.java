@@ -212,7 +212,7 @@ public final class OffsetLookup {
   /** A retry succeeds once this replica is repaired or another one leads. */
   private OffsetResult corrupt(PartitionId id, PartitionLog log, Corruption corruption) {
     replica.scrubber().suspect(id, log, corruption.offset());
-    return new Failed(Errors.damaged(corruption));
+    return new Failed(Errors.corrupt(corruption));
   }
 
   /** Done when all are done, whichever way. */

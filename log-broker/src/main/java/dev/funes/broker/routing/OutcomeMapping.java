@@ -11,7 +11,8 @@ import dev.funes.replication.command.Outcome;
 
 /** Maps the outcomes of replicated commands to errors. */
 public final class OutcomeMapping {
-  private static final String OVERTAKEN = "leadership changed while the request was in flight";
+  private static final String LEADERSHIP_CHANGED =
+      "leadership changed while the request was in flight";
   private static final long CHANGED_RETRY_MILLIS = 10;
 
   private OutcomeMapping() {}
@@ -40,7 +41,9 @@ public final class OutcomeMapping {
               "the producer id is unknown to this partition, and the batch is not the producer's first");
       case Outcome.Invalid(String why) -> Errors.of(ErrorCode.CORRUPT_BATCH, why);
       case Outcome.NotLeader(var leader, boolean unknownOutcome) ->
-          unknownOutcome ? Errors.unknownOutcome(OVERTAKEN) : Errors.notLeader(placement, leader);
+          unknownOutcome
+              ? Errors.unknownOutcome(LEADERSHIP_CHANGED)
+              : Errors.notLeader(placement, leader);
       case Outcome.Busy(long retryAfterMillis) ->
           Errors.retry("this node has too many writes in flight", Math.max(1, retryAfterMillis));
       case Outcome.DiskFull(var shortage) -> Errors.diskFull(shortage);

@@ -41,17 +41,17 @@ final class PartitionReadiness {
   private CompletableFuture<Void> await(Topic topic) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Missing missing = new Missing(topic);
-    Consumer<PartitionId> look =
+    Consumer<PartitionId> check =
         _ -> {
           if (missing.isNone()) {
             ready.complete(null);
           }
         };
-    replica.addPartitionListener(look);
-    look.accept(topic.partition(0));
+    replica.addPartitionListener(check);
+    check.accept(topic.partition(0));
     return ready
         .completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> replica.removePartitionListener(look));
+        .whenComplete((_, _) -> replica.removePartitionListener(check));
   }
 
   /** Partitions that this node is to have and has not. A partition that has come stays. */

@@ -122,7 +122,7 @@ public final class TopicAdmin implements TopicApi {
                 context.forwarded()
                     ? CompletableFuture.completedFuture(response)
                     : deletions
-                        .awaitHeard(request.getName(), context.peers())
+                        .awaitPropagation(request.getName(), context.peers())
                         .thenApply(_ -> response));
   }
 
@@ -187,7 +187,7 @@ public final class TopicAdmin implements TopicApi {
             return context
                 .peers()
                 .write(leader, forward, responseType)
-                .thenCompose(answer -> barriers.viewOrStale().thenApply(_ -> answer));
+                .thenCompose(reply -> barriers.viewOrStale().thenApply(_ -> reply));
           }
           TopicOutcomes.requireDone(replica.placement(), outcome);
           return CompletableFuture.completedFuture(response.apply(outcome));

@@ -20,7 +20,7 @@ final class TopicDeletions {
   }
 
   /** Never fails. */
-  CompletableFuture<Void> awaitHeard(String name, PeerClient peers) {
+  CompletableFuture<Void> awaitPropagation(String name, PeerClient peers) {
     // Who is asked about a topic looks behind everything that was decided before.
     return CompletableFuture.allOf(
         replica.placement().nodes().stream()

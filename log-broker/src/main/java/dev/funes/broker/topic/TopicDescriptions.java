@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 /** A topic with its partitions. */
 final class TopicDescriptions {
   /** People look at it; how far a partition goes is not worth a longer wait. */
-  private static final int ASK_MILLIS_MAX = 1_000;
+  private static final int RESPONSE_MILLIS_MAX = 1_000;
 
   private final Replica replica;
   private final Leaders leaders;
@@ -40,20 +40,20 @@ final class TopicDescriptions {
 
   /** Asks the leaders of the partitions for what is open. Never fails. */
   CompletableFuture<DescribeTopicResponse> complete(DescribeTopicResponse own, PeerClient peers) {
-    List<CompletableFuture<DescribeTopicResponse>> answers =
+    List<CompletableFuture<DescribeTopicResponse>> replies =
         own.getPartitionsList().stream()
             .filter(partition -> !partition.hasEndOffset() && partition.hasLeader())
             .map(partition -> new NodeId(partition.getLeader().getNodeId()))
             .filter(node -> !leaders.isSelf(node))
             .distinct()
-            .map(node -> ask(node, own.getTopic().getName(), ASK_MILLIS_MAX, peers))
+            .map(node -> ask(node, own.getTopic().getName(), RESPONSE_MILLIS_MAX, peers))
             .toList();
-    return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+    return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
         .thenApply(
             _ -> {
-              DescribeTopicResponse.Builder whole = own.toBuilder();
-              answers.forEach(answer -> fill(whole, answer.join()));
-              return whole.build();
+              DescribeTopicResponse.Builder merged = own.toBuilder();
+              replies.forEach(reply -> fill(merged, reply.join()));
+              return merged.build();
             });
   }
 
@@ -67,14 +67,14 @@ final class TopicDescriptions {
         .exceptionally(_ -> DescribeTopicResponse.getDefaultInstance());
   }
 
-  private static void fill(DescribeTopicResponse.Builder whole, DescribeTopicResponse answer) {
-    if (answer.getTopic().getTopicId() != whole.getTopic().getTopicId()) {
+  private static void fill(DescribeTopicResponse.Builder merged, DescribeTopicResponse reply) {
+    if (reply.getTopic().getTopicId() != merged.getTopic().getTopicId()) {
       return; // It has no answer, or there is another topic of that name now.
     }
-    for (Partition there : answer.getPartitionsList()) {
-      Partition here = whole.getPartitions(there.getPartition());
+    for (Partition there : reply.getPartitionsList()) {
+      Partition here = merged.getPartitions(there.getPartition());
       if (!here.hasEndOffset() && there.hasEndOffset()) {
-        whole.setPartitions(
+        merged.setPartitions(
             there.getPartition(),
             here.toBuilder()
                 .setLogStartOffset(there.getLogStartOffset())

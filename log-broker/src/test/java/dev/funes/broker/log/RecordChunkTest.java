@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordChunkTest {
 
-  private static final long LIMIT = RecordChunk.LOOKED_AT_NANOS_MAX;
+  private static final long LIMIT = RecordChunk.SCAN_NANOS_MAX;
 
   private final AtomicLong nanos = new AtomicLong(5);
   private final RecordChunk piece =

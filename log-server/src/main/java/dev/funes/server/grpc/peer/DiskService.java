@@ -21,7 +21,7 @@ public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
 
   @Override
   public void diskState(DiskStateRequest request, StreamObserver<DiskStateResponse> responses) {
-    unary.answer(
+    unary.respond(
         responses,
         () -> {
           DiskReserve.State own = replica.diskReserve().own();

@@ -33,7 +33,7 @@ public final class FirstContact {
    * @param retired ids of removed nodes
    */
   public record Known(
-      int answeredBy,
+      int respondedBy,
       String clusterId,
       boolean founded,
       int dataRaftGroupCount,
@@ -48,7 +48,7 @@ public final class FirstContact {
    */
   public static List<Known> ask(List<NodeEndpoint> nodes, long millisMax)
       throws InterruptedException {
-    Queue<Known> answers = new ConcurrentLinkedQueue<>();
+    Queue<Known> responses = new ConcurrentLinkedQueue<>();
     CompletableFuture<Void> enough = new CompletableFuture<>();
     List<ManagedChannel> channels = new ArrayList<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
@@ -59,10 +59,10 @@ public final class FirstContact {
         calls.add(
             call(channel, millisMax)
                 .handle(
-                    (answer, failure) -> {
+                    (response, failure) -> {
                       if (failure == null) {
-                        Known known = known(answer);
-                        answers.add(known);
+                        Known known = known(response);
+                        responses.add(known);
                         if (known.founded()) {
                           enough.complete(null);
                         }
@@ -75,39 +75,39 @@ public final class FirstContact {
               .thenRun(() -> enough.complete(null));
       enough.get(millisMax, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      return List.copyOf(answers); // what has come is what there is
+      return List.copyOf(responses); // what has come is what there is
     } catch (ExecutionException e) {
       throw new IllegalStateException("expected zero or more responses", e);
     } finally {
       channels.forEach(ManagedChannel::shutdownNow);
     }
-    return List.copyOf(answers);
+    return List.copyOf(responses);
   }
 
   private static CompletableFuture<DescribeClusterResponse> call(
       ManagedChannel channel, long millisMax) {
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
     return FutureObserver.call(
-        answer ->
+        response ->
             ClusterServiceGrpc.newStub(channel)
                 .withWaitForReady()
                 .withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS)
-                .describeCluster(request, answer));
+                .describeCluster(request, response));
   }
 
-  private static Known known(DescribeClusterResponse answer) {
+  private static Known known(DescribeClusterResponse response) {
     return new Known(
-        answer.getNodeId(),
-        answer.getClusterId(),
-        answer.getFounded(),
-        answer.getDataRaftGroupCount(),
-        answer.getMembersList().stream()
+        response.getNodeId(),
+        response.getClusterId(),
+        response.getFounded(),
+        response.getDataRaftGroupCount(),
+        response.getMembersList().stream()
             .collect(
                 Collectors.toMap(
                     member -> member.getNode().getNodeId(),
                     ClusterMember::getDataId,
                     (a, _) -> a,
                     TreeMap::new)),
-        new TreeSet<>(answer.getRetiredNodesList()));
+        new TreeSet<>(response.getRetiredNodesList()));
   }
 }

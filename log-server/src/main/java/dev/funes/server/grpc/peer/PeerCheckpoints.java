@@ -73,10 +73,10 @@ final class PeerCheckpoints implements RemoteCheckpoints {
     Context.CancellableContext call = Context.current().withCancellation();
     Context former = call.attach();
     try {
-      Iterator<ReadCheckpointFileResponse> pieces =
+      Iterator<ReadCheckpointFileResponse> chunks =
           RaftGroupServiceGrpc.newBlockingStub(peers.channel(node)).readCheckpointFile(request);
-      while (pieces.hasNext()) {
-        sink.accept(pieces.next().getData().asReadOnlyByteBuffer());
+      while (chunks.hasNext()) {
+        sink.accept(chunks.next().getData().asReadOnlyByteBuffer());
       }
     } catch (StatusRuntimeException | BrokerException | IllegalArgumentException e) {
       throw failure(node, e);

@@ -37,7 +37,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   private static final Logger LOG = LoggerFactory.getLogger(RaftGroupService.class);
 
   /** Few enough calls for each byte, and little memory for each reader. */
-  private static final int PIECE_BYTES = 256 << 10;
+  private static final int CHUNK_BYTES = 256 << 10;
 
   /** As {@link RaftGroupPeers} waits for it. */
   private static final int FORGET_MILLIS_MAX = 15_000;
@@ -60,7 +60,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   @Override
   public void forgetReplica(
       ForgetReplicaRequest request, StreamObserver<ForgetReplicaResponse> responses) {
-    unary.answer(responses, () -> forget(request));
+    unary.respond(responses, () -> forget(request));
   }
 
   private CompletableFuture<ForgetReplicaResponse> forget(ForgetReplicaRequest request) {
@@ -81,10 +81,10 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
             new RaftGroupId(request.getRaftGroup()),
             new NodeId(request.getNodeId()),
             request.getOnlyAsk())
-        .thenCompose(outcome -> answer(request, outcome));
+        .thenCompose(outcome -> respond(request, outcome));
   }
 
-  private CompletableFuture<ForgetReplicaResponse> answer(
+  private CompletableFuture<ForgetReplicaResponse> respond(
       ForgetReplicaRequest request, VoterRemovalOutcome outcome) {
     ForgetReplicaResponse.Builder response = ForgetReplicaResponse.newBuilder();
     switch (outcome) {
@@ -108,7 +108,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   @Override
   public void describeReplica(
       DescribeReplicaRequest request, StreamObserver<DescribeReplicaResponse> responses) {
-    unary.answer(
+    unary.respond(
         responses,
         () ->
             CompletableFuture.completedFuture(
@@ -133,7 +133,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   @Override
   public void describeCheckpoint(
       DescribeCheckpointRequest request, StreamObserver<DescribeCheckpointResponse> responses) {
-    unary.answer(
+    unary.respond(
         responses,
         () -> CompletableFuture.supplyAsync(() -> describe(request.getRaftGroup()), blocking));
   }
@@ -179,9 +179,9 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
             request.getIndex(),
             request.getName(),
             request.getPosition())) {
-      ByteBuffer bytes = reader.next(PIECE_BYTES);
+      ByteBuffer bytes = reader.next(CHUNK_BYTES);
       while (bytes != null && taker.take(bytes)) {
-        bytes = reader.next(PIECE_BYTES);
+        bytes = reader.next(CHUNK_BYTES);
       }
       if (bytes == null) {
         taker.responses.onCompleted();

@@ -42,7 +42,7 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
   @Override
   public void readStoredBatches(
       ReadStoredBatchesRequest request, StreamObserver<ReadStoredBatchesResponse> responses) {
-    unary.answer(responses, () -> CompletableFuture.completedFuture(read(request)));
+    unary.respond(responses, () -> CompletableFuture.completedFuture(read(request)));
   }
 
   private ReadStoredBatchesResponse read(ReadStoredBatchesRequest request) {
@@ -70,7 +70,7 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
           throw new BrokerException(Errors.unavailable("the segment was deleted"));
       case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
         replica.scrubber().suspect(id, log, corruption.offset());
-        throw new BrokerException(Errors.damaged(corruption));
+        throw new BrokerException(Errors.corrupt(corruption));
       }
     };
   }

@@ -94,7 +94,7 @@ public final class GrpcListener implements Listener {
             new ScrubService(replica, broker.cluster(), unary),
             new RaftGroupService(replica, peers, unary, blocking))) {
       builder.addService(
-          MalformedRequests.refused(() -> ServerInterceptors.intercept(service, rewriter)));
+          MalformedRequests.rejecting(() -> ServerInterceptors.intercept(service, rewriter)));
     }
     Server server = builder.build().start();
     health.start(context.timer());

@@ -99,9 +99,9 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
               .setPartition(each.partition())
               .setTopicId(each.topicId())
               .setGrantedGeneration(each.grantedGeneration());
-      Long stored = each.storedOffset();
-      if (stored != null) {
-        partition.setStoredOffset(stored);
+      Long committed = each.committedOffset();
+      if (committed != null) {
+        partition.setStoredOffset(committed);
       }
       assignment.addPartitions(partition);
     }

@@ -100,9 +100,9 @@ public final class ClientConnection {
         if (client != null
             && !isHealth(call)
             && !client.connection.quota().admit(headers.containsKey(FROM_NODE))) {
-          StatusRuntimeException refused =
+          StatusRuntimeException rejection =
               ErrorMapping.status(Errors.tooManyConnections(limits.connectionsMax()));
-          call.close(refused.getStatus(), trailers(refused));
+          call.close(rejection.getStatus(), trailers(rejection));
           return new ServerCall.Listener<>() {};
         }
         Context context = Context.current().withValue(CURRENT, client);
@@ -123,8 +123,8 @@ public final class ClientConnection {
     return HealthGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
   }
 
-  private static Metadata trailers(StatusRuntimeException refused) {
-    Metadata trailers = refused.getTrailers();
+  private static Metadata trailers(StatusRuntimeException rejection) {
+    Metadata trailers = rejection.getTrailers();
     return trailers == null ? new Metadata() : trailers;
   }
 }

@@ -8,29 +8,29 @@ import java.util.function.Consumer;
 
 /** Turns the single answer of a call to another node into a future. */
 public final class FutureObserver<T> implements StreamObserver<T> {
-  private final CompletableFuture<T> answer = new CompletableFuture<>();
+  private final CompletableFuture<T> response = new CompletableFuture<>();
 
   private FutureObserver() {}
 
   public static <T> CompletableFuture<T> call(Consumer<StreamObserver<T>> call) {
     FutureObserver<T> observer = new FutureObserver<>();
     call.accept(observer);
-    return observer.answer;
+    return observer.response;
   }
 
   @Override
   public void onNext(T value) {
-    answer.complete(value);
+    response.complete(value);
   }
 
   @Override
   public void onError(Throwable failure) {
-    answer.completeExceptionally(failure);
+    response.completeExceptionally(failure);
   }
 
   @Override
   public void onCompleted() {
-    answer.completeExceptionally(
+    response.completeExceptionally(
         new BrokerException(
             Errors.unavailable("the other node ended the call without a response")));
   }

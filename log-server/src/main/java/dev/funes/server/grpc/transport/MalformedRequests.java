@@ -23,7 +23,7 @@ public final class MalformedRequests implements ServerInterceptor {
   private MalformedRequests() {}
 
   /** The service, taking raw bytes, so that parsing happens where it can be caught. */
-  public static ServerServiceDefinition refused(BindableService service) {
+  public static ServerServiceDefinition rejecting(BindableService service) {
     return ServerInterceptors.intercept(
         ServerInterceptors.useMarshalledMessages(service.bindService(), new AsTheyAre()),
         new MalformedRequests());
@@ -46,39 +46,39 @@ public final class MalformedRequests implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      private boolean refused;
+      private boolean rejected;
 
       @Override
       public void onMessage(Q message) {
         try {
-          if (!refused) {
+          if (!rejected) {
             super.onMessage(message);
           }
         } catch (StatusRuntimeException e) {
           if (!(e.getCause() instanceof InvalidProtocolBufferException malformed)) {
             throw e;
           }
-          refused = true;
-          refuse(call, malformed);
+          rejected = true;
+          reject(call, malformed);
         }
       }
 
       @Override
       public void onHalfClose() {
-        if (!refused) {
+        if (!rejected) {
           super.onHalfClose();
         }
       }
     };
   }
 
-  private static void refuse(ServerCall<?, ?> call, InvalidProtocolBufferException malformed) {
-    StatusRuntimeException refusal =
+  private static void reject(ServerCall<?, ?> call, InvalidProtocolBufferException malformed) {
+    StatusRuntimeException rejection =
         ErrorMapping.status(
             Errors.invalid(
                 "request",
                 "the request is not a well-formed protobuf message: " + malformed.getMessage()));
-    Metadata trailers = Status.trailersFromThrowable(refusal);
-    call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
+    Metadata trailers = Status.trailersFromThrowable(rejection);
+    call.close(rejection.getStatus(), trailers == null ? new Metadata() : trailers);
   }
 }

@@ -23,22 +23,22 @@ public final class Unary {
       boolean forwarded,
       Function<RequestContext, CompletableFuture<T>> operation) {
     RequestContext context = ClientConnection.current().context(forwarded);
-    answer(responses, () -> operation.apply(context));
+    respond(responses, () -> operation.apply(context));
   }
 
   /** An exception or a failed future becomes the status of the call. */
-  public <T> void answer(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+  public <T> void respond(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
     if (responses instanceof ServerCallStreamObserver<T> server) {
       server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
     }
-    CompletableFuture<T> answer;
+    CompletableFuture<T> result;
     try {
-      answer = call.get();
+      result = call.get();
     } catch (RuntimeException e) {
-      answer = CompletableFuture.failedFuture(e);
+      result = CompletableFuture.failedFuture(e);
     }
     var _ =
-        answer.whenCompleteAsync(
+        result.whenCompleteAsync(
             (response, failure) -> {
               if (failure != null) {
                 responses.onError(ErrorMapping.status(Errors.from(failure)));
