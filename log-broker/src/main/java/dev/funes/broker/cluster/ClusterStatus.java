@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Asks every node how it fares and puts the answers together. */
+/** Collects the status of every node and merges it into the health of the cluster. */
 final class ClusterStatus {
   private static final int RESPONSE_MILLIS_MAX = 2_000;
 

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks again and again at what the cluster knows of this node, and at where raft groups are. */
+/** Periodically checks this node's registration and the placement of Raft groups. */
 final class ClusterWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
   private static final int CHECK_MILLIS = 500;

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the cluster knows where this node is and which data directory it has; and ends
- * the node when the cluster knows it with another directory, because then this one is not what the
- * others have counted on. Looks come on one thread.
+ * Registers this node's address and data directory with the cluster. Stops the node if it is
+ * registered with a different directory, because it then lacks data that other nodes rely on.
+ * Called on one thread.
  */
 final class NodeRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);

@@ -21,7 +21,7 @@ import dev.funes.replication.stall.Stalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 
-/** How this node fares, and its replicas of raft groups. */
+/** Describes the health of this node and of its replicas. */
 final class NodeStatus {
   private final Replica replica;
   private final String version;

@@ -17,10 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what was asked of the placement, on the node that leads the metadata: one raft group
- * at a time, and the next one only when the voters of all raft groups are those that the placement
- * wishes and have caught up. It remembers nothing, so whoever leads the metadata goes on with it.
- * Looks come on one thread.
+ * Carries out placement changes on the metadata leader, one Raft group at a time. The next move
+ * starts only when the voters of every Raft group match the placement and have caught up. The
+ * driver is stateless, so a new metadata leader continues the work. Called on one thread.
  */
 final class PlacementDriver {
   private static final Logger LOG = LoggerFactory.getLogger(PlacementDriver.class);

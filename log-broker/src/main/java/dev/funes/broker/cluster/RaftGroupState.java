@@ -4,16 +4,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What is under way in a raft group, in a few words. */
+/** Summarizes the membership change in progress in a Raft group. */
 final class RaftGroupState {
   private RaftGroupState() {}
 
   /**
-   * Empty when all is as it should be.
+   * Returns an empty string if nothing is in progress.
    *
-   * @param desired nodes where it should be
-   * @param voters nodes that vote, as its leader says
-   * @param behind wished nodes that have not caught up
+   * @param desired the nodes that the Raft group is placed on
+   * @param voters the current voters, as reported by the leader
+   * @param behind the desired nodes that have not caught up
    */
   static String of(List<Integer> desired, List<Integer> voters, List<Integer> behind) {
     List<Integer> missing = desired.stream().filter(node -> !voters.contains(node)).toList();

@@ -6,10 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What to tell the operator when this node cannot make itself known to the cluster: the first time
- * at once, and then once a minute at the most, because it is tried all the time. Any thread.
- */
+/** Rate-limits warnings about failed registrations to one per minute. Thread-safe. */
 final class RegistrationWarnings {
   private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 

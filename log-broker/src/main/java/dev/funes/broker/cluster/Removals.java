@@ -9,9 +9,8 @@ import dev.funes.proto.v1.RaftReplica;
 import java.util.List;
 
 /**
- * Whether a node can be removed. Where a raft group is placed is only what is wished: until its
- * leader has taken the node out of the voters, its quorum counts on the node, and would be gone
- * with two of them.
+ * Checks whether a node can be removed. Placement is the desired state. A node counts towards
+ * quorum until the leader removes it from the voters, so removing two nodes early can lose quorum.
  */
 final class Removals {
   private static final int RETRY_MILLIS = 500;

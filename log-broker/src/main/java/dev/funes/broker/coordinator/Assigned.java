@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a member holds.
+ * The complete assignment of one member.
  *
- * @param granted what it may read
- * @param revoked what it is to release
- * @param paused it is to read nothing for now
+ * @param granted the partitions that the member may consume
+ * @param revoked the partitions that the member must release
+ * @param paused true if the group is paused, so the member must not consume
  */
 public record Assigned(
     long generation, List<Granted> granted, List<Revoked> revoked, boolean paused) {
@@ -18,9 +18,10 @@ public record Assigned(
   }
 
   /**
-   * A partition that it may read.
+   * A partition that the member may consume.
    *
-   * @param committedOffset as stored now; null when nothing is
+   * @param grantedGeneration the generation in which the member was given the partition
+   * @param committedOffset the group's committed offset, or null if it has none
    */
   public record Granted(
       String topic,
@@ -44,6 +45,6 @@ public record Assigned(
     }
   }
 
-  /** A partition that it is to release. */
+  /** A partition that the member must release. */
   public record Revoked(String topic, int partition) {}
 }

@@ -26,11 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Coordinates the consumer groups whose raft groups this node leads.
+ * Coordinates the consumer groups that are stored in the Raft groups that this node leads.
  *
- * <p>Any thread may call; everything happens on one thread of its own, where futures complete, too:
- * what hangs on them must be quick and must not block, or be told an executor. They fail with
- * {@link GroupProblem}.
+ * <p>Thread-safe. All work runs on the coordinator's own thread, which also completes the returned
+ * futures, so dependent actions must be short and non-blocking, or use another executor. Futures
+ * fail with a {@link GroupProblem}.
  */
 public final class Coordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
@@ -61,7 +61,7 @@ public final class Coordinator implements AutoCloseable {
     this.subscriptions = new Subscriptions(store.view());
   }
 
-  /** Begins to coordinate what the replica leads, now and later. */
+  /** Starts a coordinator that follows the replica's leadership changes. */
   public static Coordinator start(Replica replica, InstantSource clock) {
     Coordinator coordinator =
         new Coordinator(new ReplicaGroupStore(replica), clock, new SecureRandom());
@@ -79,12 +79,12 @@ public final class Coordinator implements AutoCloseable {
     return coordinator;
   }
 
-  /** One line that says why this cannot be the pattern of a subscription; null when it can. */
+  /** Returns a one-line error message if the topic pattern is invalid, otherwise null. */
   public static @Nullable String patternProblem(String pattern) {
     return TopicPattern.problem(pattern);
   }
 
-  /** A stream asks to join, to come back, or to change what it reads; the sink is told. */
+  /** Adds a member, reconnects one, or changes its subscription. The sink receives the result. */
   public void join(String group, Joining joining, MemberSink sink) {
     boolean taken =
         thread.execute(
@@ -100,17 +100,17 @@ public final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** The member lives; the sink gets the generation. */
+  /** Renews the member's session and sends the current generation to the sink. */
   public void heartbeat(String group, String memberId, MemberSink sink) {
     ifLive(group, live -> live.heartbeat(memberId, sink));
   }
 
-  /** The member lives. */
+  /** Renews the member's session without sending a response. */
   public void keepAlive(String group, String memberId, MemberSink sink) {
     ifLive(group, live -> live.keepAlive(memberId, sink));
   }
 
-  /** The member does not read these partitions any more. */
+  /** Records that the member has stopped consuming the given revoked partitions. */
   public void release(
       String group, String memberId, MemberSink sink, Set<Assigned.Revoked> partitions) {
     ifLive(
@@ -127,52 +127,60 @@ public final class Coordinator implements AutoCloseable {
         });
   }
 
-  /** The member goes for good; the sink is told when that is stored. */
+  /**
+   * Removes the member and notifies the sink once the removal is committed. A static member is only
+   * disconnected: it keeps its partitions until its session times out.
+   */
   public void leave(String group, String memberId, MemberSink sink) {
     ifLive(group, live -> live.leave(memberId, sink));
   }
 
-  /** Runs something when all that was asked for before has been looked at. */
+  /** Runs a task on the coordinator's thread after all earlier calls have been dequeued. */
   public void afterPending(Runnable task) {
     thread.execute(task);
   }
 
-  /** The stream is broken or closed; the member has its session timeout to come back. */
+  /** Records that a member's stream has closed. It may reconnect within its session timeout. */
   public void disconnected(String group, MemberSink sink) {
     ifLive(group, live -> live.disconnected(sink));
   }
 
-  /** The consumer group as it is; {@link Kind.UnknownGroup} when nothing is known of it. */
+  /**
+   * Returns the group's state. Fails with {@link Kind.UnknownGroup} if the group does not exist.
+   */
   public CompletableFuture<GroupSnapshot> describe(String group) {
     return with(group, live -> CompletableFuture.completedFuture(live.snapshot()), true);
   }
 
-  /** Members are to read nothing, or to go on. */
+  /** Pauses or resumes consumption for all members of the group. */
   public CompletableFuture<Void> pause(String group, boolean paused) {
     return with(group, live -> live.pause(paused), true);
   }
 
-  /** Sends a member away, named by its id or its instance id. */
+  /** Removes a member, identified by its member id or instance id. */
   public CompletableFuture<Void> kick(String group, String memberOrInstanceId) {
     return with(group, live -> live.kick(memberOrInstanceId), true);
   }
 
-  /** Forgets a consumer group without members; {@link Kind.NotEmpty} when it has some. */
+  /** Deletes a consumer group. Fails with {@link Kind.NotEmpty} if it has members. */
   public CompletableFuture<Void> delete(String group) {
     return with(group, LiveGroup::delete, true);
   }
 
   /**
-   * Moves stored offsets. Members that hold the partitions are made to let go of them first, which
-   * may take as long as their rebalance timeouts; they are then given them again. {@link
-   * Kind.Resetting} when that is under way for an earlier call. When the coordinator changes
-   * meanwhile, the outcome is unknown to the caller, and the new one goes on with it.
+   * Changes committed offsets. The affected partitions are first revoked from their members, which
+   * can take up to the rebalance timeout, and are reassigned afterwards. Fails with {@link
+   * Kind.Resetting} if an earlier update is still in progress. If the coordinator changes before
+   * the update completes, the caller gets an unknown outcome and the new coordinator continues the
+   * update.
    */
   public CompletableFuture<OffsetsUpdated> updateOffsets(String group, OffsetUpdate update) {
     return with(group, live -> live.updateOffsets(update), false);
   }
 
-  /** Ends the streams; members have their session timeouts to find the next coordinator. */
+  /**
+   * Ends all member streams. Members must find the new coordinator within their session timeouts.
+   */
   @Override
   public void close() {
     thread.execute(() -> List.copyOf(groups.values()).forEach(live -> live.close(closing())));
@@ -188,7 +196,7 @@ public final class Coordinator implements AutoCloseable {
     List.copyOf(groups.values()).forEach(LiveGroup::tick);
   }
 
-  /** Takes over, or lets go of, the consumer groups of a raft group when leadership changed. */
+  /** Loads or evicts the consumer groups of a Raft group if its leadership has changed. */
   void checkLeadership(RaftGroupId raftGroup) {
     int leadership = store.leadership(raftGroup);
     Integer known = leaderships.get(raftGroup);

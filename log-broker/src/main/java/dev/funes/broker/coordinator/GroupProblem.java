@@ -5,45 +5,45 @@ import dev.funes.replication.command.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something could not be done to a consumer group, on its way through a future. Not a fault of
- * the node, so it has no stack trace.
+ * The failure of a consumer group operation. It is an expected outcome, not a fault of the node, so
+ * it has no stack trace.
  */
 public final class GroupProblem extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What kind of problem it is. */
+  /** The reason for the failure. */
   public sealed interface Kind {
-    /** Nothing is known of the consumer group. */
+    /** The consumer group does not exist. */
     record UnknownGroup() implements Kind {}
 
-    /** There is no such member: its session has ended. */
+    /** The group has no such member, for example because its session has expired. */
     record UnknownMember() implements Kind {}
 
-    /** Somebody sent the member away. */
+    /** An operator removed the member. */
     record Kicked() implements Kind {}
 
     /** Another process has joined with the same instance id. */
     record Replaced() implements Kind {}
 
-    /** That needs a consumer group without members. */
+    /** The operation requires a group without members. */
     record NotEmpty(int memberCount) implements Kind {}
 
-    /** A reset is under way. */
+    /** Another offset reset is in progress. */
     record Resetting() implements Kind {}
 
-    /** There are as many members as there may be. */
+    /** The group has reached its maximum number of members. */
     record MembersFull(int membersMax) implements Kind {}
 
-    /** What must be stored of the consumer group would not fit into one command. */
+    /** The group's state would exceed the size limit of one replicated command. */
     record TooLarge() implements Kind {}
 
-    /** Another node leads; null: nobody is known to. */
+    /** This node is not the coordinator. The leader is null if it is unknown. */
     record NotCoordinator(@Nullable NodeId leader) implements Kind {}
 
-    /** Nothing has happened, and it may be tried again. */
+    /** The operation had no effect and can be retried. */
     record Unavailable() implements Kind {}
 
-    /** It may have happened or not. */
+    /** The operation may or may not have taken effect. */
     record UnknownOutcome() implements Kind {}
   }
 
@@ -100,7 +100,7 @@ public final class GroupProblem extends RuntimeException {
         new Kind.TooLarge(), "group %s would become too large: %s".formatted(group, why));
   }
 
-  /** What an outcome means that is not the one that was hoped for; null: there is none. */
+  /** Maps an unsuccessful outcome to a problem. A null outcome counts as unknown. */
   static GroupProblem of(String group, @Nullable Outcome outcome) {
     return switch (outcome) {
       case Outcome.NotLeader(var leader, boolean unknown) ->
@@ -119,7 +119,7 @@ public final class GroupProblem extends RuntimeException {
     return kind;
   }
 
-  /** For people. */
+  /** Returns the human-readable message. */
   public String text() {
     return String.valueOf(getMessage());
   }

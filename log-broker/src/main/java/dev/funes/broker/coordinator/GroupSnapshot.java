@@ -5,10 +5,10 @@ import dev.funes.group.GroupRecord;
 import java.util.Set;
 
 /**
- * A consumer group as its coordinator sees it.
+ * The state of a consumer group on its coordinator at one point in time.
  *
- * @param connected ids of the members whose streams are open
- * @param subscribed every partition that a member reads or is about to
+ * @param connected the ids of the members whose streams are open
+ * @param subscribed the partitions that members consume or are about to be assigned
  */
 public record GroupSnapshot(
     GroupRecord record, Set<String> connected, Set<PartitionId> subscribed) {

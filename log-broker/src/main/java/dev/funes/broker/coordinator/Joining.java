@@ -6,11 +6,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * What a member says of itself when it joins. Its fields have been checked.
+ * A validated request to join a consumer group.
  *
- * @param memberId empty: a new member
- * @param instanceId empty: none
- * @param topicPattern empty: none
+ * @param memberId the id of a returning member, or empty for a new one
+ * @param instanceId the id of a static member, or empty
+ * @param topicPattern a regular expression that selects topics, or empty
  */
 public record Joining(
     String memberId,
@@ -24,7 +24,7 @@ public record Joining(
     int sessionTimeoutMillis,
     int rebalanceTimeoutMillis) {
 
-  /** As a member that holds nothing yet. */
+  /** Creates the member, with no partitions assigned. */
   Member member(String id, long nowMillis) {
     return new Member(
         id,

@@ -1,25 +1,27 @@
 package dev.funes.broker.coordinator;
 
 /**
- * The way back to one member: its stream. Called on the coordinator's thread, so nothing may block;
- * after {@link #ended} or {@link #left} nothing more comes.
+ * Receives the coordinator's events for one member. Methods are called on the coordinator's thread
+ * and must not block. No event follows {@link #ended} or {@link #left}.
  */
 public interface MemberSink {
-  /** False when the stream is broken or closed. */
+  /** Returns false if the member's stream has failed or been closed. */
   boolean isOpen();
 
-  /** It is a member from now on; or what it subscribes to has been changed. */
+  /** Called when the member has joined or has changed its subscription. */
   void joined(String memberId, int heartbeatMillis);
 
-  /** All that the member holds, whenever it changes. */
+  /** Called with the member's complete assignment whenever it changes. */
   void assigned(Assigned assigned);
 
-  /** The answer to a heartbeat. */
+  /** Called in response to a heartbeat, with the group's current generation. */
   void heartbeat(long generation);
 
-  /** It has left, as it wished. */
+  /** Called when the member's request to leave has completed. */
   void left();
 
-  /** It is no member any more, or not here. */
+  /**
+   * Called when the join failed, the member was removed, or this node is no longer the coordinator.
+   */
   void ended(GroupProblem problem);
 }

@@ -4,10 +4,10 @@ import dev.funes.state.OffsetChange;
 import java.util.List;
 
 /**
- * Stored offsets were moved.
+ * The result of an update of committed offsets.
  *
- * @param historyId the entry of the history that says so; 0 when there was nothing to move
- * @param changes by what was asked for
+ * @param historyId the id of the history entry that records the update, or 0 if nothing changed
+ * @param changes the changes to the requested partitions
  */
 public record OffsetsUpdated(long historyId, List<OffsetChange> changes) {
   public OffsetsUpdated {

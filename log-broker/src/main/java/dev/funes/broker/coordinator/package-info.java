@@ -1,8 +1,8 @@
 /**
- * Coordinates consumer groups: who is a member, and who reads what. {@link
- * dev.funes.broker.coordinator.Coordinator} holds what need not survive (streams and timers) for
- * the raft groups that this node leads; what must survive is a {@link dev.funes.group.GroupRecord},
- * and the next one is computed by pure functions of values.
+ * Consumer group membership and partition assignment. {@link
+ * dev.funes.broker.coordinator.Coordinator} holds the transient state (streams and timers) for the
+ * Raft groups that this node leads. The durable state of a group is a {@link
+ * dev.funes.group.GroupRecord}; pure functions compute each new record from the previous one.
  */
 @NullMarked
 package dev.funes.broker.coordinator;

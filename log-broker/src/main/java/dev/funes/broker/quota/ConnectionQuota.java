@@ -42,24 +42,29 @@ public final class ConnectionQuota implements AutoCloseable {
     return fromNode;
   }
 
-  /** Counts a request that has been read, until {@link #end}. */
+  /** Counts a request that has been read as in flight until {@link #end} is called. */
   public void begin(long bytes) {
     inFlight.add(bytes);
     limiter().add(bytes);
   }
 
+  /** Releases the bytes that {@link #begin} counted, and resumes waiting streams. */
   public void end(long bytes) {
     inFlight.remove(bytes);
     limiter().remove(bytes);
   }
 
   /**
-   * Runs the action when connection and node have capacity: now, or on the thread that frees it.
+   * Runs the action once both the connection and the node have capacity: immediately, or later on
+   * the thread that frees it.
+   *
+   * @param likelyBytes the size of the stream's previous request, or 0 if there was none
    */
   public void whenCapacity(long likelyBytes, Runnable resume) {
     inFlight.whenCapacity(() -> limiter().whenCapacity(likelyBytes, resume));
   }
 
+  /** Releases the connection's slot, if it has one. */
   @Override
   public synchronized void close() {
     if (admitted && !closed) {

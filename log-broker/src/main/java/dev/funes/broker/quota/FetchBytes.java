@@ -3,9 +3,9 @@ package dev.funes.broker.quota;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes of fetch responses that wait in this node because their consumers do not take them.
- * While they are many, every stream gets small pieces, so that one that stalls next holds little:
- * it is slower, and never stuck. Any thread may call.
+ * Tracks the bytes of fetch responses that are buffered on this node for slow consumers. While the
+ * total is at or above the limit, every stream gets small responses, so the next stream that stalls
+ * holds little memory. Fetches slow down but never block. Thread-safe.
  */
 public final class FetchBytes {
   static final int SMALL_CHUNK_BYTES = 64 << 10;
@@ -17,17 +17,17 @@ public final class FetchBytes {
     this.bytesMax = bytesMax;
   }
 
-  /** How large the next response may be. */
+  /** Returns the maximum size of the next response, which is at most {@code wanted}. */
   public int chunkBytesMax(int wanted) {
     return waiting.get() < bytesMax ? wanted : Math.min(wanted, SMALL_CHUNK_BYTES);
   }
 
-  /** A stream has stalled with that much. */
+  /** Records that a stream has stalled with {@code count} bytes buffered. */
   public void stalled(long count) {
     waiting.addAndGet(count);
   }
 
-  /** It goes on, or has ended. */
+  /** Releases the bytes of a stalled stream that has resumed or ended. */
   public void released(long count) {
     waiting.addAndGet(-count);
   }

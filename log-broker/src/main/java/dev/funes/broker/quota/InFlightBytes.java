@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The bytes of requests that one connection has under way. Past the limit its streams stop asking
- * for more and are woken when there is room again. Any thread may call.
+ * Tracks the request bytes that one connection has in flight. At the limit its streams stop
+ * reading, and they resume when capacity is free again. Thread-safe.
  */
 final class InFlightBytes {
   private final long bytesMax;
@@ -17,7 +17,7 @@ final class InFlightBytes {
     this.bytesMax = bytesMax;
   }
 
-  /** Counts what has been read already; it may go over the limit by that much. */
+  /** Counts a request that has already been read, so the total may exceed the limit by its size. */
   void add(long count) {
     bytes.addAndGet(count);
   }
@@ -32,7 +32,7 @@ final class InFlightBytes {
     return bytes.get();
   }
 
-  /** Runs now when there is room, otherwise later, on the thread that made room. */
+  /** Runs the action immediately if there is capacity, otherwise on the thread that frees it. */
   void whenCapacity(Runnable action) {
     if (bytes.get() < bytesMax) {
       action.run();

@@ -7,29 +7,29 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * The bytes of requests that all connections of a node have under way. Past the limit streams wait,
- * and go on as room is made: only as many at a time as are likely to fit, by what each of them sent
- * last, or hundreds of streams would fill the memory the moment that one batch is answered.
+ * Limits the request bytes that all connections of a node have in flight. At the limit, streams
+ * wait. As capacity is freed, only as many resume as are likely to fit, estimated from the size of
+ * each stream's previous request. Otherwise hundreds of streams would fill the heap as soon as one
+ * batch completes.
  *
- * <p>They take turns by bytes, not by requests, as in self-clocked fair queueing (Golestani, 1994):
- * whoever sends half as much goes on after half of the wait. So one whose requests grew because it
- * had to wait catches up.
+ * <p>Streams are scheduled by bytes, not by requests, as in self-clocked fair queueing (Golestani,
+ * 1994): a stream whose requests are half as large waits half as long.
  *
- * <p>Who sends little need not wait behind those who send much: up to a quarter of the limit, small
- * requests are read past it and out of turn.
+ * <p>Small requests may exceed the limit by 25% and bypass the queue, so that low-volume producers
+ * are not starved.
  *
- * <p>A stream that may go on and has nothing to send takes up its turn; {@link #tick} lets others
- * pass. Any thread may call.
+ * <p>A resumed stream may have nothing to send; {@link #tick} then resumes others in its place.
+ * Thread-safe.
  */
 final class InFlightLimiter {
-  /** An append of 8 KiB, and what comes with it. */
+  /** An append of 8 KiB plus its overhead. */
   static final int SMALL_BYTES_MAX = 10 << 10;
 
   /**
-   * A stream that waits.
+   * A waiting stream.
    *
-   * @param turn how far {@link #turnBytes} has come when it goes on
-   * @param number of equal turns the first one goes first
+   * @param turn the value of {@link #turnBytes} at which it resumes
+   * @param number the arrival order, which breaks ties
    */
   private record Waiting(long turn, long number, long likelyBytes, Runnable resume) {}
 
@@ -46,7 +46,7 @@ final class InFlightLimiter {
     this.bytesMax = bytesMax;
   }
 
-  /** Counts a request that has been read already; it may go over the limit by that much. */
+  /** Counts a request that has already been read, so the total may exceed the limit by its size. */
   synchronized void add(long count) {
     change(count, 1);
   }
@@ -58,7 +58,7 @@ final class InFlightLimiter {
     }
   }
 
-  /** A request of so many bytes has been answered. */
+  /** Releases the bytes of a completed request, and resumes waiting streams. */
   void remove(long count) {
     List<Waiting> next;
     synchronized (this) {
@@ -69,7 +69,7 @@ final class InFlightLimiter {
     next.forEach(each -> each.resume.run());
   }
 
-  /** To be called now and then: nobody waits for one who has nothing to send. */
+  /** Resumes streams for capacity that idle streams have left unused. Called periodically. */
   void tick() {
     List<Waiting> next;
     synchronized (this) {
@@ -79,9 +79,10 @@ final class InFlightLimiter {
   }
 
   /**
-   * Runs now when there is room and nobody before, otherwise later, on the thread of a call.
+   * Runs the action immediately if there is capacity and no stream is waiting, otherwise later in
+   * {@link #remove} or {@link #tick}.
    *
-   * @param likelyBytes of the last request of the stream; 0 when there was none
+   * @param likelyBytes the size of the stream's previous request, or 0 if there was none
    */
   void whenCapacity(long likelyBytes, Runnable resume) {
     synchronized (this) {
@@ -106,7 +107,7 @@ final class InFlightLimiter {
     return waiting.size();
   }
 
-  /** Those whose turn it is: one at least when there is any room. */
+  /** Dequeues the streams that resume next: at least one if there is any capacity. */
   private List<Waiting> take(long capacity) {
     List<Waiting> taken = new ArrayList<>();
     for (long left = capacity; left > 0 && !waiting.isEmpty(); ) {

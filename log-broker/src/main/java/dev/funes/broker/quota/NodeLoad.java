@@ -4,7 +4,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What all connections of a node share: how many there may be, and the bytes they may hold. */
+/**
+ * The quotas that all connections of a node share: the number of client connections, the request
+ * bytes in flight and the buffered fetch responses. Thread-safe.
+ */
 public final class NodeLoad {
   private static final int TICK_MILLIS = 500;
 
@@ -12,8 +15,8 @@ public final class NodeLoad {
   private final InFlightLimiter fromClients;
 
   /**
-   * Of its own: two nodes that are full of requests for each other must still take those that the
-   * other has passed on, or neither would ever get an answer.
+   * Forwarded requests have their own limit. With a shared one, two nodes that are full of requests
+   * for each other would deadlock.
    */
   private final InFlightLimiter fromNodes;
 
@@ -27,6 +30,7 @@ public final class NodeLoad {
     this.fetches = new FetchBytes(limits.fetchBytesMax());
   }
 
+  /** Starts the periodic task that resumes waiting streams. */
   public void start(ScheduledExecutorService timer) {
     var _ =
         timer.scheduleWithFixedDelay(
@@ -51,17 +55,18 @@ public final class NodeLoad {
     return fromNodes;
   }
 
+  /** Returns the node's accounting of buffered fetch responses. */
   public FetchBytes fetches() {
     return fetches;
   }
 
-  /** Takes a place for a client's connection; false when none is left. */
+  /** Takes a slot for a client connection. Returns false if none is free. */
   boolean admit() {
     int before = connections.getAndUpdate(n -> n < limits.connectionsMax() ? n + 1 : n);
     return before < limits.connectionsMax();
   }
 
-  /** Gives the place back. */
+  /** Releases a slot. */
   void leave() {
     connections.decrementAndGet();
   }

@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until this node has applied all that was committed before. What hangs on a barrier runs on
- * the executor, because the futures below complete on apply threads.
+ * Read barriers, which wait until this node has applied everything that was committed before the
+ * call. Futures complete on the executor, so dependent work never runs on an apply thread.
  */
 public final class Barriers {
   private static final int STALE_AFTER_MILLIS = 1_000;
@@ -25,14 +25,19 @@ public final class Barriers {
     this.executor = executor;
   }
 
-  /** The topics as of now. Fails with a {@link BrokerException} when they cannot be read. */
+  /**
+   * Returns the current cluster metadata. Fails with a {@link BrokerException} if it cannot be
+   * read.
+   */
   public CompletableFuture<ClusterView> view() {
     return guarded(RaftGroupId.METADATA, replica.syncedView());
   }
 
   /**
-   * The topics as of now, or after a second without an answer as this node knew them: for those who
-   * would rather have an old answer than none, such as clients that look for a new leader.
+   * Returns the current cluster metadata, or this node's possibly stale copy if the barrier fails
+   * or takes more than a second. For callers that prefer stale data to none, such as clients that
+   * are searching for a new leader. After a timeout, the future completes on a JDK thread instead
+   * of the executor.
    */
   public CompletableFuture<ClusterView> viewOrStale() {
     return view()
@@ -40,7 +45,10 @@ public final class Barriers {
         .exceptionally(_ -> replica.view());
   }
 
-  /** Fails with a {@link BrokerException} when the raft group cannot tell. */
+  /**
+   * Waits for a read barrier on a Raft group. Fails with a {@link BrokerException} if this node has
+   * no replica of it or the barrier fails.
+   */
   public CompletableFuture<Void> read(RaftGroupId group) {
     if (group.isMetadata()) {
       return view().thenApply(_ -> null);

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a request to where the offsets of its consumer group live. */
+/** Routes a request to the leader of the Raft group that stores its consumer group. */
 public final class GroupRouting {
   private static final int NAME_LENGTH_MAX = 249;
 
@@ -27,7 +27,7 @@ public final class GroupRouting {
     return replica.placement().raftGroupOfConsumerGroup(group);
   }
 
-  /** The node that probably coordinates the group; null when it is this node or unknown. */
+  /** Returns the presumed coordinator of the group, or null if it is this node or unknown. */
   public @Nullable NodeId remoteCoordinator(String group) {
     NodeId leader = leaders.of(raftGroup(group));
     return leaders.isSelf(leader) ? null : leader;
@@ -38,7 +38,13 @@ public final class GroupRouting {
     leaders.learn(raftGroup(group), asked, error);
   }
 
-  /** Here when this node leads; otherwise to the leader, but not a second step. */
+  /**
+   * Calls {@code here} if this node coordinates the group, otherwise {@code there} with the
+   * coordinator. A request is forwarded at most once.
+   *
+   * @throws BrokerException if no coordinator is known, or if the request was already forwarded and
+   *     this node is not the coordinator
+   */
   public <T> CompletableFuture<T> route(
       String group,
       boolean forwarded,
@@ -47,7 +53,7 @@ public final class GroupRouting {
     return route(raftGroup(group), forwarded, here, there);
   }
 
-  /** The same for whatever else a raft group keeps. */
+  /** Routes a request to the leader of any Raft group, by the same rules. */
   public <T> CompletableFuture<T> route(
       RaftGroupId raftGroup,
       boolean forwarded,
@@ -72,12 +78,12 @@ public final class GroupRouting {
             });
   }
 
-  /** Throws {@link BrokerException} when this cannot be the name of a consumer group. */
+  /** Throws a {@link BrokerException} unless the name is a valid consumer group name. */
   public static void requireName(String group) {
     requireName("group", group);
   }
 
-  /** Throws {@link BrokerException} when this cannot be such a name. */
+  /** Applies the rules for consumer group names to another field, which the error names. */
   public static void requireName(String field, String name) {
     if (name.isEmpty()) {
       throw new BrokerException(Errors.invalid(field, field + " must not be empty"));

@@ -12,21 +12,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads which raft group, as far as this node knows. Of raft groups without a replica here it
- * knows what the answers of other nodes said. Any thread may call.
+ * Tracks the leader of each Raft group. If this node has no replica of a group, the leader is
+ * inferred from the responses of other nodes. Thread-safe.
  */
 public final class Leaders {
   private final Replica replica;
   private final Map<RaftGroupId, Candidate> candidates = new ConcurrentHashMap<>();
 
-  /** A node of which another one said that it leads, or which is just the next to ask. */
+  /** A node that was reported to be the leader, or that is merely the next one to try. */
   private record Candidate(NodeId node, boolean reported) {}
 
   Leaders(Replica replica) {
     this.replica = replica;
   }
 
-  /** The node to ask; null when there is nobody. */
+  /**
+   * Returns the node to send a request to: the known leader, or a guess if this node has no
+   * replica. Returns null if there is no candidate.
+   */
   public @Nullable NodeId of(RaftGroupId group) {
     if (replica.isHere(group)) {
       return replica.leader(group);
@@ -40,7 +43,7 @@ public final class Leaders {
     return others.isEmpty() ? null : others.getFirst();
   }
 
-  /** Who leads for all that is known, not just the next to ask; null when nobody has said it. */
+  /** Returns the last known leader, or null. Unlike {@link #of}, never returns a guess. */
   public @Nullable NodeId known(RaftGroupId group) {
     if (replica.isHere(group)) {
       return replica.leader(group);
@@ -53,7 +56,7 @@ public final class Leaders {
         : null;
   }
 
-  /** The node that was thought to lead has answered as a leader does. */
+  /** Records that the presumed leader has served a request. */
   public void confirmed(RaftGroupId group, NodeId asked) {
     Candidate candidate = candidates.get(group);
     if (candidate != null && !candidate.reported && candidate.node.equals(asked)) {
@@ -61,13 +64,14 @@ public final class Leaders {
     }
   }
 
+  /** Returns true if the given node is this node. */
   public boolean isSelf(@Nullable NodeId leader) {
     return replica.self().equals(leader);
   }
 
   /**
-   * Learns from the refusal, or the silence, of the node that was thought to lead. When it names
-   * nobody, the next replica is asked: it leads, or knows who does.
+   * Records that the presumed leader rejected a request or did not respond. If the error indicates
+   * a leader change but names no leader, the next replica is tried.
    */
   public void learn(RaftGroupId group, NodeId asked, BrokerError error) {
     if (!asked.equals(of(group))) {
@@ -93,7 +97,7 @@ public final class Leaders {
     }
   }
 
-  /** The same of a partition; nothing when its topic has gone. */
+  /** Records such an error for the Raft group of a partition, if the partition still exists. */
   public void learn(String name, int partition, NodeId asked, BrokerError error) {
     Topic topic = replica.view().topic(name);
     if (topic != null && topic.hasPartition(partition)) {
@@ -101,7 +105,7 @@ public final class Leaders {
     }
   }
 
-  /** Who should have replicas, the one that should lead first, without this node. */
+  /** Returns the other nodes that the group is placed on, preferred leader first. */
   private List<NodeId> others(RaftGroupId group) {
     return replica.placement().replicas(group).stream().filter(node -> !isSelf(node)).toList();
   }

@@ -16,6 +16,7 @@ public final class NodeAddresses {
     return node == null ? null : of(node);
   }
 
+  /** Returns the node's id, host and client port. */
   public static NodeAddress of(NodeEndpoint node) {
     return NodeAddress.newBuilder()
         .setNodeId(node.id().value())

@@ -51,13 +51,13 @@ public final class OffsetLookup {
     return allOf(nodes).thenCompose(_ -> ask(queries, nodes, peers));
   }
 
-  /** The end offset of a partition; fails with a {@link BrokerException}. */
+  /** Returns the end offset of a partition, or fails with a {@link BrokerException}. */
   public CompletableFuture<Long> end(String topic, int partition, PeerClient peers) {
     return list(List.of(OffsetQuery.latest(topic, partition)), false, peers)
         .thenApply(found -> found.getFirst().offset());
   }
 
-  /** The node that is to answer for a partition: its leader. */
+  /** Finds the leader of the partition. */
   private CompletableFuture<NodeId> node(OffsetQuery query, boolean forwarded) {
     try {
       return topics
@@ -97,7 +97,7 @@ public final class OffsetLookup {
     return allOf(calls).thenApply(_ -> List.of(found));
   }
 
-  /** Behind a read barrier: a leader that was deposed and does not know it must not answer. */
+  /** Uses a read barrier, so that a deposed leader cannot return a stale offset. */
   private CompletableFuture<Void> lookUpHere(
       RaftGroupId group, List<OffsetQuery> queries, List<Integer> indexes, OffsetResult[] found) {
     return barriers
@@ -215,7 +215,7 @@ public final class OffsetLookup {
     return new Failed(Errors.corrupt(corruption));
   }
 
-  /** Done when all are done, whichever way. */
+  /** Completes normally once all futures have completed or failed. */
   private static CompletableFuture<Void> allOf(List<? extends CompletableFuture<?>> futures) {
     return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
         .exceptionally(_ -> null);

@@ -17,13 +17,19 @@ public final class OutcomeMapping {
 
   private OutcomeMapping() {}
 
-  /** Throws a {@link BrokerException} unless the command was done. */
+  /** Throws a {@link BrokerException} unless the command succeeded. */
   public static void requireDone(Placement placement, String subject, Outcome outcome) {
     if (!(outcome instanceof Outcome.Done)) {
       throw new BrokerException(error(placement, subject, outcome));
     }
   }
 
+  /**
+   * Returns the error for a failed command.
+   *
+   * @param subject the name of the topic or consumer group, for the message
+   * @throws IllegalStateException if the outcome is a success
+   */
   public static BrokerError error(Placement placement, String subject, Outcome outcome) {
     return switch (outcome) {
       case Outcome.UnknownPartition() -> Errors.unknownTopic(subject);
@@ -86,6 +92,7 @@ public final class OutcomeMapping {
     };
   }
 
+  /** Returns the error for a batch that failed validation. */
   public static BrokerError error(BatchValidator.Validation.Invalid invalid) {
     ErrorCode code =
         switch (invalid.reason()) {

@@ -3,7 +3,7 @@ package dev.funes.broker.routing;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.Executor;
 
-/** The parts that find topics, leaders and coordinators. All operations of a node share one. */
+/** The components that find topics, leaders and coordinators. Each node has one instance. */
 public record Routing(
     Replica replica,
     Barriers barriers,
@@ -11,7 +11,7 @@ public record Routing(
     Leaders leaders,
     GroupRouting groups,
     OffsetLookup offsets) {
-  /** Creates the parts. The executor runs the work that follows a read barrier. */
+  /** Creates the components. The executor runs the work that follows a read barrier. */
   public static Routing of(Replica replica, Executor executor) {
     Barriers barriers = new Barriers(replica, executor);
     Topics topics = new Topics(replica, barriers);

@@ -9,7 +9,7 @@ import dev.funes.cluster.TopicName;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds topics by name, and what carries their partitions. Any thread may call. */
+/** Finds topics by name, and the Raft groups that store their partitions. Thread-safe. */
 public final class Topics {
   private final Replica replica;
   private final Barriers barriers;
@@ -20,17 +20,20 @@ public final class Topics {
   }
 
   /**
-   * The topic of that name. A name that this node has not heard of is looked up once more behind
-   * everything that was decided before, so that a topic exists here as soon as it exists anywhere.
-   * Fails with a {@link BrokerException} when there is none; throws it when the name cannot be one.
+   * Finds a topic. An unknown name is looked up again after a read barrier, so a topic is visible
+   * on this node as soon as it has been created on any node. The future fails with a {@link
+   * BrokerException} if the topic does not exist.
+   *
+   * @throws BrokerException if the name is invalid
    */
   public CompletableFuture<Topic> find(String name) {
     return find(name, 0);
   }
 
   /**
-   * The same, for a client that knows the topic by this id. Ids only grow, so a lower id here means
-   * that this node has not yet applied the topic's re-creation. The result may have any id.
+   * Finds a topic that the client knows by the given id, or by no id if it is 0. Topic ids only
+   * increase, so a lower local id means that this node has not yet applied the topic's re-creation.
+   * The result may have any id; see {@link #isRecreated}.
    */
   public CompletableFuture<Topic> find(String name, long expectedId) {
     String problem = TopicName.problem(name);
@@ -53,12 +56,14 @@ public final class Topics {
             });
   }
 
-  /** True when a client expects a deleted topic of the same name; 0 expects any topic. */
+  /**
+   * Returns true if the client expects another topic of the same name. The id 0 matches any topic.
+   */
   public static boolean isRecreated(Topic topic, long expectedId) {
     return expectedId != 0 && topic.topicId() != expectedId;
   }
 
-  /** The id of a partition that the topic has. */
+  /** Returns the id of a partition, or throws a {@link BrokerException} if it does not exist. */
   public static PartitionId partition(Topic topic, int partition) {
     if (!topic.hasPartition(partition)) {
       throw new BrokerException(
@@ -67,6 +72,7 @@ public final class Topics {
     return topic.partition(partition);
   }
 
+  /** Returns the Raft group that stores the partition. */
   public RaftGroupId raftGroup(PartitionId partition) {
     return replica.placement().raftGroupOf(partition);
   }

@@ -1,6 +1,6 @@
 /**
- * Finds where a request belongs: its topic, its Raft group and the leader of that group. Read
- * barriers make sure that a lookup sees everything committed before it.
+ * Resolves the topic, Raft group and leader of a request. Read barriers ensure that a lookup sees
+ * everything that was committed before it.
  */
 @NullMarked
 package dev.funes.broker.routing;
