@@ -29,7 +29,7 @@ final class NodeRegistration {
   private final PeerClient peers;
   private final FatalHandler fatal;
   private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
-  private volatile boolean asking;
+  private final RegistrationAttempts attempts = new RegistrationAttempts(System::nanoTime);
   private boolean isLogged;
   private boolean isOver;
 
@@ -52,7 +52,7 @@ final class NodeRegistration {
 
   void check() {
     ClusterView view = replica.view();
-    if (isOver || asking || !view.members().founded()) {
+    if (isOver || !view.members().founded()) {
       return;
     }
     NodeId self = replica.self();
@@ -97,21 +97,12 @@ final class NodeRegistration {
   }
 
   private void register() {
-    asking = true;
-    CompletableFuture<?> response;
-    try {
-      response = ask();
-    } catch (RuntimeException e) {
-      response = CompletableFuture.failedFuture(e);
+    NodeId leader = replica.metadata().leader();
+    if (replica.metadata().leads()) {
+      attempts.startIfDue(() -> changes.register(replica.endpoint(), dataId), this::logFailure);
+    } else if (leader != null && !leader.equals(replica.self())) {
+      attempts.startIfDue(() -> registerWith(leader), this::logFailure);
     }
-    var _ =
-        response.whenComplete(
-            (_, failure) -> {
-              asking = false; // the view tells whether it has come through
-              if (failure != null) {
-                logFailure(failure);
-              }
-            });
   }
 
   private void logFailure(Throwable failure) {
@@ -123,14 +114,7 @@ final class NodeRegistration {
     }
   }
 
-  private CompletableFuture<?> ask() {
-    if (replica.metadata().leads()) {
-      return changes.register(replica.endpoint(), dataId);
-    }
-    NodeId leader = replica.metadata().leader();
-    if (leader == null || leader.equals(replica.self())) {
-      return CompletableFuture.completedFuture(null);
-    }
+  private CompletableFuture<?> registerWith(NodeId leader) {
     RegisterNodeRequest request =
         RegisterNodeRequest.newBuilder()
             .setNode(ClusterNodes.toProto(replica.endpoint()))
