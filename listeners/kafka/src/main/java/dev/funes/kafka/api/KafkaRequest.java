@@ -21,6 +21,13 @@ public interface KafkaRequest {
   /** Sends no response to this request, as for a produce with {@code acks=0}. */
   void omitResponse();
 
+  /**
+   * Runs the action once the response has been written to the socket, or discarded. Record batches
+   * in direct buffers are sent without a copy, so they must stay valid until then. Call it at most
+   * once, from the handler method itself.
+   */
+  void afterResponse(Runnable action);
+
   /** Closes the connection. */
   void disconnect();
 

@@ -129,16 +129,26 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     while (!inFlight.isEmpty() && inFlight.element().done) {
       Exchange exchange = inFlight.remove();
       if (exchange.response != null && !exchange.omitted) {
-        var _ =
-            channel.write(
-                Responses.encode(
-                    channel.alloc(), exchange.correlationId, exchange.version, exchange.response));
+        write(exchange, exchange.response);
         sent = true;
+      } else {
+        exchange.afterResponse.run();
       }
     }
     if (sent) {
       channel.flush();
     }
+  }
+
+  private void write(Exchange exchange, ApiMessage response) {
+    ByteBuf frame;
+    try {
+      frame = Responses.encode(channel.alloc(), exchange.correlationId, exchange.version, response);
+    } catch (RuntimeException | Error e) {
+      exchange.afterResponse.run();
+      throw e;
+    }
+    var _ = channel.write(frame).addListener(_ -> exchange.afterResponse.run());
   }
 
   private boolean startNext() {
@@ -273,6 +283,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     private volatile boolean omitted;
     private @Nullable ApiMessage response;
     private boolean done;
+    private Runnable afterResponse = () -> {};
 
     Exchange(int correlationId, short version, String clientId) {
       this.correlationId = correlationId;
@@ -303,6 +314,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void omitResponse() {
       omitted = true;
+    }
+
+    @Override
+    public void afterResponse(Runnable action) {
+      afterResponse = action;
     }
 
     @Override
