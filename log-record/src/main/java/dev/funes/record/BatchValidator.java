@@ -72,6 +72,18 @@ public final class BatchValidator {
    * Validates the single batch between the buffer's position and limit. The buffer is not modified.
    */
   public Validation validate(ByteBuffer batch) {
+    return validate(batch, false);
+  }
+
+  /**
+   * Like {@link #validate(ByteBuffer)}, but corrects a wrong maximum timestamp and the checksum in
+   * place, as Kafka does. Some Kafka clients leave that field unset. The buffer must be writable.
+   */
+  public Validation validateAndCorrect(ByteBuffer batch) {
+    return validate(batch, true);
+  }
+
+  private Validation validate(ByteBuffer batch, boolean correctMaxTimestamp) {
     if (batch.remaining() > batchBytesMax) {
       return new Validation.Invalid(
           Reason.BATCH_TOO_LARGE,
@@ -87,7 +99,7 @@ public final class BatchValidator {
             "expected one batch of " + batch.remaining() + " bytes, was " + view.sizeBytes());
       }
       Validation header = header(view);
-      return header instanceof Validation.Valid ? records(view) : header;
+      return header instanceof Validation.Valid ? records(view, correctMaxTimestamp) : header;
     } catch (InvalidBatchException e) {
       return corrupt(e.field(), String.valueOf(e.getMessage()));
     }
@@ -131,8 +143,10 @@ public final class BatchValidator {
     return new Validation.Valid(batch);
   }
 
-  private Validation records(RecordBatch batch) {
-    long tooLarge = RecordReader.walk(batch, recordBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX);
+  private Validation records(RecordBatch batch, boolean correctMaxTimestamp) {
+    long tooLarge =
+        RecordReader.walk(
+            batch, recordBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX, correctMaxTimestamp);
     if (tooLarge >= 0) {
       return new Validation.Invalid(
           Reason.RECORD_TOO_LARGE,

@@ -239,9 +239,13 @@ public final class RecordBatch {
 
   /** Returns true if the stored checksum matches the contents. Reads the entire batch. */
   public boolean crcMatches() {
+    return computeCrc(bytes) == crc();
+  }
+
+  private static int computeCrc(ByteBuffer batch) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.slice(BatchLayout.CRC_START, bytes.capacity() - BatchLayout.CRC_START));
-    return (int) crc.getValue() == crc();
+    crc.update(batch.slice(BatchLayout.CRC_START, batch.capacity() - BatchLayout.CRC_START));
+    return (int) crc.getValue();
   }
 
   /**
@@ -279,10 +283,14 @@ public final class RecordBatch {
     copy.putLong(BatchLayout.PRODUCER_ID, producerId);
     copy.putShort(BatchLayout.PRODUCER_EPOCH, producerEpoch);
     copy.putInt(BatchLayout.BASE_SEQUENCE, baseSequence);
-    CRC32C crc = new CRC32C();
-    crc.update(copy.slice(BatchLayout.CRC_START, copy.capacity() - BatchLayout.CRC_START));
-    copy.putInt(BatchLayout.CRC, (int) crc.getValue());
+    copy.putInt(BatchLayout.CRC, computeCrc(copy));
     return copy;
+  }
+
+  /** Changes the maximum timestamp and the checksum in the underlying buffer. */
+  void overwriteMaxTimestamp(long timestampMillis) {
+    bytes.putLong(BatchLayout.MAX_TIMESTAMP, timestampMillis);
+    bytes.putInt(BatchLayout.CRC, computeCrc(bytes));
   }
 
   /** The records as they are stored, compressed or not. */

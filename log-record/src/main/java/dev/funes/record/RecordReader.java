@@ -66,9 +66,14 @@ final class RecordReader {
    * Checks every record without keeping anything of it. Offset deltas must be 0, 1, 2 and so on,
    * and the greatest timestamp must be the one in the header.
    *
+   * @param correctMaxTimestamp true to correct a wrong maximum timestamp in place
    * @return the size of the first record above the limit, or -1 when there is none
    */
-  static long walk(RecordBatch batch, int recordBytesMax, int uncompressedBytesMax) {
+  static long walk(
+      RecordBatch batch,
+      int recordBytesMax,
+      int uncompressedBytesMax,
+      boolean correctMaxTimestamp) {
     int count = checkedCount(batch, uncompressedBytesMax);
     long maxTimestamp = Long.MIN_VALUE;
     try (RecordInput in = RecordInput.open(batch, uncompressedBytesMax)) {
@@ -83,6 +88,10 @@ final class RecordReader {
       in.expectEnd();
     }
     if (maxTimestamp != batch.maxTimestamp()) {
+      if (correctMaxTimestamp) {
+        batch.overwriteMaxTimestamp(maxTimestamp);
+        return -1;
+      }
       throw new InvalidBatchException(
           "batch.maxTimestamp",
           "expected the largest record timestamp, "
