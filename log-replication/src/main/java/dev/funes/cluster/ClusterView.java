@@ -128,14 +128,14 @@ public final class ClusterView {
         return "node " + successor + " cannot be the successor of node " + node;
       }
       if (!members.duty(successor).isActive()) {
-        return "node " + successor + " is to be emptied itself";
+        return "node " + successor + " is itself being drained or replaced";
       }
     }
     ClusterMembers changed = members.withDuty(node, duty);
     long active =
         placement.nodes().stream().filter(each -> changed.duty(each.id()).isActive()).count();
     if (!duty.isActive() && active < placement.replicationFactor()) {
-      return "without node %s %d nodes would be left for data raft groups, and the replication factor is %d; add a node first"
+      return "without node %s, only %d nodes would remain for data raft groups, but the replication factor is %d; add a node first"
           .formatted(node, active, placement.replicationFactor());
     }
     return null;

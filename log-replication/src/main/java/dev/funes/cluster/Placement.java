@@ -240,7 +240,11 @@ public record Placement(
     for (NodeId replica : replicas) {
       if (!known.contains(replica)) {
         throw new IllegalArgumentException(
-            "raft group " + group + " is placed on node " + replica + ", which is not there");
+            "raft group "
+                + group
+                + " is placed on node "
+                + replica
+                + ", which is not in the cluster");
       }
     }
   }
@@ -257,13 +261,13 @@ public record Placement(
     Set<String> addresses = new HashSet<>();
     for (NodeEndpoint node : nodes) {
       if (!ids.add(node.id())) {
-        throw new IllegalArgumentException("node id " + node.id() + " is there twice");
+        throw new IllegalArgumentException("node id " + node.id() + " is listed twice");
       }
       if (!addresses.add(node.clientAddress())) {
-        throw new IllegalArgumentException("address " + node.clientAddress() + " is there twice");
+        throw new IllegalArgumentException("address " + node.clientAddress() + " is listed twice");
       }
       if (!addresses.add(node.raftAddress())) {
-        throw new IllegalArgumentException("address " + node.raftAddress() + " is there twice");
+        throw new IllegalArgumentException("address " + node.raftAddress() + " is listed twice");
       }
     }
   }

@@ -98,10 +98,10 @@ class PlacementTest {
         .hasMessage("replication-factor must be 1 to the number of nodes, 3, was 4");
     assertThatThrownBy(
             () -> Placement.of("c", List.of(one, new NodeEndpoint(new NodeId(1), "h", 3, 4))))
-        .hasMessage("node id 1 is there twice");
+        .hasMessage("node id 1 is listed twice");
     assertThatThrownBy(
             () -> Placement.of("c", List.of(one, new NodeEndpoint(new NodeId(2), "h", 3, 2))))
-        .hasMessage("address h:2 is there twice");
+        .hasMessage("address h:2 is listed twice");
     assertThatThrownBy(() -> Placement.of("c", nodes(3)).replicas(new RaftGroupId(4)))
         .hasMessage("raft group must be 0 to 3, was 4");
     assertThatThrownBy(() -> new NodeEndpoint(new NodeId(1), "h", 0, 2))

@@ -76,7 +76,7 @@ final class PlacementApplier {
   static String otherData(NodeId node) {
     return "node "
         + node
-        + " had another data directory before; a lost one is replaced under a new node id, with"
+        + " is registered with a different data directory; to replace a lost directory, use a new node id:"
         + " 'funes cluster replace-node "
         + node
         + " ...'";
@@ -89,13 +89,15 @@ final class PlacementApplier {
       return known.equals(endpoint)
           ? done(view)
           : invalid(
-              view, "node", "node " + endpoint.id() + " is there, at " + known.clientAddress());
+              view,
+              "node",
+              "node " + endpoint.id() + " already exists at " + known.clientAddress());
     }
     if (view.members().retired().contains(endpoint.id())) {
       return invalid(
           view,
           "node",
-          "node id " + endpoint.id() + " belonged to a node that was removed; take another one");
+          "node id " + endpoint.id() + " belonged to a node that was removed; use a different id");
     }
     return changed(view, placement.with(endpoint), view.members());
   }
@@ -110,7 +112,7 @@ final class PlacementApplier {
       return invalid(
           view,
           "node",
-          "node %s has %d data raft groups; 'funes cluster drain %s' moves them away"
+          "node %s has %d data raft groups; 'funes cluster drain %s' moves them to other nodes"
               .formatted(node, held.size(), node));
     }
     return changed(view, placement.without(node), view.members().withRetired(node));

@@ -158,7 +158,7 @@ class PlacementCommandsTest {
     assertThat(apply(new AddNode(node(4))))
         .isInstanceOfSatisfying(
             PlacementOutcome.Invalid.class,
-            invalid -> assertThat(invalid.why()).contains("take another one"));
+            invalid -> assertThat(invalid.why()).contains("use a different id"));
   }
 
   @Test
