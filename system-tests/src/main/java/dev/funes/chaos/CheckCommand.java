@@ -1,6 +1,7 @@
 package dev.funes.chaos;
 
 import dev.funes.chaos.check.Checks;
+import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.check.Report;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.timeline.Timeline;

@@ -2,6 +2,7 @@ package dev.funes.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.RunInfo;

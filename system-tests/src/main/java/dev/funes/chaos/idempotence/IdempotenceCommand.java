@@ -1,6 +1,6 @@
 package dev.funes.chaos.idempotence;
 
-import dev.funes.chaos.ExitCodes;
+import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.Machine;

@@ -1,4 +1,4 @@
-package dev.funes.chaos;
+package dev.funes.chaos.check;
 
 /** How {@code funes-chaos} ends. */
 public final class ExitCodes {
