@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs {@code bin/funes} of this build in one working directory, as a user would. */
-final class Distribution implements AutoCloseable {
+public final class Distribution implements AutoCloseable {
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> processes = new ArrayList<>();
@@ -22,7 +22,8 @@ final class Distribution implements AutoCloseable {
     this.directory = directory;
   }
 
-  static Path launcher() throws IOException {
+  /** Returns {@code bin/funes} of the distribution that this build has packaged. */
+  public static Path launcher() throws IOException {
     try (Stream<Path> built = Files.list(Path.of("../log-cli/target"))) {
       return built
           .map(folder -> folder.resolve("bin/funes"))

@@ -1,0 +1,144 @@
+package dev.funes.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
+import dev.funes.chaos.FunesChaos;
+import dev.funes.compatibility.Distribution;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Checks the classes in the distribution's jars, and those of {@code funes-chaos}, against {@code
+ * allowed-imports.txt}. The compiler inlines constants, so the use of a constant is not seen.
+ */
+class ImportRulesTest {
+  /** The patched Ratis jars have no Funes packages, and the other two are not shipped. */
+  private static final Pattern NOT_READ_FROM_DISTRIBUTION =
+      Pattern.compile("third-party/.*|benchmarks/.*|system-tests");
+
+  private static JavaClasses all;
+
+  @BeforeAll
+  static void importClasses() throws IOException {
+    List<Location> locations = new ArrayList<>();
+    locations.add(
+        Location.of(FunesChaos.class.getProtectionDomain().getCodeSource().getLocation()));
+    for (String module : shippedModules()) {
+      locations.add(Location.of(jarOf(module).toUri()));
+    }
+    all = new ClassFileImporter().importLocations(locations);
+  }
+
+  @Test
+  void everyShippedModuleIsSeen() throws IOException {
+    assertThat(shippedModules()).isNotEmpty();
+    for (String module : shippedModules()) {
+      String jar = "/" + jarOf(module).getFileName() + "!";
+      assertThat(all.stream().anyMatch(type -> sourceOf(type).contains(jar)))
+          .as("the classes of %s are imported", module)
+          .isTrue();
+    }
+  }
+
+  @Test
+  void theAllowListHasExactlyThePackagesThatExist() throws IOException {
+    assertThat(AllowList.read().keySet())
+        .hasSameElementsAs(all.stream().map(JavaClass::getPackageName).distinct().toList());
+  }
+
+  @TestFactory
+  Stream<DynamicTest> aPackageImportsOnlyWhatItsRowAllows() throws IOException {
+    return AllowList.read().entrySet().stream()
+        .map(
+            row ->
+                DynamicTest.dynamicTest(row.getKey(), () -> check(row.getKey(), row.getValue())));
+  }
+
+  @Test
+  void aRowCannotAllowAPackageBelowIt() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> AllowList.parse("log: server\nserver:"))
+        .withMessage("log imports server, which is not listed above it");
+    assertThat(AllowList.parse("raft:\nlog: raft..\nraft.node:").get("dev.funes.log"))
+        .contains("dev.funes.raft")
+        .doesNotContain("dev.funes.raft.node");
+  }
+
+  @Test
+  void packagesHaveNoCycles() {
+    slices().matching("dev.funes.(**)").should().beFreeOfCycles().check(all);
+  }
+
+  @Test
+  void noClassUsesJavaSerialization() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("java\\.io\\.Object(Input|Output)Stream")
+        .check(all);
+    // Exceptions, enums and protobuf messages inherit Serializable.
+    noClasses()
+        .that()
+        .areNotAssignableTo(Throwable.class)
+        .and()
+        .areNotEnums()
+        .and()
+        .resideOutsideOfPackage("dev.funes.proto.v1")
+        .should()
+        .implement(Serializable.class)
+        .check(all);
+  }
+
+  private static void check(String name, List<String> allowed) {
+    classes()
+        .that()
+        .resideInAPackage(name)
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage(allowed.toArray(String[]::new))
+        .as(name + " imports only what allowed-imports.txt allows")
+        .check(all);
+  }
+
+  private static List<String> shippedModules() throws IOException {
+    return Pattern.compile("<module>(.*)</module>")
+        .matcher(Files.readString(Path.of("../pom.xml")))
+        .results()
+        .map(module -> module.group(1))
+        .filter(NOT_READ_FROM_DISTRIBUTION.asMatchPredicate().negate())
+        .toList();
+  }
+
+  /** The artifact id is the module's directory, or listener-NAME for listeners/NAME. */
+  private static Path jarOf(String module) throws IOException {
+    String jar = module.replace("listeners/", "listener-") + "-\\d.*\\.jar";
+    try (Stream<Path> files =
+        Files.list(Distribution.launcher().getParent().resolveSibling("lib"))) {
+      List<Path> found = files.filter(file -> file.getFileName().toString().matches(jar)).toList();
+      assertThat(found).as("the jar of %s in the distribution", module).hasSize(1);
+      return found.getFirst();
+    }
+  }
+
+  private static String sourceOf(JavaClass type) {
+    return type.getSource().orElseThrow().getUri().toString();
+  }
+}
