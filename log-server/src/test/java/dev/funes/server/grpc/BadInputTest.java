@@ -94,7 +94,7 @@ class BadInputTest {
         assertThat(conflict.getError().getLimit()).isEqualTo(before);
         assertThat(conflict.getError().getMessage())
             .contains("ends at offset " + before)
-            .contains("expected " + expected);
+            .contains("expected offset " + expected);
       }
       assertThat(end()).isEqualTo(before);
 
