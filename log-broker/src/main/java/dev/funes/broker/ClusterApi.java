@@ -18,6 +18,8 @@ import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.proto.v1.UpgradeClusterResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Cluster health, membership and placement. The {@code .proto} files describe the messages. */
@@ -42,6 +44,9 @@ public interface ClusterApi {
 
   CompletableFuture<TransferLeaderResponse> transferLeader(
       RequestContext context, TransferLeaderRequest request);
+
+  CompletableFuture<UpgradeClusterResponse> upgrade(
+      RequestContext context, UpgradeClusterRequest request);
 
   CompletableFuture<StartScrubResponse> startScrub(
       RequestContext context, StartScrubRequest request);

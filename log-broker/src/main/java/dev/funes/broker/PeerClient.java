@@ -1,7 +1,9 @@
 package dev.funes.broker;
 
 import com.google.protobuf.Message;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.DescribeClusterResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -54,6 +56,9 @@ public interface PeerClient extends AutoCloseable {
   CompletableFuture<ProducerGrant> allocateProducerId(NodeId node);
 
   CompletableFuture<Void> commitOffsets(NodeId node, String group, List<OffsetCommit> offsets);
+
+  /** Asks a node that need not be in the cluster to describe itself. Takes at most two seconds. */
+  CompletableFuture<DescribeClusterResponse> describe(NodeEndpoint node);
 
   /**
    * Makes an administrative call. The type of the request selects the operation.

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.console.ExitCode;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.FreePorts;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -99,7 +101,8 @@ class ClusterCommandsTest {
   }
 
   @Test
-  void aReplacementIsShownBeforeItIsMade() {
+  void aReplacementIsShownBeforeItIsMade() throws IOException {
+    String port = FreePorts.pick(1).getFirst().toString(); // the successor is not running yet
     assertThat(
             cli.run(
                     "cluster",
@@ -108,9 +111,9 @@ class ClusterCommandsTest {
                     "--id",
                     "4",
                     "--host",
-                    "h",
+                    "127.0.0.1",
                     "--port",
-                    "7",
+                    port,
                     "--raft-port",
                     "8",
                     "--dry-run",
@@ -128,9 +131,9 @@ class ClusterCommandsTest {
             "--id",
             "4",
             "--host",
-            "h",
+            "127.0.0.1",
             "--port",
-            "7",
+            port,
             "--raft-port",
             "8")
         .failedWith(ExitCode.USAGE, "node 9 is not in the cluster");

@@ -18,6 +18,7 @@ public final class ClusterView {
   private final Map<Long, Topic> byId;
   private final long lastTopicId;
   private final long version;
+  private final int featureLevel;
   private final int partitionCount;
 
   private ClusterView(
@@ -25,12 +26,14 @@ public final class ClusterView {
       ClusterMembers members,
       SortedMap<String, Topic> byName,
       long lastTopicId,
-      long version) {
+      long version,
+      int featureLevel) {
     this.placement = placement;
     this.members = members;
     this.byName = Collections.unmodifiableSortedMap(byName);
     this.lastTopicId = lastTopicId;
     this.version = version;
+    this.featureLevel = featureLevel;
     Map<Long, Topic> ids = new HashMap<>();
     int partitions = 0;
     for (Topic topic : byName.values()) {
@@ -52,7 +55,8 @@ public final class ClusterView {
 
   /** A new cluster: no topics, version 0. */
   public static ClusterView empty(Placement placement) {
-    return new ClusterView(placement, ClusterMembers.NONE, new TreeMap<>(), 0, 0);
+    return new ClusterView(
+        placement, ClusterMembers.NONE, new TreeMap<>(), 0, 0, FeatureLevel.BASE);
   }
 
   /**
@@ -65,19 +69,20 @@ public final class ClusterView {
       ClusterMembers members,
       Collection<Topic> topics,
       long lastTopicId,
-      long version) {
+      long version,
+      int featureLevel) {
     TreeMap<String, Topic> byName = new TreeMap<>();
     for (Topic topic : topics) {
       if (byName.put(topic.name(), topic) != null) {
         throw new IllegalArgumentException("topic " + topic.name() + " is duplicated");
       }
     }
-    return new ClusterView(placement, members, byName, lastTopicId, version);
+    return new ClusterView(placement, members, byName, lastTopicId, version, featureLevel);
   }
 
   /** The next version, with this placement and these members. */
   public ClusterView with(Placement changed, ClusterMembers changedMembers) {
-    return new ClusterView(changed, changedMembers, byName, lastTopicId, version + 1);
+    return new ClusterView(changed, changedMembers, byName, lastTopicId, version + 1, featureLevel);
   }
 
   /** The next version, with this topic new or in place of the one with its id. */
@@ -94,14 +99,29 @@ public final class ClusterView {
     }
     changed.put(topic.name(), topic);
     return new ClusterView(
-        placement, members, changed, Math.max(lastTopicId, topic.topicId()), version + 1);
+        placement,
+        members,
+        changed,
+        Math.max(lastTopicId, topic.topicId()),
+        version + 1,
+        featureLevel);
   }
 
   /** The next version, without this topic. */
   public ClusterView without(Topic topic) {
     TreeMap<String, Topic> changed = new TreeMap<>(byName);
     changed.remove(topic.name(), topic);
-    return new ClusterView(placement, members, changed, lastTopicId, version + 1);
+    return new ClusterView(placement, members, changed, lastTopicId, version + 1, featureLevel);
+  }
+
+  /** The next version, at this feature level. */
+  public ClusterView withFeatureLevel(int level) {
+    return new ClusterView(placement, members, byName, lastTopicId, version + 1, level);
+  }
+
+  /** The cluster's {@link FeatureLevel}. It never decreases. */
+  public int featureLevel() {
+    return featureLevel;
   }
 
   /** Where the raft groups should be now. */

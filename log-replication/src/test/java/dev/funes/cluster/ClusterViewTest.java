@@ -53,12 +53,13 @@ class ClusterViewTest {
                     ClusterMembers.NONE,
                     List.of(topic("a", 1, 1), topic("b", 1, 1)),
                     1,
-                    1))
+                    1,
+                    0))
         .hasMessage("topic id 1 is duplicated");
     assertThatThrownBy(
             () ->
                 ClusterView.of(
-                    empty.placement(), ClusterMembers.NONE, List.of(topic("a", 2, 1)), 1, 1))
+                    empty.placement(), ClusterMembers.NONE, List.of(topic("a", 2, 1)), 1, 1, 0))
         .hasMessageContaining("greater than the last assigned id");
   }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -218,8 +219,24 @@ public final class DevCluster implements AutoCloseable {
    * @return false if the timeout expired first
    */
   public boolean awaitLeaders(long timeoutMillis) {
+    return await(this::hasLeaders, timeoutMillis);
+  }
+
+  /**
+   * Waits until every Raft group has a leader and, in a new cluster, every running node has applied
+   * the initial feature level.
+   *
+   * @return false if the timeout expired first
+   */
+  public boolean awaitReady(long timeoutMillis) {
+    return await(
+        () -> running.values().stream().noneMatch(FunesNode::isRaisingFeatureLevel) && hasLeaders(),
+        timeoutMillis);
+  }
+
+  private static boolean await(BooleanSupplier condition, long timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    while (!hasLeaders()) {
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
         return false;
       }

@@ -98,6 +98,7 @@ public final class FunesNode implements AutoCloseable {
       if (!identity.started()) {
         identity.asStarted().write(config.data());
       }
+      DowngradeGuard.start(replica.metadata(), config.data(), identity.asStarted());
       for (String shortage : ProcessLimits.ofThisProcess().shortages(replica.partitionCount())) {
         LOG.warn("node {}: {}", config.self(), shortage);
       }
@@ -106,7 +107,8 @@ public final class FunesNode implements AutoCloseable {
               replica,
               brokerLimits(config.limits()),
               new GrpcPeerNetwork(replica),
-              InstantSource.system());
+              InstantSource.system(),
+              identity.initialFeatureLevel());
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
           List.of(replica, config.apiAddresses(), config.limits(), config.autoCreation()));
@@ -145,6 +147,10 @@ public final class FunesNode implements AutoCloseable {
    */
   public Replica replica() {
     return replica;
+  }
+
+  boolean isRaisingFeatureLevel() {
+    return broker.isRaisingFeatureLevel();
   }
 
   /** Waits until the node has been closed. */

@@ -3,6 +3,7 @@ package dev.funes.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *     directory is never taken for the one that was lost
  * @param joined whether the node came to a cluster that was there already
  * @param started whether its raft groups have been made
+ * @param initialFeatureLevel the level that the cluster reaches without an operator: that of the
+ *     build that created it
+ * @param featureLevel the highest feature level that this node has applied
  */
 record NodeIdentity(
     String cluster,
@@ -32,10 +36,15 @@ record NodeIdentity(
     int raftGroups,
     String dataId,
     boolean joined,
-    boolean started) {
+    boolean started,
+    int initialFeatureLevel,
+    int featureLevel) {
 
-  /** With a checksum, and a copy beside it. */
-  static final int FORMAT = 3;
+  /** Adds the feature level. Written only once the level has risen, to stop older builds. */
+  static final int FORMAT = 4;
+
+  /** Has a checksum and a copy. */
+  private static final int FORMAT_AT_BASE_LEVEL = 3;
 
   /** Had no data id; the nodes of its cluster were those of the configuration. */
   static final int FORMAT_MIN = 1;
@@ -47,7 +56,7 @@ record NodeIdentity(
   }
 
   /** Of a directory that is new. */
-  static NodeIdentity create(NodeConfig config, int raftGroups) {
+  static NodeIdentity create(NodeConfig config, int raftGroups, int initialFeatureLevel) {
     return new NodeIdentity(
         config.placement().clusterId(),
         config.self().value(),
@@ -56,12 +65,37 @@ record NodeIdentity(
         raftGroups,
         UUID.randomUUID().toString(),
         config.join(),
-        false);
+        false,
+        initialFeatureLevel,
+        FeatureLevel.BASE);
   }
 
   NodeIdentity asStarted() {
     return new NodeIdentity(
-        cluster, node, nodes, replicationFactor, raftGroups, dataId, joined, true);
+        cluster,
+        node,
+        nodes,
+        replicationFactor,
+        raftGroups,
+        dataId,
+        joined,
+        true,
+        initialFeatureLevel,
+        featureLevel);
+  }
+
+  NodeIdentity withFeatureLevel(int level) {
+    return new NodeIdentity(
+        cluster,
+        node,
+        nodes,
+        replicationFactor,
+        raftGroups,
+        dataId,
+        joined,
+        started,
+        initialFeatureLevel,
+        level);
   }
 
   /** Whether the raft groups may be made with the voters of the configuration. */
@@ -86,6 +120,11 @@ record NodeIdentity(
     } catch (IllegalArgumentException e) {
       throw IdentityFile.corrupt(file.path(), e);
     }
+    if (found.featureLevel > FeatureLevel.SUPPORTED) {
+      throw new StartException(
+          "%s: the cluster is at feature level %d, but this version of Funes supports only levels up to %d"
+              .formatted(file.path(), found.featureLevel, FeatureLevel.SUPPORTED));
+    }
     found.requireSame(file.path(), config, file.format());
     return found;
   }
@@ -102,7 +141,11 @@ record NodeIdentity(
         json.required("raftGroups").intValue(),
         hasId ? UUID.fromString(json.required("dataId").asText()).toString() : newDataId(),
         hasId && json.required("joined").booleanValue(),
-        !hasId || json.required("started").booleanValue());
+        !hasId || json.required("started").booleanValue(),
+        json.path("initialFeatureLevel").asInt(FeatureLevel.BASE),
+        format > FORMAT_AT_BASE_LEVEL
+            ? json.required("featureLevel").intValue()
+            : FeatureLevel.BASE);
   }
 
   private static String newDataId() {
@@ -147,10 +190,19 @@ record NodeIdentity(
   /** A crash leaves what was there before, or this. */
   void write(Path directory) throws IOException {
     ObjectNode json = JSON.createObjectNode();
-    json.put("format", FORMAT).put("cluster", cluster).put("node", node);
+    boolean isRaised = featureLevel > FeatureLevel.BASE;
+    json.put("format", isRaised ? FORMAT : FORMAT_AT_BASE_LEVEL)
+        .put("cluster", cluster)
+        .put("node", node);
     nodes.forEach(json.putArray("nodes")::add);
     json.put("replicationFactor", replicationFactor).put("raftGroups", raftGroups);
     json.put("dataId", dataId).put("joined", joined).put("started", started);
+    if (initialFeatureLevel > FeatureLevel.BASE) {
+      json.put("initialFeatureLevel", initialFeatureLevel); // older builds ignore it
+    }
+    if (isRaised) {
+      json.put("featureLevel", featureLevel);
+    }
     IdentityFile.write(directory, json);
   }
 }

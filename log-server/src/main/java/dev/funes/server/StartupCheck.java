@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.server.grpc.peer.FirstContact;
@@ -76,8 +77,8 @@ final class StartupCheck {
           "%s: contains Raft logs, but %s is missing from the data directory %s; check 'data' and 'raft-data'"
               .formatted(config.raftData(), IdentityFile.NAME, config.data()));
     }
-    int raftGroups = config.join() ? checkJoin(config) : checkBootstrap(config, contactMillis);
-    NodeIdentity identity = NodeIdentity.create(config, raftGroups);
+    NodeIdentity identity =
+        config.join() ? checkJoin(config) : checkBootstrap(config, contactMillis);
     identity.write(config.data());
     return identity;
   }
@@ -101,17 +102,18 @@ final class StartupCheck {
         identity.raftGroups());
   }
 
-  private static int checkBootstrap(NodeConfig config, int contactMillis) {
+  private static NodeIdentity checkBootstrap(NodeConfig config, int contactMillis) {
     List<NodeEndpoint> others = others(config);
     if (contactMillis > 0 && !others.isEmpty()) {
       for (Known known : ask(others, contactMillis)) {
         requireUnknown(config, known);
       }
     }
-    return config.placement().dataRaftGroupCount();
+    return NodeIdentity.create(
+        config, config.placement().dataRaftGroupCount(), FeatureLevel.SUPPORTED);
   }
 
-  private static int checkJoin(NodeConfig config) {
+  private static NodeIdentity checkJoin(NodeConfig config) {
     List<NodeEndpoint> others = others(config);
     for (Known known : ask(others, JOIN_CONTACT_MILLIS)) {
       if (known.founded()) {
@@ -122,7 +124,10 @@ final class StartupCheck {
               "the cluster has %d data raft groups, but 'raft-groups' is %d in the configuration"
                   .formatted(known.dataRaftGroupCount(), config.placement().dataRaftGroupCount()));
         }
-        return known.dataRaftGroupCount();
+        return NodeIdentity.create(
+            config,
+            known.dataRaftGroupCount(),
+            Math.min(known.initialFeatureLevel(), FeatureLevel.SUPPORTED));
       }
     }
     throw new StartException(

@@ -92,11 +92,23 @@ class NodeIdentityTest {
 
   @Test
   void refusesAFormatOfALaterVersionAndNamesBoth() throws IOException {
-    Files.writeString(data.resolve("node.json"), "{\"format\": 4, \"new\": true}");
+    Files.writeString(data.resolve("node.json"), "{\"format\": 5, \"new\": true}");
 
     assertRefused(
         config("demo", 1, 3, 6, false),
-        "has format version 4, but this version of Funes supports only 1 to 3");
+        "has format version 5, but this version of Funes supports only 1 to 4");
+  }
+
+  @Test
+  void aRaisedFeatureLevelChangesTheFormatAndMustBeSupported() throws IOException {
+    NodeConfig config = config("demo", 1, 3, 6, false);
+    NodeIdentity raised = StartupCheck.identity(config, 0).withFeatureLevel(1);
+    raised.write(data);
+
+    assertThat(StartupCheck.identity(config, 0)).isEqualTo(raised);
+    assertThat(data.resolve("node.json")).content().contains("\"format\" : 4");
+    raised.withFeatureLevel(99).write(data);
+    assertRefused(config, "the cluster is at feature level 99, but this version of Funes supports");
   }
 
   @Test
@@ -193,12 +205,12 @@ class NodeIdentityTest {
   void refusesTheRaftLogsOfAnotherDirectory() throws IOException {
     raftData = other;
     NodeConfig config = config("demo", 1, 3, 6, false);
-    NodeIdentity.create(config("demo", 2, 3, 6, false), 6).write(other);
+    NodeIdentity.create(config("demo", 2, 3, 6, false), 6, 0).write(other);
 
     assertRefused(config, "contains Raft logs, but node.json is missing");
-    NodeIdentity.create(config, 6).write(data);
+    NodeIdentity.create(config, 6, 0).write(data);
     assertRefused(config, "was created for node 2, but the configuration specifies 1");
-    NodeIdentity.create(config, 6).write(other);
+    NodeIdentity.create(config, 6, 0).write(other);
     assertRefused(
         config, other + ": contains Raft logs that do not belong to the data directory " + data);
   }

@@ -5,6 +5,7 @@ import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
@@ -28,6 +29,8 @@ import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.proto.v1.UpgradeClusterResponse;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
@@ -39,14 +42,18 @@ public final class ClusterAdmin implements ClusterApi {
   private final NodeStatus node;
   private final ClusterStatus cluster;
   private final ClusterChanges changes;
+  private final FeatureGate features;
+  private final ClusterUpgrade upgrade;
   private final ScrubStarts scrubs;
   private final PeerClient nodePeers;
 
   public ClusterAdmin(Routing routing, PeerClient peers, String version) {
     this.replica = routing.replica();
-    this.node = new NodeStatus(replica, version);
+    this.features = routing.features();
+    this.node = new NodeStatus(replica, version, features::initialLevel);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(replica, routing.barriers());
+    this.upgrade = new ClusterUpgrade(replica.metadata(), routing.barriers(), cluster, changes);
     this.scrubs = new ScrubStarts(replica, peers);
     this.nodePeers = peers;
   }
@@ -54,6 +61,7 @@ public final class ClusterAdmin implements ClusterApi {
   /** Starts the periodic tasks: disk polls, this node's registration, and replica placement. */
   public void startTasks(ScheduledExecutorService timer, String dataId, FatalHandler fatal) {
     new DiskPoller(replica, nodePeers).start(timer);
+    new InitialUpgrade(replica, features, cluster, upgrade, timer).start();
     ClusterWatch.start(
         timer,
         new NodeRegistration(replica, dataId, changes, nodePeers, fatal),
@@ -75,7 +83,11 @@ public final class ClusterAdmin implements ClusterApi {
     NodeEndpoint added = ClusterNodes.fromProto(request.getNode());
     return changes.onLeader(
         context,
-        () -> changes.add(added).thenApply(_ -> AddNodeResponse.getDefaultInstance()),
+        () ->
+            upgrade
+                .checkNewcomer(context, added, "node")
+                .thenCompose(_ -> changes.add(added))
+                .thenApply(_ -> AddNodeResponse.getDefaultInstance()),
         request.toBuilder().setForwarded(true).build(),
         AddNodeResponse.class);
   }
@@ -132,8 +144,9 @@ public final class ClusterAdmin implements ClusterApi {
     return changes.onLeader(
         context,
         () ->
-            changes
-                .replace(old, successor, request.getDryRun())
+            upgrade
+                .checkNewcomer(context, successor, "successor")
+                .thenCompose(_ -> changes.replace(old, successor, request.getDryRun()))
                 .thenApply(
                     moves ->
                         ReplaceNodeResponse.newBuilder()
@@ -233,6 +246,12 @@ public final class ClusterAdmin implements ClusterApi {
                 .thenApply(_ -> RegisterNodeResponse.getDefaultInstance()),
         request.toBuilder().setForwarded(true).build(),
         RegisterNodeResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<UpgradeClusterResponse> upgrade(
+      RequestContext context, UpgradeClusterRequest request) {
+    return upgrade.upgrade(context, request);
   }
 
   @Override

@@ -99,6 +99,7 @@ final class ClusterNodes {
         .setReplicationFactor(placement.replicationFactor())
         .setDataRaftGroupCount(placement.dataRaftGroupCount())
         .setBalancing(members.balancing())
+        .setFeatureLevel(view.featureLevel())
         .setMovesLeft(PlacementPlan.of(placement, members).size());
   }
 

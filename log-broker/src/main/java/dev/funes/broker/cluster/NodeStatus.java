@@ -1,6 +1,7 @@
 package dev.funes.broker.cluster;
 
 import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
@@ -20,15 +21,18 @@ import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.replication.stall.Stalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.function.IntSupplier;
 
 /** Describes the health of this node and of its replicas. */
 final class NodeStatus {
   private final Replica replica;
   private final String version;
+  private final IntSupplier initialFeatureLevel;
 
-  NodeStatus(Replica replica, String version) {
+  NodeStatus(Replica replica, String version, IntSupplier initialFeatureLevel) {
     this.replica = replica;
     this.version = version;
+    this.initialFeatureLevel = initialFeatureLevel;
   }
 
   /** This node alone, and the raft groups that it replicates with this replica of each. */
@@ -73,6 +77,8 @@ final class NodeStatus {
         .setAddress(address())
         .setReachable(true)
         .setVersion(version)
+        .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
+        .setInitialFeatureLevel(initialFeatureLevel.getAsInt())
         .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())
         .setHeapUsedBytes(runtime.totalMemory() - runtime.freeMemory())
         .setHeapMaxBytes(runtime.maxMemory())

@@ -19,6 +19,7 @@ import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.cluster.ClusterView;
@@ -43,6 +44,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final NodeLoad load;
   private final PeerClient peers;
   private final Coordinator coordinator;
+  private final FeatureGate features;
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
@@ -50,9 +52,17 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final ClusterAdmin cluster;
   private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
 
-  /** The broker closes the network, but not the replica. */
+  /**
+   * The broker closes the network, but not the replica.
+   *
+   * @param initialFeatureLevel see {@link FeatureGate#initialLevel}
+   */
   public LocalBroker(
-      Replica replica, BrokerLimits limits, PeerNetwork network, InstantSource clock) {
+      Replica replica,
+      BrokerLimits limits,
+      PeerNetwork network,
+      InstantSource clock,
+      int initialFeatureLevel) {
     this.replica = replica;
     this.limits = limits;
     this.network = network;
@@ -60,7 +70,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.load = new NodeLoad(limits);
     this.peers = network.newClient();
     this.coordinator = Coordinator.start(replica, clock);
-    Routing routing = Routing.of(replica, threads.requests());
+    Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
+    this.features = routing.features();
     this.log =
         new LogOperations(
             routing,
@@ -143,6 +154,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public boolean isServing() {
     return replica.leader(RaftGroupId.METADATA) != null;
+  }
+
+  /** True while a new cluster has not reached its initial feature level on this node. */
+  public boolean isRaisingFeatureLevel() {
+    return features.isRaising();
   }
 
   /** Ends the requests in flight within a few seconds. */

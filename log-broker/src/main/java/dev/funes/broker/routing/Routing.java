@@ -10,9 +10,10 @@ public record Routing(
     Topics topics,
     Leaders leaders,
     GroupRouting groups,
-    OffsetLookup offsets) {
+    OffsetLookup offsets,
+    FeatureGate features) {
   /** Creates the components. The executor runs the work that follows a read barrier. */
-  public static Routing of(Replica replica, Executor executor) {
+  public static Routing of(Replica replica, Executor executor, int initialFeatureLevel) {
     Barriers barriers = new Barriers(replica, executor);
     Topics topics = new Topics(replica, barriers);
     Leaders leaders = new Leaders(replica);
@@ -22,6 +23,7 @@ public record Routing(
         topics,
         leaders,
         new GroupRouting(replica, leaders),
-        new OffsetLookup(replica, topics, leaders, barriers));
+        new OffsetLookup(replica, topics, leaders, barriers),
+        new FeatureGate(replica, barriers, initialFeatureLevel));
   }
 }

@@ -159,7 +159,7 @@ public final class DevCommand implements Callable<Integer> {
 
   private boolean awaitLeaders(DevCluster cluster) throws InterruptedException {
     try (Wait _ = new Waiting(spec.commandLine().getErr()).begin("the nodes to elect leaders")) {
-      return cluster.awaitLeaders(LEADERS_MILLIS_MAX);
+      return cluster.awaitReady(LEADERS_MILLIS_MAX);
     }
   }
 

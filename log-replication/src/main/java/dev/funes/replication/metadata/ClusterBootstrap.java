@@ -12,7 +12,7 @@ public final class ClusterBootstrap {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
-  public static final int LOOK_MILLIS = 500;
+  public static final int LOOK_MILLIS = 50;
 
   private final MetadataGroup metadata;
   private final Placement configured;

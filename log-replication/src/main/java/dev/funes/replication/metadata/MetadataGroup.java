@@ -185,6 +185,11 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetBalancing(balancing));
   }
 
+  /** Raises the feature level. Invalid if the cluster has a node that has not confirmed it. */
+  public CompletableFuture<PlacementOutcome> setFeatureLevel(int level, List<NodeId> confirmed) {
+    return place(new PlacementCommand.SetLevel(level, confirmed));
+  }
+
   private CompletableFuture<PlacementOutcome> place(PlacementCommand command) {
     if (!state.leads()) {
       return completedFuture(new PlacementOutcome.NotLeader(leader()));

@@ -1,6 +1,7 @@
 package dev.funes.replication.metadata;
 
 import dev.funes.cluster.ClusterMembers;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.raft.TermIndexed;
@@ -23,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that the metadata raft group has applied up to one Raft index, in one small file:
  * {@code [version:u8][crc32c of what follows:i32]} and the fields in their order.
+ *
+ * <p>Version 3 is version 2 followed by sections, {@code [tag:u8][body]} each, up to the end of the
+ * file. It is written only above {@link FeatureLevel#BASE}, so that older builds can read the
+ * snapshot until the cluster is upgraded.
  */
 record MetadataSnapshot(
     TermIndexed at,
@@ -32,14 +37,20 @@ record MetadataSnapshot(
     long nextProducerId,
     Collection<Topic> topics,
     @Nullable Placement placement,
-    ClusterMembers members) {
+    ClusterMembers members,
+    int featureLevel) {
 
   static final String FILE = "metadata";
 
-  private static final byte VERSION = 2;
+  private static final byte VERSION = 3;
+
+  private static final byte VERSION_WITHOUT_SECTIONS = 2;
 
   /** Had no placement: it was that of the configuration. */
   private static final byte VERSION_WITHOUT_PLACEMENT = 1;
+
+  /** The section {@code [level:i32]}. */
+  private static final byte SECTION_FEATURE_LEVEL = 1;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -58,7 +69,8 @@ record MetadataSnapshot(
       long nextProducerId,
       Collection<Topic> topics,
       @Nullable Placement placement,
-      ClusterMembers members) {
+      ClusterMembers members,
+      int featureLevel) {
     this.at = at;
     this.timeMillis = timeMillis;
     this.viewVersion = viewVersion;
@@ -67,6 +79,7 @@ record MetadataSnapshot(
     this.topics = List.copyOf(topics);
     this.placement = placement;
     this.members = members;
+    this.featureLevel = featureLevel;
   }
 
   /** Replaces the file; a crash at any step leaves the old one or the new one, whole. */
@@ -121,6 +134,10 @@ record MetadataSnapshot(
     if (placement != null) {
       size += PlacementWire.placementBytes(placement);
     }
+    boolean hasSections = featureLevel > FeatureLevel.BASE;
+    if (hasSections) {
+      size += Byte.BYTES + Integer.BYTES;
+    }
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
     out.putLong(viewVersion).putLong(lastTopicId).putLong(nextProducerId);
@@ -131,12 +148,17 @@ record MetadataSnapshot(
     if (placement != null) {
       PlacementWire.putPlacement(out, placement);
     }
-    return out.flip().put(0, VERSION).putInt(Byte.BYTES, checksum(out));
+    if (hasSections) {
+      out.put(SECTION_FEATURE_LEVEL).putInt(featureLevel);
+    }
+    return out.flip()
+        .put(0, hasSections ? VERSION : VERSION_WITHOUT_SECTIONS)
+        .putInt(Byte.BYTES, checksum(out));
   }
 
   private static MetadataSnapshot decode(ByteBuffer in) {
     byte version = Wire.readByte(in);
-    if (version != VERSION && version != VERSION_WITHOUT_PLACEMENT) {
+    if (version < VERSION_WITHOUT_PLACEMENT || version > VERSION) {
       throw new UnknownCommandException(
           "version", version, "versions %d to %d".formatted(VERSION_WITHOUT_PLACEMENT, VERSION));
     }
@@ -161,6 +183,15 @@ record MetadataSnapshot(
       members = PlacementWire.readMembers(in);
       placement = Wire.readFlag(in) ? PlacementWire.readPlacement(in) : null;
     }
+    int featureLevel = FeatureLevel.BASE;
+    while (version == VERSION && in.hasRemaining()) {
+      byte tag = Wire.readByte(in);
+      if (tag == SECTION_FEATURE_LEVEL) {
+        featureLevel = PlacementWire.readFeatureLevel(in);
+      } else {
+        throw new UnknownCommandException("section", tag, "section " + SECTION_FEATURE_LEVEL);
+      }
+    }
     Wire.readEnd(in);
     return new MetadataSnapshot(
         new TermIndexed(term, index),
@@ -170,7 +201,8 @@ record MetadataSnapshot(
         nextProducerId,
         topics,
         placement,
-        members);
+        members,
+        featureLevel);
   }
 
   private static int checksum(ByteBuffer file) {

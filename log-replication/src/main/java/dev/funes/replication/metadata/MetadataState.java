@@ -91,7 +91,8 @@ public final class MetadataState implements GroupStateMachine {
             snapshot.members(),
             snapshot.topics(),
             snapshot.lastTopicId(),
-            snapshot.viewVersion());
+            snapshot.viewVersion(),
+            snapshot.featureLevel());
     nextProducerId = snapshot.nextProducerId();
     applied = snapshot.at();
     latest = applied;
@@ -296,7 +297,8 @@ public final class MetadataState implements GroupStateMachine {
             nextProducerId,
             now.topics(),
             now.members().founded() ? now.placement() : null,
-            now.members())
+            now.members(),
+            now.featureLevel())
         .write(directory);
     latest = applied;
     keeping.add(applied, snapshotMillis, appliedBytes);

@@ -12,6 +12,7 @@ import dev.funes.replication.metadata.PlacementCommand.RegisterNode;
 import dev.funes.replication.metadata.PlacementCommand.RemoveNode;
 import dev.funes.replication.metadata.PlacementCommand.SetBalancing;
 import dev.funes.replication.metadata.PlacementCommand.SetDuty;
+import dev.funes.replication.metadata.PlacementCommand.SetLevel;
 import dev.funes.replication.metadata.PlacementCommand.SetReplicas;
 import dev.funes.replication.metadata.PlacementOutcome.Busy;
 import dev.funes.replication.metadata.PlacementOutcome.Done;
@@ -51,6 +52,7 @@ final class PlacementApplier {
         case SetDuty duty -> duty(view, duty);
         case SetBalancing(boolean balancing) ->
             changed(view, view.placement(), view.members().withBalancing(balancing));
+        case SetLevel raise -> raise(view, raise);
       };
     } catch (IllegalArgumentException e) {
       return invalid(view, "placement", String.valueOf(e.getMessage()));
@@ -139,6 +141,21 @@ final class PlacementApplier {
     return problem != null
         ? invalid(view, "node", problem)
         : changed(view, view.placement(), view.members().withDuty(change.node(), change.duty()));
+  }
+
+  private static Result raise(ClusterView view, SetLevel raise) {
+    if (raise.level() <= view.featureLevel()) {
+      return done(view);
+    }
+    for (NodeEndpoint node : view.placement().nodes()) {
+      if (!raise.confirmed().contains(node.id())) {
+        return invalid(
+            view,
+            "feature_level",
+            "node %s has not confirmed feature level %d".formatted(node.id(), raise.level()));
+      }
+    }
+    return new Result(new Done(), view.withFeatureLevel(raise.level()));
   }
 
   private static Result changed(ClusterView view, Placement placement, ClusterMembers members) {

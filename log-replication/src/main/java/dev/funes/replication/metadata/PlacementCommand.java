@@ -10,7 +10,9 @@ import dev.funes.replication.command.Wire;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The commands of the metadata raft group that change what is where; type numbers 5 to 11. */
+/**
+ * The metadata commands that change the nodes, the placement or the feature level; types 5 to 12.
+ */
 sealed interface PlacementCommand extends MetadataCommand {
 
   byte FOUND = 5;
@@ -20,6 +22,7 @@ sealed interface PlacementCommand extends MetadataCommand {
   byte SET_REPLICAS = 9;
   byte SET_DUTY = 10;
   byte SET_BALANCING = 11;
+  byte SET_LEVEL = 12;
 
   /** Stores the placement that the founding nodes have from their configuration; once. */
   record Found(Placement placement) implements PlacementCommand {}
@@ -45,6 +48,14 @@ sealed interface PlacementCommand extends MetadataCommand {
   record SetDuty(NodeId node, NodeDuty duty) implements PlacementCommand {}
 
   record SetBalancing(boolean balancing) implements PlacementCommand {}
+
+  /** Raises the feature level, unless the cluster has a node that has not confirmed it. */
+  record SetLevel(int level, List<NodeId> confirmed) implements PlacementCommand {
+
+    public SetLevel {
+      confirmed = List.copyOf(confirmed);
+    }
+  }
 
   @Override
   default ByteBuffer encode() {
@@ -87,6 +98,12 @@ sealed interface PlacementCommand extends MetadataCommand {
       }
       case SetBalancing(boolean balancing) ->
           MetadataCommand.header(SET_BALANCING, Byte.BYTES).put((byte) (balancing ? 1 : 0)).flip();
+      case SetLevel(int level, List<NodeId> confirmed) -> {
+        ByteBuffer out =
+            MetadataCommand.header(SET_LEVEL, Integer.BYTES + PlacementWire.idsBytes(confirmed));
+        PlacementWire.putIds(out.putInt(level), confirmed);
+        yield out.flip();
+      }
     };
   }
 
@@ -102,8 +119,9 @@ sealed interface PlacementCommand extends MetadataCommand {
               PlacementWire.readGroup(in), PlacementWire.readIds(in), PlacementWire.readIds(in));
       case SET_DUTY -> new SetDuty(PlacementWire.readNode(in), PlacementWire.readDuty(in));
       case SET_BALANCING -> new SetBalancing(Wire.readFlag(in));
+      case SET_LEVEL -> new SetLevel(PlacementWire.readFeatureLevel(in), PlacementWire.readIds(in));
       default ->
-          throw new UnknownCommandException("metadata command type", type, "1 to " + SET_BALANCING);
+          throw new UnknownCommandException("metadata command type", type, "1 to " + SET_LEVEL);
     };
   }
 }

@@ -1,12 +1,14 @@
 package dev.funes.replication.metadata;
 
 import dev.funes.cluster.ClusterMembers;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.MalformedEntryException;
+import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.Wire;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -196,5 +198,15 @@ final class PlacementWire {
     } catch (IllegalArgumentException e) {
       throw new MalformedEntryException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Throws {@link UnknownCommandException} for a level that this build does not support. */
+  static int readFeatureLevel(ByteBuffer in) {
+    int level = Wire.readInt(in);
+    if (level > FeatureLevel.SUPPORTED) {
+      throw new UnknownCommandException(
+          "feature level", level, "levels 0 to " + FeatureLevel.SUPPORTED);
+    }
+    return level;
   }
 }

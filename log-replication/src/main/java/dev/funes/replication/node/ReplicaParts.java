@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -109,7 +110,16 @@ final class ReplicaParts {
 
   private void beginUpkeep(ReplicaConfig config) {
     ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, config.placement());
-    var _ = MaintenanceScheduler.every(maintenance, ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
+    if (!metadata.view().members().founded()) {
+      Future<?> bootstrapping =
+          MaintenanceScheduler.every(maintenance, ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
+      metadata.addListener(
+          view -> {
+            if (view.members().founded()) {
+              bootstrapping.cancel(false);
+            }
+          });
+    }
     metadata.addListener(_ -> dataGroups.topicsChanged());
     membership.start();
     stalls.start();

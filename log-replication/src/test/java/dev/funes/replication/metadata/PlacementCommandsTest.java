@@ -20,6 +20,7 @@ import dev.funes.replication.metadata.PlacementCommand.RegisterNode;
 import dev.funes.replication.metadata.PlacementCommand.RemoveNode;
 import dev.funes.replication.metadata.PlacementCommand.SetBalancing;
 import dev.funes.replication.metadata.PlacementCommand.SetDuty;
+import dev.funes.replication.metadata.PlacementCommand.SetLevel;
 import dev.funes.replication.metadata.PlacementCommand.SetReplicas;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +70,8 @@ class PlacementCommandsTest {
             new SetDuty(new NodeId(1), new NodeDuty.Active()),
             new SetDuty(new NodeId(1), new NodeDuty.Drained()),
             new SetDuty(new NodeId(1), new NodeDuty.Replaced(new NodeId(4))),
-            new SetBalancing(true))) {
+            new SetBalancing(true),
+            new SetLevel(1, ids(1, 2)))) {
       ByteBuffer bytes = command.encode();
 
       assertThat(MetadataCommand.decode(bytes.duplicate())).isEqualTo(command);
@@ -91,9 +93,9 @@ class PlacementCommandsTest {
         .hasMessageContaining(
             "metadata entry version 2, but this version of Funes reads version 1");
     entry.put(0, (byte) 1);
-    assertThatThrownBy(() -> MetadataCommand.decode(entry.duplicate().put(1, (byte) 12)))
+    assertThatThrownBy(() -> MetadataCommand.decode(entry.duplicate().put(1, (byte) 99)))
         .isInstanceOf(UnknownCommandException.class)
-        .hasMessageContaining("metadata command type 12, but this version of Funes reads 1 to 11");
+        .hasMessageContaining("metadata command type 99, but this version of Funes reads 1 to ");
   }
 
   @Test
@@ -246,11 +248,11 @@ class PlacementCommandsTest {
     state.close();
     Path file = directory.resolve(MetadataSnapshot.FILE);
     byte[] bytes = Files.readAllBytes(file);
-    bytes[0] = 3;
+    bytes[0] = 4;
     Files.write(file, bytes);
 
     assertThatThrownBy(() -> restore(THREE))
-        .hasMessageContaining("version 3, but this version of Funes reads versions 1 to 2");
+        .hasMessageContaining("version 4, but this version of Funes reads versions 1 to 3");
   }
 
   @Test
@@ -268,6 +270,46 @@ class PlacementCommandsTest {
     assertThat(state.view().placement()).isEqualTo(THREE);
     assertThat(state.view().version()).isEqualTo(5);
     assertThat(state.view().members().founded()).isFalse();
+  }
+
+  @Test
+  void theFeatureLevelNeedsEveryNodeAndNeverFalls() throws IOException {
+    apply(new Found(THREE));
+    apply(new AddNode(node(4)));
+
+    assertThat(apply(new SetLevel(1, ids(1, 2, 3))))
+        .isEqualTo(
+            new PlacementOutcome.Invalid(
+                "feature_level", "node 4 has not confirmed feature level 1"));
+    assertThat(state.view().featureLevel()).isZero();
+    assertThat(apply(new SetLevel(1, ids(1, 2, 3, 4)))).isEqualTo(new PlacementOutcome.Done());
+    apply(new SetLevel(0, ids(1, 2, 3, 4)));
+    apply(new RemoveNode(new NodeId(4)));
+    assertThat(state.view().featureLevel()).isEqualTo(1);
+  }
+
+  @Test
+  void theSnapshotKeepsItsOldLayoutUntilTheFeatureLevelRises() throws IOException {
+    Path file = directory.resolve(MetadataSnapshot.FILE);
+    apply(new Found(THREE));
+    state.close();
+    assertThat(Files.readAllBytes(file)[0]).isEqualTo((byte) 2);
+
+    state = restore(THREE);
+    apply(new SetLevel(1, ids(1, 2, 3)));
+    state.close();
+
+    assertThat(Files.readAllBytes(file)[0]).isEqualTo((byte) 3);
+    assertThat(restore(THREE).view().featureLevel()).isEqualTo(1);
+  }
+
+  @Test
+  void anUnsupportedFeatureLevelStopsTheNode() throws IOException {
+    apply(new Found(THREE));
+
+    assertThatThrownBy(() -> apply(new SetLevel(99, ids(1, 2, 3))))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("found feature level 99");
   }
 
   private PlacementOutcome apply(PlacementCommand command) throws IOException {

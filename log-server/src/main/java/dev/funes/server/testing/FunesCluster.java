@@ -280,7 +280,10 @@ public final class FunesCluster
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    awaitLeaders();
+    if (!running().awaitReady(LEADERS_MILLIS_MAX)) {
+      throw new IllegalStateException(
+          "the cluster is not ready after " + LEADERS_MILLIS_MAX + " ms");
+    }
   }
 
   private void close() {

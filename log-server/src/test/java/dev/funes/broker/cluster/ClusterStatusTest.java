@@ -28,7 +28,8 @@ class ClusterStatusTest {
   void isNotHealthyWhileAVoterHasNoReplica() {
     Replica replica = CLUSTER.node(1).replica();
     try (PeerClient peers = new GrpcPeerNetwork(replica).newClient()) {
-      ClusterStatus status = new ClusterStatus(replica, new NodeStatus(replica, "test"), peers);
+      ClusterStatus status =
+          new ClusterStatus(replica, new NodeStatus(replica, "test", () -> 0), peers);
       await()
           .atMost(Duration.ofSeconds(60))
           .untilAsserted(() -> assertThat(status.merge(answers(0)).getProblemsList()).isEmpty());
@@ -48,7 +49,7 @@ class ClusterStatusTest {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
     for (FunesNode node : CLUSTER.nodes()) {
       DescribeClusterResponse.Builder said =
-          new NodeStatus(node.replica(), "test").describe().toBuilder();
+          new NodeStatus(node.replica(), "test", () -> 0).describe().toBuilder();
       NodeId id = node.config().self();
       if (id.value() == without) {
         for (int i = said.getRaftGroupsCount() - 1; i >= 0; i--) {

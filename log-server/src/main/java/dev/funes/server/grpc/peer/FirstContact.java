@@ -5,6 +5,7 @@ import dev.funes.proto.v1.ClusterMember;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.Node;
 import dev.funes.server.grpc.transport.FutureObserver;
 import dev.funes.server.grpc.transport.Peers;
 import io.grpc.ManagedChannel;
@@ -38,7 +39,8 @@ public final class FirstContact {
       boolean founded,
       int dataRaftGroupCount,
       Map<Integer, String> dataIds,
-      Set<Integer> retired) {}
+      Set<Integer> retired,
+      int initialFeatureLevel) {}
 
   private FirstContact() {}
 
@@ -108,6 +110,7 @@ public final class FirstContact {
                     ClusterMember::getDataId,
                     (a, _) -> a,
                     TreeMap::new)),
-        new TreeSet<>(response.getRetiredNodesList()));
+        new TreeSet<>(response.getRetiredNodesList()),
+        response.getNodesList().stream().mapToInt(Node::getInitialFeatureLevel).min().orElse(0));
   }
 }

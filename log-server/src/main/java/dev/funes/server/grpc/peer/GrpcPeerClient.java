@@ -10,6 +10,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.ProducerGrant;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
@@ -17,6 +18,8 @@ import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.ListOffsetsRequest;
@@ -33,6 +36,7 @@ import dev.funes.server.grpc.transport.Peers;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Context;
+import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.stub.ClientCalls;
@@ -64,6 +68,8 @@ public final class GrpcPeerClient implements PeerClient {
                   method ->
                       ((PrototypeMarshaller<?>) method.getRequestMarshaller()).getMessageClass(),
                   method -> method));
+
+  private static final int DESCRIBE_MILLIS_MAX = 2_000;
 
   private final Peers peers;
 
@@ -118,6 +124,27 @@ public final class GrpcPeerClient implements PeerClient {
         CommitOffsetsRequest.newBuilder().setGroup(group).setForwarded(true);
     offsets.forEach(offset -> request.addOffsets(OffsetMessages.encode(offset)));
     return write(node, request.build(), CommitOffsetsResponse.class).thenApply(_ -> null);
+  }
+
+  @Override
+  public CompletableFuture<DescribeClusterResponse> describe(NodeEndpoint node) {
+    ManagedChannel channel = Peers.channelTo(node).build();
+    DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
+    return FutureObserver.<DescribeClusterResponse>call(
+            observer ->
+                ClusterServiceGrpc.newStub(channel)
+                    .withDeadlineAfter(DESCRIBE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                    .describeCluster(request, observer))
+        .exceptionally(
+            failure -> {
+              throw new BrokerException(
+                  Errors.unavailable(
+                      "node "
+                          + node.id()
+                          + " did not respond: "
+                          + Errors.unwrap(failure).getMessage()));
+            })
+        .whenComplete((_, _) -> channel.shutdownNow());
   }
 
   @Override

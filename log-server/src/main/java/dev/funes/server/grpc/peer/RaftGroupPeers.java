@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.peer;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -41,6 +42,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .setRaftGroup(id.value())
             .setNodeId(lost.value())
             .setOnlyAsk(onlyAsk)
+            .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
             .build();
     RaftGroupServiceGrpc.RaftGroupServiceStub stub =
         RaftGroupServiceGrpc.newStub(channel(to))

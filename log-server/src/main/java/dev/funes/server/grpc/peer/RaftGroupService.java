@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CheckpointFile;
@@ -75,6 +76,16 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
     if (request.getNodeId() < 1) {
       throw new BrokerException(
           Errors.invalid("node_id", "node_id must be 1 or more, was " + request.getNodeId()));
+    }
+    // A node creates a replica only after this call succeeds, so one that is too old gets none.
+    String tooOld =
+        FeatureLevel.problem(
+            new NodeId(request.getNodeId()),
+            request.getSupportedFeatureLevel(),
+            replica.view().featureLevel());
+    if (tooOld != null) {
+      return CompletableFuture.completedFuture(
+          ForgetReplicaResponse.newBuilder().setWhyNot(tooOld).build());
     }
     return replica
         .forget(

@@ -18,6 +18,8 @@ import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.proto.v1.UpgradeClusterResponse;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.stub.StreamObserver;
 
@@ -75,5 +77,11 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       TransferLeaderRequest request, StreamObserver<TransferLeaderResponse> responses) {
     unary.call(
         responses, request.getForwarded(), context -> cluster.transferLeader(context, request));
+  }
+
+  @Override
+  public void upgradeCluster(
+      UpgradeClusterRequest request, StreamObserver<UpgradeClusterResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> cluster.upgrade(context, request));
   }
 }

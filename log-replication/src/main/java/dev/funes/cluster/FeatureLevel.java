@@ -1,0 +1,30 @@
+package dev.funes.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The feature levels of a cluster. A node stops at a Raft log entry that it cannot read, so a new
+ * command or stored format belongs to a level and is used only once {@link
+ * ClusterView#featureLevel()} has reached it. The proposer checks the level; applying an entry
+ * never does.
+ */
+public final class FeatureLevel {
+  /** The level of a cluster that was never upgraded, and of a node that reports none. */
+  public static final int BASE = 0;
+
+  /** Adds the commands behind Kafka's consumer groups, topic configs and added partitions. */
+  public static final int KAFKA = 1;
+
+  /** The highest level that this build supports. */
+  public static final int SUPPORTED = KAFKA;
+
+  private FeatureLevel() {}
+
+  /** Returns why a node cannot join a cluster that is at a level, or null if it can. */
+  public static @Nullable String problem(NodeId node, int supported, int level) {
+    return supported >= level
+        ? null
+        : "node %s supports only feature level %d, but the cluster is at level %d; upgrade the node first"
+            .formatted(node, supported, level);
+  }
+}
