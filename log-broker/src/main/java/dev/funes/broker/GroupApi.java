@@ -5,12 +5,14 @@ import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.KickMemberRequest;
 import dev.funes.proto.v1.KickMemberResponse;
 import dev.funes.proto.v1.ListGroupsRequest;
 import dev.funes.proto.v1.ListGroupsResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,12 @@ public interface GroupApi {
   void coordinatorFailed(String group, NodeId coordinator, BrokerError error);
 
   CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request);
+
+  /**
+   * Lists the groups that this node coordinates. Fails while one of its Raft groups has no leader,
+   * because no node would list the groups in it.
+   */
+  CompletableFuture<List<GroupSummary>> listCoordinated(RequestContext context);
 
   CompletableFuture<DescribeGroupResponse> describe(
       RequestContext context, DescribeGroupRequest request);

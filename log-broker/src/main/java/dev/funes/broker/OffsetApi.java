@@ -15,6 +15,7 @@ import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -24,6 +25,21 @@ import java.util.concurrent.CompletableFuture;
 public interface OffsetApi {
   /** Commits all of the offsets or none, for a client that is not a member of the group. */
   CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> offsets);
+
+  /**
+   * Commits the valid offsets, and returns the errors of the other partitions. Offsets beyond the
+   * end of a partition are valid, and the last offset for a partition wins. A client that is not a
+   * member can commit only to a group without members. The request is never forwarded.
+   */
+  CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
+      RequestContext context, String group, Committer committer, List<OffsetCommit> offsets);
+
+  /**
+   * Deletes the offsets of these partitions, and returns the errors of those that do not exist or
+   * whose topic the group is consuming. The request is never forwarded.
+   */
+  CompletableFuture<Map<NamedPartition, BrokerError>> deleteEach(
+      RequestContext context, String group, List<NamedPartition> partitions);
 
   CompletableFuture<FetchOffsetsResponse> fetch(
       RequestContext context, FetchOffsetsRequest request);

@@ -1,5 +1,8 @@
 package dev.funes.broker;
 
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The offset that a consumer group commits for one partition.
  *
@@ -15,4 +18,26 @@ public record OffsetCommit(
     String metadata,
     long expectedTopicId) {
   public static final int EPOCH_UNKNOWN = -1;
+  public static final int METADATA_BYTES_MAX = 4_096;
+
+  /** The number of partitions in one commit. */
+  public static final int PARTITIONS_MAX = 10_000;
+
+  /**
+   * Returns the error for an invalid offset or metadata; null if both are valid.
+   *
+   * @param prefix precedes the field names {@code offset} and {@code metadata} in the error
+   */
+  public @Nullable BrokerError problem(String prefix) {
+    if (offset < 0) {
+      return Errors.invalid(prefix + "offset", prefix + "offset must be 0 or more, was " + offset);
+    }
+    int bytes = metadata.getBytes(StandardCharsets.UTF_8).length;
+    return bytes <= METADATA_BYTES_MAX
+        ? null
+        : Errors.invalid(
+            prefix + "metadata",
+            "%smetadata must have at most %d bytes, has %d"
+                .formatted(prefix, METADATA_BYTES_MAX, bytes));
+  }
 }

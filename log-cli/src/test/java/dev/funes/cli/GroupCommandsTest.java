@@ -236,7 +236,7 @@ class GroupCommandsTest {
         .failedWith(ExitCode.USAGE, "--assignor");
     cli.run("consume", "--pattern", "a(").failedWith(ExitCode.USAGE, "--pattern: ");
     cli.run("consume", "--pattern", "none").failedWith(ExitCode.NOT_FOUND, "no topic matches");
-    cli.run("consume", topic, "-g", "a/b", "-e").failedWith(ExitCode.USAGE, "group");
+    cli.run("consume", topic, "-g", "a\nb", "-e").failedWith(ExitCode.USAGE, "group");
     cli.run("consume", topic, "-g", group, "-e", "--instance-id", "x".repeat(250))
         .failedWith(ExitCode.USAGE, "instanceId: length 250 exceeds the limit of 249");
     try (Consumer consumer = member("")) {

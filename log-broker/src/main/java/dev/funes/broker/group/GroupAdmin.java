@@ -18,6 +18,7 @@ import dev.funes.proto.v1.ListGroupsResponse;
 import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
 import dev.funes.replication.node.Replica;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +60,23 @@ final class GroupAdmin {
               }
               return ListGroupsResponse.newBuilder().addAllGroups(byName.values()).build();
             });
+  }
+
+  CompletableFuture<List<GroupSummary>> listCoordinated() {
+    List<CompletableFuture<List<GroupSummary>>> parts = new ArrayList<>();
+    for (RaftGroupId raftGroup : replica.placement().dataRaftGroups()) {
+      if (replica.isHere(raftGroup)) {
+        NodeId leader = replica.leader(raftGroup);
+        if (leader == null) {
+          throw new BrokerException(Errors.notLeader(replica.placement(), null));
+        }
+        if (leader.equals(replica.self())) {
+          parts.add(summaries(raftGroup));
+        }
+      }
+    }
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> parts.stream().flatMap(part -> part.join().stream()).toList());
   }
 
   private static CompletableFuture<List<GroupSummary>> summaries(

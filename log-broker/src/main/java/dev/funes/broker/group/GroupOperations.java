@@ -12,6 +12,7 @@ import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.KickMemberRequest;
 import dev.funes.proto.v1.KickMemberResponse;
 import dev.funes.proto.v1.ListGroupsRequest;
@@ -20,6 +21,7 @@ import dev.funes.proto.v1.PauseGroupRequest;
 import dev.funes.proto.v1.PauseGroupResponse;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,11 @@ public final class GroupOperations implements GroupApi {
   public CompletableFuture<ListGroupsResponse> list(
       RequestContext context, ListGroupsRequest request) {
     return admin.list(context, request);
+  }
+
+  @Override
+  public CompletableFuture<List<GroupSummary>> listCoordinated(RequestContext context) {
+    return admin.listCoordinated();
   }
 
   @Override

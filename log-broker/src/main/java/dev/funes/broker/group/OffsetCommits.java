@@ -1,5 +1,6 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
@@ -18,7 +19,6 @@ import dev.funes.log.PartitionLog;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,9 +27,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Checks and stores offsets of a consumer group: all of a request, by one command, or nothing. */
 final class OffsetCommits {
-  private static final int METADATA_BYTES_MAX = 4_096;
-  private static final int OFFSETS_MAX = 10_000;
-
   private final Replica replica;
   private final Topics topics;
   private final GroupRouting routing;
@@ -98,10 +95,11 @@ final class OffsetCommits {
 
   private static void requireCount(List<OffsetCommit> asked) {
     int count = asked.size();
-    if (count == 0 || count > OFFSETS_MAX) {
+    if (count == 0 || count > OffsetCommit.PARTITIONS_MAX) {
       throw new BrokerException(
           Errors.invalid(
-              "offsets", "offsets must have 1 to " + OFFSETS_MAX + " entries, has " + count));
+              "offsets",
+              "offsets must have 1 to " + OffsetCommit.PARTITIONS_MAX + " entries, has " + count));
     }
   }
 
@@ -117,16 +115,10 @@ final class OffsetCommits {
       }
       PartitionId partition = Topics.partition(found.get(i), asked.partition());
       require(seen.add(partition), field, field + " is a duplicate partition");
-      require(
-          asked.offset() >= 0,
-          field + ".offset",
-          field + ".offset must be 0 or more, was " + asked.offset());
-      int metadataBytes = asked.metadata().getBytes(StandardCharsets.UTF_8).length;
-      require(
-          metadataBytes <= METADATA_BYTES_MAX,
-          field + ".metadata",
-          "%s.metadata must have at most %d bytes, has %d"
-              .formatted(field, METADATA_BYTES_MAX, metadataBytes));
+      BrokerError problem = asked.problem(field + ".");
+      if (problem != null) {
+        throw new BrokerException(problem);
+      }
       offsets.add(
           new GroupOffset(
               partition.topicId(),

@@ -1,5 +1,8 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Committer;
+import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.RequestContext;
@@ -22,11 +25,13 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.replication.node.Replica;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link OffsetApi}. */
 public final class OffsetOperations implements OffsetApi {
   private final OffsetCommits commits;
+  private final PartitionOffsets partitions;
   private final GroupOffsets offsets;
   private final OffsetResets resets;
   private final OffsetHistories histories;
@@ -37,6 +42,7 @@ public final class OffsetOperations implements OffsetApi {
     GroupRouting routing = routes.groups();
     GroupStates states = new GroupStates(replica, routes.barriers());
     this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
+    this.partitions = new PartitionOffsets(routes, states);
     this.offsets = new GroupOffsets(replica, routing, states);
     this.resets =
         new OffsetResets(
@@ -52,6 +58,18 @@ public final class OffsetOperations implements OffsetApi {
   public CompletableFuture<Void> commit(
       RequestContext context, String group, List<OffsetCommit> requested) {
     return commits.commit(context, group, requested);
+  }
+
+  @Override
+  public CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
+      RequestContext context, String group, Committer committer, List<OffsetCommit> requested) {
+    return partitions.commit(group, committer, requested);
+  }
+
+  @Override
+  public CompletableFuture<Map<NamedPartition, BrokerError>> deleteEach(
+      RequestContext context, String group, List<NamedPartition> requested) {
+    return partitions.delete(group, requested);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.funes.broker.routing;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.broker.GroupName;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
@@ -80,10 +81,10 @@ public final class GroupRouting {
 
   /** Throws a {@link BrokerException} unless the name is a valid consumer group name. */
   public static void requireName(String group) {
-    requireName("group", group);
+    GroupName.require(group);
   }
 
-  /** Applies the rules for consumer group names to another field, which the error names. */
+  /** Throws {@link BrokerException} unless this is a valid bookmark name. */
   public static void requireName(String field, String name) {
     if (name.isEmpty()) {
       throw new BrokerException(Errors.invalid(field, field + " must not be empty"));

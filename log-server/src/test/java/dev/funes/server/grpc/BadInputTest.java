@@ -311,7 +311,7 @@ class BadInputTest {
     OffsetServiceGrpc.OffsetServiceBlockingStub offsets =
         OffsetServiceGrpc.newBlockingStub(channel);
     StoredOffset good = StoredOffset.newBuilder().setTopic(TOPIC).build();
-    for (String name : List.of("", "a/b", "..", "x".repeat(250), "a\nb")) {
+    for (String name : List.of("", "x".repeat(1_025), "a\nb")) {
       assertStatus(
           () -> offsets.commitOffsets(commit(name, good)), ErrorCode.INVALID_ARGUMENT, "group");
     }

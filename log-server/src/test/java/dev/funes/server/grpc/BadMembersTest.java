@@ -72,7 +72,7 @@ class BadMembersTest {
 
   @Test
   void joining() throws InterruptedException {
-    for (String name : List.of("", "a/b", "..", "x".repeat(250), "é")) {
+    for (String name : List.of("", "a\nb", "x".repeat(1_025), "é".repeat(513))) {
       assertRefused(group(name, TOPIC), "group");
     }
     assertRefused(group("bad"), "topics");
@@ -173,7 +173,7 @@ class BadMembersTest {
   @Test
   void operators() {
     var groups = GroupServiceGrpc.newBlockingStub(channel);
-    assertFails(() -> describe("a/b"), "group");
+    assertFails(() -> describe("a\nb"), "group");
     assertFails(
         () -> groups.deleteGroup(DeleteGroupRequest.newBuilder().setGroup("").build()), "group");
     assertFails(

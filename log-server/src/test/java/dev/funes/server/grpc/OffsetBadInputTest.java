@@ -79,8 +79,10 @@ class OffsetBadInputTest {
     refused(reset().setUndo(true), ErrorCode.NOTHING_TO_UNDO, "");
     refused(reset().setUndo(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
     refused(reset().setStart(true).setGroup("nobody"), ErrorCode.UNKNOWN_GROUP, "group");
-    for (String name : BAD_NAMES) {
+    for (String name : List.of("", "a\u0000b", "x".repeat(1_025))) {
       refused(reset().setStart(true).setGroup(name), ErrorCode.INVALID_ARGUMENT, "group");
+    }
+    for (String name : BAD_NAMES) {
       refused(reset().setBookmark(name), ErrorCode.INVALID_ARGUMENT, "bookmark");
     }
     refused(reset().setBookmark("none"), ErrorCode.UNKNOWN_BOOKMARK, "bookmark");
@@ -145,7 +147,7 @@ class OffsetBadInputTest {
     refused(() -> offsets.offsetHistory(history.clone().setCountMax(1_001).build()), "count_max");
     refused(() -> offsets.offsetHistory(history.clone().setCountMax(-1).build()), "count_max");
     refused(() -> offsets.offsetHistory(history.clone().setBeforeId(-1).build()), "before_id");
-    refused(() -> offsets.offsetHistory(history.clone().setGroup("a/b").build()), "group");
+    refused(() -> offsets.offsetHistory(history.clone().setGroup("a\nb").build()), "group");
     refused(
         () -> offsets.offsetHistory(history.clone().setGroup("nobody").build()),
         ErrorCode.UNKNOWN_GROUP,

@@ -2,6 +2,7 @@ package dev.funes.kafka.api;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -44,6 +45,11 @@ public final class KafkaErrors {
       case GROUP_RESETTING -> Errors.REBALANCE_IN_PROGRESS;
       case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
     };
+  }
+
+  /** The code for a request to a group coordinator, which may have an invalid group id. */
+  public static Errors ofGroup(BrokerError error) {
+    return GroupName.isRejection(error) ? Errors.INVALID_GROUP_ID : ofGroup(error.code());
   }
 
   /** The code for a request to a group coordinator. */

@@ -3,12 +3,29 @@ package dev.funes.kafka.group;
 import dev.funes.broker.ListenerContext;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists the APIs of this package. */
 public final class GroupApis {
   private GroupApis() {}
 
   public static List<KafkaApi> of(ListenerContext node) {
-    return List.of();
+    OffsetCommits commits = new OffsetCommits(node.broker().offsets());
+    OffsetFetches fetches = new OffsetFetches(node.broker().offsets());
+    GroupListings listings = new GroupListings(node.broker().groups());
+    Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets());
+    return List.of(
+        KafkaApi.of(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, commits::commit),
+        KafkaApi.of(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, fetches::fetch),
+        KafkaApi.of(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, listings::list),
+        KafkaApi.of(
+            ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, deletions::deleteGroups),
+        KafkaApi.of(
+            ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, deletions::deleteOffsets));
   }
 }

@@ -1,0 +1,102 @@
+package dev.funes.kafka.group;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Committer;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.OffsetApi;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.kafka.api.KafkaErrors;
+import dev.funes.kafka.api.KafkaRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
+import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Handles OffsetCommit. */
+final class OffsetCommits {
+  private final OffsetApi offsets;
+
+  OffsetCommits(OffsetApi offsets) {
+    this.offsets = offsets;
+  }
+
+  CompletableFuture<OffsetCommitResponseData> commit(
+      KafkaRequest request, OffsetCommitRequestData data) {
+    Committer committer =
+        new Committer(
+            data.memberId(),
+            requireNonNullElse(data.groupInstanceId(), ""),
+            data.generationIdOrMemberEpoch());
+    return GroupCalls.call(
+        request,
+        context ->
+            offsets
+                .commitEach(context, data.groupId(), committer, requested(data))
+                .thenApply(
+                    rejected ->
+                        response(data, partition -> partitionError(rejected.get(partition)))),
+        error -> response(data, _ -> groupError(error)));
+  }
+
+  /** The error of every partition when the whole commit fails. */
+  private static Errors groupError(BrokerError error) {
+    return switch (error.code()) {
+      case GROUP_NOT_EMPTY -> Errors.UNKNOWN_MEMBER_ID;
+      case LIMIT_EXCEEDED -> Errors.INVALID_COMMIT_OFFSET_SIZE;
+      default -> KafkaErrors.ofGroup(error);
+    };
+  }
+
+  private static Errors partitionError(@Nullable BrokerError error) {
+    if (error == null) {
+      return Errors.NONE;
+    }
+    return error.field().equals("metadata")
+        ? Errors.OFFSET_METADATA_TOO_LARGE
+        : KafkaErrors.of(error.code());
+  }
+
+  private static List<OffsetCommit> requested(OffsetCommitRequestData data) {
+    List<OffsetCommit> all = new ArrayList<>();
+    for (var topic : data.topics()) {
+      for (var partition : topic.partitions()) {
+        all.add(
+            new OffsetCommit(
+                topic.name(),
+                partition.partitionIndex(),
+                partition.committedOffset(),
+                Math.max(OffsetCommit.EPOCH_UNKNOWN, partition.committedLeaderEpoch()),
+                requireNonNullElse(partition.committedMetadata(), ""),
+                0));
+      }
+    }
+    return all;
+  }
+
+  private static OffsetCommitResponseData response(
+      OffsetCommitRequestData data, Function<NamedPartition, Errors> errors) {
+    OffsetCommitResponseData response = new OffsetCommitResponseData();
+    for (var topic : data.topics()) {
+      OffsetCommitResponseTopic result = new OffsetCommitResponseTopic().setName(topic.name());
+      for (var partition : topic.partitions()) {
+        Errors error = errors.apply(new NamedPartition(topic.name(), partition.partitionIndex()));
+        result
+            .partitions()
+            .add(
+                new OffsetCommitResponsePartition()
+                    .setPartitionIndex(partition.partitionIndex())
+                    .setErrorCode(error.code()));
+      }
+      response.topics().add(result);
+    }
+    return response;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.funes.kafka.group;
+
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.OffsetApi;
+import dev.funes.kafka.api.KafkaErrors;
+import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.proto.v1.FetchOffsetsRequest;
+import dev.funes.proto.v1.StoredOffset;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
+import org.apache.kafka.common.requests.OffsetFetchResponse;
+
+/**
+ * Handles OffsetFetch. A group or partition that a request repeats is returned once, so that a
+ * small request cannot multiply the stored metadata into a huge response.
+ */
+final class OffsetFetches {
+  private static final long NO_OFFSET = -1;
+
+  private final OffsetApi offsets;
+
+  OffsetFetches(OffsetApi offsets) {
+    this.offsets = offsets;
+  }
+
+  CompletableFuture<OffsetFetchResponseData> fetch(
+      KafkaRequest request, OffsetFetchRequestData data) {
+    Map<String, OffsetFetchRequestGroup> groups = new LinkedHashMap<>();
+    boolean single = request.version() < OffsetFetchRequest.BATCH_MIN_VERSION;
+    for (OffsetFetchRequestGroup group : single ? List.of(onlyGroup(data)) : data.groups()) {
+      groups.putIfAbsent(group.groupId(), group);
+    }
+    return GroupCalls.each(List.copyOf(groups.values()), group -> fetch(request, group))
+        .thenApply(
+            results -> new OffsetFetchResponse.Builder(results).build(request.version()).data());
+  }
+
+  private static OffsetFetchRequestGroup onlyGroup(OffsetFetchRequestData data) {
+    return new OffsetFetchRequestGroup()
+        .setGroupId(data.groupId())
+        .setTopics(
+            data.topics() == null
+                ? null
+                : data.topics().stream()
+                    .map(
+                        topic ->
+                            new OffsetFetchRequestTopics()
+                                .setName(topic.name())
+                                .setPartitionIndexes(topic.partitionIndexes()))
+                    .toList());
+  }
+
+  private CompletableFuture<OffsetFetchResponseGroup> fetch(
+      KafkaRequest request, OffsetFetchRequestGroup group) {
+    FetchOffsetsRequest all = FetchOffsetsRequest.newBuilder().setGroup(group.groupId()).build();
+    return GroupCalls.call(
+        request,
+        context ->
+            offsets.fetch(context, all).thenApply(found -> response(group, found.getOffsetsList())),
+        error ->
+            OffsetFetchResponse.groupError(group, KafkaErrors.ofGroup(error), request.version()));
+  }
+
+  private static OffsetFetchResponseGroup response(
+      OffsetFetchRequestGroup group, List<StoredOffset> found) {
+    Map<NamedPartition, StoredOffset> committed = new LinkedHashMap<>();
+    found.forEach(
+        each -> committed.put(new NamedPartition(each.getTopic(), each.getPartition()), each));
+    Collection<NamedPartition> partitions =
+        group.topics() == null ? committed.keySet() : requested(group);
+    Map<String, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
+    for (NamedPartition partition : partitions) {
+      StoredOffset offset = committed.get(partition);
+      topics
+          .computeIfAbsent(partition.topic(), name -> new OffsetFetchResponseTopics().setName(name))
+          .partitions()
+          .add(
+              new OffsetFetchResponsePartitions()
+                  .setPartitionIndex(partition.partition())
+                  .setCommittedOffset(offset == null ? NO_OFFSET : offset.getOffset())
+                  .setMetadata(offset == null ? "" : offset.getMetadata()));
+    }
+    return new OffsetFetchResponseGroup()
+        .setGroupId(group.groupId())
+        .setTopics(List.copyOf(topics.values()));
+  }
+
+  private static Set<NamedPartition> requested(OffsetFetchRequestGroup group) {
+    Set<NamedPartition> partitions = new LinkedHashSet<>();
+    for (var topic : group.topics()) {
+      topic
+          .partitionIndexes()
+          .forEach(index -> partitions.add(new NamedPartition(topic.name(), index)));
+    }
+    return partitions;
+  }
+}

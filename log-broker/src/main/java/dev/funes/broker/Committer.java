@@ -1,0 +1,14 @@
+package dev.funes.broker;
+
+/**
+ * The group member that commits offsets.
+ *
+ * @param instanceId the id of a static member; otherwise empty
+ * @param generation the generation or member epoch that the member has seen; negative for a client
+ *     that is not a member
+ */
+public record Committer(String memberId, String instanceId, long generation) {
+  public boolean isMember() {
+    return generation >= 0;
+  }
+}

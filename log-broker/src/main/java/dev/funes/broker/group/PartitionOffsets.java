@@ -1,0 +1,266 @@
+package dev.funes.broker.group;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Committer;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.GroupName;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.OffsetCommit;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.group.GroupRecord;
+import dev.funes.group.Member;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.CommittedOffset;
+import dev.funes.state.GroupOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits and deletes offsets with a result for each partition. The accepted partitions go into one
+ * command, so they are one entry of the history.
+ */
+final class PartitionOffsets {
+  private final Routing routes;
+  private final Replica replica;
+  private final GroupStates states;
+
+  PartitionOffsets(Routing routes, GroupStates states) {
+    this.routes = routes;
+    this.replica = routes.replica();
+    this.states = states;
+  }
+
+  CompletableFuture<Map<NamedPartition, BrokerError>> commit(
+      String group, Committer committer, List<OffsetCommit> offsets) {
+    Map<NamedPartition, OffsetCommit> latest = new LinkedHashMap<>();
+    offsets.forEach(each -> latest.put(new NamedPartition(each.topic(), each.partition()), each));
+    return onCoordinator(
+        group,
+        () ->
+            admit(group, committer)
+                .thenCompose(_ -> viewWith(latest.keySet()))
+                .thenCompose(view -> commit(view, group, committer, latest)));
+  }
+
+  CompletableFuture<Map<NamedPartition, BrokerError>> delete(
+      String group, List<NamedPartition> partitions) {
+    return onCoordinator(
+        group,
+        () ->
+            states
+                .current(group)
+                .thenAccept(state -> GroupStates.requireKnown(state, group))
+                .thenCompose(_ -> viewWith(partitions))
+                .thenCompose(view -> delete(view, group, partitions)));
+  }
+
+  private <T> CompletableFuture<T> onCoordinator(
+      String group, Supplier<CompletableFuture<T>> operation) {
+    GroupName.require(group);
+    return routes
+        .groups()
+        .route(
+            group,
+            true,
+            operation,
+            _ -> {
+              throw new IllegalStateException("expected no forwarding");
+            });
+  }
+
+  /** Apply validates members, and rejects a non-member's commit to a partition with an owner. */
+  private CompletableFuture<Void> admit(String group, Committer committer) {
+    if (committer.isMember()) {
+      int idBytes = committer.memberId().getBytes(UTF_8).length;
+      if (idBytes == 0 || idBytes > Short.MAX_VALUE) {
+        throw new BrokerException(failure(group, committer, new Outcome.UnknownMember()));
+      }
+    } else if (!members(group).isEmpty()) {
+      // A new leader may not have applied the departure of the last member yet.
+      return states.current(group).thenRun(() -> requireEmpty(group));
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private void requireEmpty(String group) {
+    if (!members(group).isEmpty()) {
+      throw new BrokerException(notEmpty(group));
+    }
+  }
+
+  private CompletableFuture<Map<NamedPartition, BrokerError>> commit(
+      ClusterView view,
+      String group,
+      Committer committer,
+      Map<NamedPartition, OffsetCommit> offsets) {
+    Map<NamedPartition, BrokerError> rejected = new HashMap<>();
+    List<GroupOffset> accepted = new ArrayList<>();
+    offsets.forEach(
+        (partition, offset) -> {
+          BrokerError problem = problem(view, partition, offset);
+          if (problem != null) {
+            rejected.put(partition, problem);
+            return;
+          }
+          accepted.add(
+              new GroupOffset(
+                  id(view, partition).topicId(),
+                  partition.partition(),
+                  new CommittedOffset(
+                      offset.offset(), offset.leaderEpoch(), offset.metadata(), 0)));
+        });
+    if (accepted.isEmpty()) {
+      return CompletableFuture.completedFuture(rejected);
+    }
+    if (accepted.size() > OffsetCommit.PARTITIONS_MAX) {
+      throw new BrokerException(
+          Errors.overLimit(
+              ErrorCode.LIMIT_EXCEEDED,
+              "offsets",
+              "a commit must have at most %d partitions, has %d"
+                  .formatted(OffsetCommit.PARTITIONS_MAX, accepted.size()),
+              OffsetCommit.PARTITIONS_MAX));
+    }
+    boolean member = committer.isMember();
+    return replica
+        .consumerGroups()
+        .commitOffsets(
+            group,
+            member ? committer.memberId() : "",
+            member ? committer.generation() : 0,
+            accepted)
+        .thenApply(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Done)) {
+                throw new BrokerException(failure(group, committer, outcome));
+              }
+              return rejected;
+            });
+  }
+
+  private BrokerError failure(String group, Committer committer, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.NotOwner _ when !committer.isMember() -> notEmpty(group);
+      case Outcome.UnknownMember _ when hasInstance(group, committer.instanceId()) ->
+          Errors.of(ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
+      case Outcome.Invalid(String why) ->
+          Errors.of(ErrorCode.LIMIT_EXCEEDED, why).withField("offsets");
+      default -> OutcomeMapping.error(replica.placement(), group, outcome);
+    };
+  }
+
+  private CompletableFuture<Map<NamedPartition, BrokerError>> delete(
+      ClusterView view, String group, List<NamedPartition> partitions) {
+    Map<NamedPartition, BrokerError> rejected = new HashMap<>();
+    Map<PartitionId, NamedPartition> accepted = new LinkedHashMap<>();
+    for (NamedPartition partition : partitions) {
+      BrokerError missing = missing(view, partition);
+      if (missing == null) {
+        accepted.put(id(view, partition), partition);
+      } else {
+        rejected.put(partition, missing);
+      }
+    }
+    return deleteUnused(group, accepted, rejected).thenApply(_ -> rejected);
+  }
+
+  /** Apply names a partition that is in use. Its topic is rejected, and the rest is retried. */
+  private CompletableFuture<Void> deleteUnused(
+      String group,
+      Map<PartitionId, NamedPartition> pending,
+      Map<NamedPartition, BrokerError> rejected) {
+    if (pending.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    List<PartitionId> ids = List.copyOf(pending.keySet());
+    return replica
+        .consumerGroups()
+        .deleteOffsets(group, ids)
+        .thenCompose(
+            outcome -> {
+              if (outcome instanceof Outcome.NotOwner(PartitionId used)
+                  && pending.containsKey(used)) {
+                BrokerError error = OutcomeMapping.error(replica.placement(), group, outcome);
+                ids.stream()
+                    .filter(id -> id.topicId() == used.topicId())
+                    .forEach(id -> rejected.put(pending.remove(id), error));
+                return deleteUnused(group, pending, rejected);
+              }
+              OutcomeMapping.requireDone(replica.placement(), group, outcome);
+              return CompletableFuture.completedFuture(null);
+            });
+  }
+
+  /** Returns a view in which a missing partition really does not exist. */
+  private CompletableFuture<ClusterView> viewWith(Collection<NamedPartition> partitions) {
+    ClusterView view = replica.view();
+    return partitions.stream().allMatch(partition -> missing(view, partition) == null)
+        ? CompletableFuture.completedFuture(view)
+        : routes.barriers().view();
+  }
+
+  private static @Nullable BrokerError problem(
+      ClusterView view, NamedPartition partition, OffsetCommit offset) {
+    BrokerError missing = missing(view, partition);
+    if (missing != null) {
+      return missing;
+    }
+    if (Topics.isRecreated(topic(view, partition), offset.expectedTopicId())) {
+      return Errors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
+    }
+    return offset.problem("");
+  }
+
+  private static @Nullable BrokerError missing(ClusterView view, NamedPartition partition) {
+    Topic topic = view.topic(partition.topic());
+    if (topic == null) {
+      // A name that no topic has may be long, and a request can repeat it for many partitions.
+      return Errors.of(ErrorCode.UNKNOWN_TOPIC, "the topic does not exist").withField("topic");
+    }
+    return topic.hasPartition(partition.partition())
+        ? null
+        : Errors.unknownPartition(topic.name(), partition.partition(), topic.partitionCount());
+  }
+
+  private static Topic topic(ClusterView view, NamedPartition existing) {
+    return Objects.requireNonNull(view.topic(existing.topic()));
+  }
+
+  private static PartitionId id(ClusterView view, NamedPartition existing) {
+    return topic(view, existing).partition(existing.partition());
+  }
+
+  private boolean hasInstance(String group, String instanceId) {
+    return !instanceId.isEmpty()
+        && members(group).stream().anyMatch(member -> member.instanceId().equals(instanceId));
+  }
+
+  private List<Member> members(String group) {
+    GroupRecord record = replica.consumerGroups().groupRecord(group);
+    return record == null ? List.of() : record.members();
+  }
+
+  private static BrokerError notEmpty(String group) {
+    return Errors.of(
+        ErrorCode.GROUP_NOT_EMPTY,
+        "group " + group + " has members, so only they can commit offsets");
+  }
+}
