@@ -12,6 +12,8 @@ import java.util.function.Supplier;
  * @param expectedOffset if present, the append fails unless the partition ends at this offset
  * @param anotherFollows true if the client sends another request immediately
  * @param sizeBytes the size of the request as received, for the in-flight limits
+ * @param correctMaxTimestamp true to correct a wrong maximum timestamp in the buffer instead of
+ *     rejecting the batch; has no effect on a request that is forwarded
  */
 public record AppendRequest(
     String topic,
@@ -19,4 +21,5 @@ public record AppendRequest(
     Supplier<ByteBuffer> batch,
     OptionalLong expectedOffset,
     boolean anotherFollows,
-    int sizeBytes) {}
+    int sizeBytes,
+    boolean correctMaxTimestamp) {}

@@ -19,7 +19,7 @@ public record FetchResult(
   /** Data, or the reason why the partition has no more. */
   public sealed interface Content {}
 
-  /** Complete batches, copied to the heap. The first may begin before the requested offset. */
+  /** A copy of complete batches. The first may begin before the requested offset. */
   public record Batches(ByteBuffer bytes) implements Content {}
 
   /** Decoded records. The fetch continues at {@code nextOffset}. */

@@ -11,6 +11,9 @@ public interface LogApi {
   /** Validates a fetch and returns its session, which sends nothing until it is started. */
   FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink);
 
+  /** Starts a poll, which is never forwarded. The caller closes it. */
+  Poll poll(RequestContext context, PollSpec spec);
+
   /** Looks up offsets on the partition leaders. Returns one result per query, in order. */
   CompletableFuture<List<OffsetResult>> listOffsets(
       RequestContext context, List<OffsetQuery> queries);

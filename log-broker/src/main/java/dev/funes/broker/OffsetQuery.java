@@ -17,6 +17,12 @@ public record OffsetQuery(String topic, int partition, Position position) {
   /** The first record at or after an offset, or else the end offset. */
   public record AtOffset(long offset) implements Position {}
 
+  /**
+   * The first record with the largest timestamp, or else the end offset. Never forwarded, because
+   * the gRPC API has no such query.
+   */
+  public record MaxTimestamp() implements Position {}
+
   public static OffsetQuery earliest(String topic, int partition) {
     return new OffsetQuery(topic, partition, new Earliest());
   }

@@ -10,6 +10,11 @@ public record RequestContext(String principal, Connection connection, boolean fo
   /** The principal of a client that has not authenticated. */
   public static final String ANONYMOUS = "anonymous";
 
+  /** The same origin, for a request that this node must serve itself or reject. */
+  public RequestContext withoutForwarding() {
+    return new RequestContext(principal, connection, true);
+  }
+
   public PeerClient peers() {
     return connection.peers();
   }

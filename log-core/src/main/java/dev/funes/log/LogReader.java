@@ -145,6 +145,25 @@ final class LogReader {
     return null;
   }
 
+  @Nullable TimestampHit findMaxTimestamp() {
+    long high = view.segments().stream().mapToLong(Segment::maxTimestampMillis).max().orElse(-1);
+    // The first probe succeeds unless that record was trimmed or is newer than this view.
+    TimestampHit best = null;
+    long low = 0;
+    for (long probe = high; low <= high; probe = low + (high - low) / 2) {
+      TimestampHit hit = find(probe);
+      if (hit == null) {
+        high = probe - 1;
+      } else if (hit.timestampMillis() >= high) {
+        return hit;
+      } else {
+        best = hit;
+        low = hit.timestampMillis() + 1;
+      }
+    }
+    return best;
+  }
+
   private @Nullable TimestampHit find(int segment, long timestampMillis) {
     ReadCheck check = new ReadCheck(view, segment, checkAgeMillis);
     int unit = check.index().unitAtTimestamp(timestampMillis);

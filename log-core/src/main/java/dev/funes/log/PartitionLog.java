@@ -271,6 +271,15 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
+   * The first record with the largest timestamp; null if no record has one. Any thread.
+   *
+   * @throws CorruptSegmentException if it may be in a corrupt batch
+   */
+  public @Nullable TimestampHit findMaxTimestamp() {
+    return this.<@Nullable TimestampHit>read(LogReader::findMaxTimestamp);
+  }
+
+  /**
    * SHA-256 over the stored batches from the one with the log start offset to the end, to compare
    * replicas.
    */

@@ -7,6 +7,8 @@ import dev.funes.broker.FetchSpec;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
+import dev.funes.broker.Poll;
+import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
@@ -20,6 +22,7 @@ import java.util.concurrent.Executor;
 public final class LogOperations implements LogApi {
   private final LogContext log;
   private final FetchContext fetches;
+  private final Polls polls;
   private final ProducerIds producerIds;
 
   public LogOperations(
@@ -33,6 +36,7 @@ public final class LogOperations implements LogApi {
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
             executor);
     this.fetches = fetches;
+    this.polls = new Polls(log.replica(), routing.barriers(), fetches);
     this.producerIds = new ProducerIds(log.replica(), limits);
   }
 
@@ -45,6 +49,11 @@ public final class LogOperations implements LogApi {
   public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
     FetchPump pump = new FetchPump(log.replica(), sink, fetches, FetchSpecs.validate(spec));
     return new RoutingFetch(log, context, spec, pump);
+  }
+
+  @Override
+  public Poll poll(RequestContext context, PollSpec spec) {
+    return polls.start(spec);
   }
 
   @Override

@@ -19,9 +19,13 @@ import dev.funes.replication.node.Replica;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one partition of a fetch from the local replica. Only the {@link FetchPump} calls it. */
+/**
+ * Reads one partition from the local replica, for a {@link FetchPump} or a {@link LongPoll}. Not
+ * thread-safe.
+ */
 final class PartitionReader {
   static final BrokerError MOVED =
       Errors.unavailable("this node no longer has a replica of the partition");
@@ -93,6 +97,22 @@ final class PartitionReader {
    * @param filter of plain records; null: all
    */
   @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
+    return read(
+        bytesMax,
+        found ->
+            decoded
+                ? records(found.bytes(), found.nextOffset(), bytesMax, filter)
+                : batches(found.bytes(), found.nextOffset()));
+  }
+
+  /**
+   * Passes the batches at the current offset to the consumer, and returns its result. Returns null
+   * if there are none now, and the partition's last result if it cannot be read.
+   *
+   * @param consumer gets a view of the segment, which it must not keep
+   */
+  @Nullable FetchResult read(
+      int bytesMax, Function<PartitionLog.Fetch.Batches, @Nullable FetchResult> consumer) {
     if (offset >= until) {
       return last(new FetchResult.EndReached(offset));
     }
@@ -105,7 +125,7 @@ final class PartitionReader {
       return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
-      return next(open.fetch(offset, bytesMax), bytesMax, decoded, filter);
+      return resultOf(open.fetch(offset, bytesMax), consumer);
     } catch (IllegalStateException closed) {
       if (replica.log(id) != null) {
         if (!open.isClosed()) {
@@ -133,11 +153,11 @@ final class PartitionReader {
     }
   }
 
-  private @Nullable FetchResult next(
-      PartitionLog.Fetch fetch, int bytesMax, boolean decoded, @Nullable Filter filter) {
+  private @Nullable FetchResult resultOf(
+      PartitionLog.Fetch fetch,
+      Function<PartitionLog.Fetch.Batches, @Nullable FetchResult> consumer) {
     return switch (fetch) {
-      case PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long nextOffset) ->
-          decoded ? records(bytes, nextOffset, bytesMax, filter) : batches(bytes, nextOffset);
+      case PartitionLog.Fetch.Batches batches -> consumer.apply(batches);
       case PartitionLog.Fetch.AtEnd _ -> null;
       // The offset is within the leader's log, or the stream would not have come to here.
       case PartitionLog.Fetch.BeyondEnd _ -> null;
@@ -269,7 +289,7 @@ final class PartitionReader {
     return result;
   }
 
-  private FetchResult result(FetchResult.Content content) {
+  FetchResult result(FetchResult.Content content) {
     PartitionLog open = openLog();
     FetchResult.Source source =
         open == null

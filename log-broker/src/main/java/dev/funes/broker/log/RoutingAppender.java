@@ -130,7 +130,11 @@ final class RoutingAppender implements Appender {
 
   private ByteBuffer validBatch(AppendRequest request) {
     ByteBuffer batch = request.batch().get();
-    return switch (log.validator().validate(batch)) {
+    Validation validation =
+        request.correctMaxTimestamp()
+            ? log.validator().validateAndCorrect(batch)
+            : log.validator().validate(batch);
+    return switch (validation) {
       case Validation.Valid _ -> batch;
       case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
     };

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up offsets on the partition leaders. A leader has applied everything that was acknowledged;
@@ -66,7 +68,9 @@ public final class OffsetLookup {
               topic -> {
                 PartitionId partition = Topics.partition(topic, query.partition());
                 NodeId leader = leaders.of(topics.raftGroup(partition));
-                if (leader == null || (forwarded && !leaders.isSelf(leader))) {
+                boolean localOnly =
+                    forwarded || query.position() instanceof OffsetQuery.MaxTimestamp;
+                if (leader == null || (localOnly && !leaders.isSelf(leader))) {
                   throw new BrokerException(Errors.notLeader(replica.placement(), leader));
                 }
                 return leader;
@@ -167,14 +171,17 @@ public final class OffsetLookup {
     return switch (query.position()) {
       case OffsetQuery.Earliest() -> new Found(log.logStartOffset());
       case OffsetQuery.Latest() -> new Found(log.endOffset());
-      case OffsetQuery.AtTime(long millis) -> recordAtTime(id, log, millis);
+      case OffsetQuery.AtTime(long millis) ->
+          recordByTime(id, log, () -> log.findByTimestamp(millis));
+      case OffsetQuery.MaxTimestamp() -> recordByTime(id, log, log::findMaxTimestamp);
       case OffsetQuery.AtOffset(long offset) -> recordAtOffset(id, log, offset);
     };
   }
 
-  private OffsetResult recordAtTime(PartitionId id, PartitionLog log, long timestampMillis) {
+  private OffsetResult recordByTime(
+      PartitionId id, PartitionLog log, Supplier<PartitionLog.@Nullable TimestampHit> search) {
     try {
-      PartitionLog.TimestampHit hit = log.findByTimestamp(timestampMillis);
+      PartitionLog.TimestampHit hit = search.get();
       return hit == null
           ? new Found(log.endOffset())
           : new Found(hit.offset(), OptionalLong.of(hit.timestampMillis()));

@@ -1,14 +1,40 @@
 package dev.funes.kafka.log;
 
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.LogApi;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists the APIs of this package. */
 public final class LogApis {
   private LogApis() {}
 
   public static List<KafkaApi> of(ListenerContext node) {
-    return List.of();
+    LogApi log = node.broker().log();
+    return List.of(
+        KafkaApi.of(
+            ApiKeys.PRODUCE,
+            3,
+            11,
+            ProduceRequestData.class,
+            new ProduceHandler(node.broker(), node.executor())::handle),
+        KafkaApi.of(ApiKeys.FETCH, 4, 12, FetchRequestData.class, new FetchHandler(log)::handle),
+        KafkaApi.of(
+            ApiKeys.LIST_OFFSETS,
+            1,
+            7,
+            ListOffsetsRequestData.class,
+            new ListOffsetsHandler(log)::handle),
+        KafkaApi.of(
+            ApiKeys.INIT_PRODUCER_ID,
+            0,
+            4,
+            InitProducerIdRequestData.class,
+            new InitProducerIdHandler(log)::handle));
   }
 }

@@ -60,6 +60,9 @@ public final class OffsetMessages {
       case OffsetQuery.Latest() -> message.setLatest(true);
       case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
       case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
+      case OffsetQuery.MaxTimestamp() ->
+          throw new IllegalArgumentException(
+              "a query for the largest timestamp cannot be forwarded");
     }
     return message.build();
   }

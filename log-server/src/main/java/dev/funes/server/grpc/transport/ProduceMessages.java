@@ -27,7 +27,8 @@ public final class ProduceMessages {
             ? OptionalLong.of(request.getExpectedOffset())
             : OptionalLong.empty(),
         request.getOneFollows(),
-        request.getSerializedSize());
+        request.getSerializedSize(),
+        /* correctMaxTimestamp= */ false);
   }
 
   public static AppendResult decode(ProduceResponse response) {

@@ -1,0 +1,121 @@
+package dev.funes.kafka.log;
+
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.Poll;
+import dev.funes.broker.PollSpec;
+import dev.funes.kafka.api.KafkaRequest;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves Fetch as a {@link Poll}. It creates no fetch sessions, so every request lists all its
+ * partitions. There are no transactions, so both isolation levels read the same records.
+ */
+final class FetchHandler {
+  private final LogApi log;
+
+  FetchHandler(LogApi log) {
+    this.log = log;
+  }
+
+  /** Ends the poll that is waiting when its connection closes. There is at most one. */
+  private static final class LatestPoll implements AutoCloseable {
+    private @Nullable Poll poll;
+
+    @Override
+    public void close() {
+      if (poll != null) {
+        poll.close();
+      }
+    }
+  }
+
+  CompletableFuture<FetchResponseData> handle(KafkaRequest request, FetchRequestData data) {
+    if (data.sessionEpoch() != FetchMetadata.INITIAL_EPOCH
+        && data.sessionEpoch() != FetchMetadata.FINAL_EPOCH) {
+      return CompletableFuture.completedFuture(
+          new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
+    }
+    FetchBuffers buffers = new FetchBuffers();
+    Poll poll =
+        log.poll(
+            request.context(),
+            new PollSpec(
+                partitions(data),
+                data.minBytes(),
+                data.maxBytes(),
+                data.maxWaitMs(),
+                buffers::allocate));
+    LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
+    latest.poll = poll;
+    request.afterResponse(
+        () -> {
+          buffers.release();
+          poll.close();
+          if (poll.equals(latest.poll)) {
+            latest.poll = null;
+          }
+        });
+    return poll.results().thenApply(results -> response(data, results, request.version()));
+  }
+
+  private static List<PollSpec.Partition> partitions(FetchRequestData data) {
+    List<PollSpec.Partition> partitions = new ArrayList<>();
+    for (var topic : data.topics()) {
+      for (var partition : topic.partitions()) {
+        partitions.add(
+            new PollSpec.Partition(
+                topic.topic(),
+                partition.partition(),
+                partition.fetchOffset(),
+                partition.partitionMaxBytes()));
+      }
+    }
+    return partitions;
+  }
+
+  private static FetchResponseData response(
+      FetchRequestData data, List<FetchResult> results, int version) {
+    FetchResponseData response = new FetchResponseData();
+    Iterator<FetchResult> next = results.iterator();
+    for (var topic : data.topics()) {
+      FetchableTopicResponse topicResponse = new FetchableTopicResponse().setTopic(topic.topic());
+      response.responses().add(topicResponse);
+      for (int i = 0; i < topic.partitions().size(); i++) {
+        topicResponse.partitions().add(partition(next.next(), version));
+      }
+    }
+    return response;
+  }
+
+  private static PartitionData partition(FetchResult result, int version) {
+    PartitionData data =
+        new PartitionData()
+            .setPartitionIndex(result.partition())
+            .setHighWatermark(-1)
+            .setRecords(MemoryRecords.EMPTY);
+    return switch (result.content()) {
+      case FetchResult.Batches(var bytes) ->
+          data.setRecords(MemoryRecords.readableRecords(bytes))
+              .setHighWatermark(result.source().endOffset())
+              .setLastStableOffset(result.source().endOffset())
+              .setLogStartOffset(result.source().logStartOffset());
+      case FetchResult.OutOfRange _ -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
+      case FetchResult.Failed(var error) ->
+          data.setErrorCode(PartitionErrors.ofFetch(error, version).code());
+      default ->
+          throw new IllegalStateException("unexpected result of a poll: " + result.content());
+    };
+  }
+}

@@ -1,0 +1,90 @@
+package dev.funes.kafka.log;
+
+import dev.funes.broker.LogApi;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.kafka.api.KafkaRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up offsets in the partitions that this node leads. */
+final class ListOffsetsHandler {
+  private static final int MAX_TIMESTAMP_VERSION = 7;
+
+  private final LogApi log;
+
+  ListOffsetsHandler(LogApi log) {
+    this.log = log;
+  }
+
+  CompletableFuture<ListOffsetsResponseData> handle(
+      KafkaRequest request, ListOffsetsRequestData data) {
+    ListOffsetsResponseData response = new ListOffsetsResponseData();
+    List<OffsetQuery> queries = new ArrayList<>();
+    List<ListOffsetsPartitionResponse> pending = new ArrayList<>();
+    for (var topic : data.topics()) {
+      ListOffsetsTopicResponse topicResponse = new ListOffsetsTopicResponse().setName(topic.name());
+      response.topics().add(topicResponse);
+      for (var partition : topic.partitions()) {
+        var partitionResponse =
+            new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
+        topicResponse.partitions().add(partitionResponse);
+        OffsetQuery.Position position = position(partition.timestamp(), request.version());
+        if (position == null) {
+          partitionResponse.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+        } else {
+          queries.add(new OffsetQuery(topic.name(), partition.partitionIndex(), position));
+          pending.add(partitionResponse);
+        }
+      }
+    }
+    return log.listOffsets(request.context().withoutForwarding(), queries)
+        .thenApply(
+            results -> {
+              for (int i = 0; i < results.size(); i++) {
+                fill(pending.get(i), queries.get(i).position(), results.get(i));
+              }
+              return response;
+            });
+  }
+
+  private static OffsetQuery.@Nullable Position position(long timestamp, int version) {
+    if (timestamp >= 0) {
+      return new OffsetQuery.AtTime(timestamp);
+    }
+    if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
+      return new OffsetQuery.Latest();
+    }
+    if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
+      return new OffsetQuery.Earliest();
+    }
+    return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_VERSION
+        ? new OffsetQuery.MaxTimestamp()
+        : null;
+  }
+
+  /** Offset and timestamp stay at -1 if a search by time finds no record. */
+  private static void fill(
+      ListOffsetsPartitionResponse response, OffsetQuery.Position position, OffsetResult result) {
+    switch (result) {
+      case OffsetResult.Failed(var error) ->
+          response.setErrorCode(PartitionErrors.of(error).code());
+      case OffsetResult.Found(long offset, var timestamp) -> {
+        if (timestamp.isPresent()) {
+          response.setOffset(offset).setTimestamp(timestamp.getAsLong());
+        } else if (position instanceof OffsetQuery.Earliest
+            || position instanceof OffsetQuery.Latest) {
+          response.setOffset(offset);
+        }
+      }
+    }
+  }
+}

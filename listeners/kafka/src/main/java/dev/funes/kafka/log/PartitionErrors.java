@@ -1,0 +1,49 @@
+package dev.funes.kafka.log;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.kafka.api.KafkaErrors;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Chooses the error code of a partition. Clients retry only the codes they expect of each API. */
+final class PartitionErrors {
+  /** Earlier versions of these APIs do not know KAFKA_STORAGE_ERROR. */
+  private static final int PRODUCE_STORAGE_ERROR_VERSION = 4;
+
+  private static final int FETCH_STORAGE_ERROR_VERSION = 6;
+
+  private PartitionErrors() {}
+
+  static Errors ofProduce(BrokerError error, int version) {
+    return switch (error.code()) {
+      case DISK_FULL -> storageError(version >= PRODUCE_STORAGE_ERROR_VERSION);
+      // Clients retry CORRUPT_MESSAGE, which helps only if the bytes changed on the way.
+      case CORRUPT_BATCH ->
+          error.field().equals("batch.crc") || error.field().equals("batch.length")
+              ? Errors.CORRUPT_MESSAGE
+              : Errors.INVALID_RECORD;
+      default -> of(error);
+    };
+  }
+
+  static Errors ofFetch(BrokerError error, int version) {
+    return switch (error.code()) {
+      case UNAVAILABLE -> storageError(version >= FETCH_STORAGE_ERROR_VERSION);
+      default -> of(error);
+    };
+  }
+
+  static Errors of(BrokerError error) {
+    return switch (error.code()) {
+      case UNAVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
+      case INVALID_ARGUMENT ->
+          error.field().equals("topic")
+              ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+              : Errors.INVALID_REQUEST;
+      default -> KafkaErrors.of(error.code());
+    };
+  }
+
+  private static Errors storageError(boolean known) {
+    return known ? Errors.KAFKA_STORAGE_ERROR : Errors.NOT_LEADER_OR_FOLLOWER;
+  }
+}

@@ -1,0 +1,43 @@
+package dev.funes.broker;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/**
+ * What a {@link Poll} reads.
+ *
+ * @param partitions in order of priority: earlier ones use up {@code bytesMax} first
+ * @param bytesMin the poll waits until this much is available
+ * @param bytesMax the size of all batches, at most {@link #BYTES_MAX}. The first batch of the
+ *     response is returned even if it exceeds this limit or that of its partition
+ * @param waitMillisMax how long to wait, at most {@link #WAIT_MILLIS_MAX}
+ * @param buffers returns a writable buffer with exactly the given capacity, for the batches of one
+ *     partition. It is called by one thread at a time, and never after the poll has completed
+ */
+public record PollSpec(
+    List<Partition> partitions,
+    int bytesMin,
+    int bytesMax,
+    int waitMillisMax,
+    IntFunction<ByteBuffer> buffers) {
+  public static final int BYTES_MAX = 8 << 20;
+  public static final int WAIT_MILLIS_MAX = 60_000;
+  public static final int PARTITIONS_MAX = 50_000;
+
+  /** Where to read one partition, and how much of it. */
+  public record Partition(String topic, int partition, long offset, int bytesMax) {}
+
+  /** Lowers the limits to their maximum; throws {@link BrokerException} on too many partitions. */
+  public PollSpec {
+    if (partitions.size() > PARTITIONS_MAX) {
+      throw new BrokerException(
+          Errors.invalid(
+              "partitions", "partitions must have at most " + PARTITIONS_MAX + " entries"));
+    }
+    partitions = List.copyOf(partitions);
+    bytesMax = Math.clamp(bytesMax, 0, BYTES_MAX);
+    bytesMin = Math.clamp(bytesMin, 0, BYTES_MAX);
+    waitMillisMax = Math.clamp(waitMillisMax, 0, WAIT_MILLIS_MAX);
+  }
+}

@@ -1,0 +1,205 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.Poll;
+import dev.funes.broker.PollSpec;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.node.Replica;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Waits until its partitions have enough records, and then reads them. An append wakes the poll,
+ * which checks only that partition. It holds no batches while it waits.
+ *
+ * <p>Any thread may wake it. It runs on the fetch executor, on one thread at a time, because
+ * reading a segment can wait for the disk.
+ */
+final class LongPoll implements Poll {
+  private final Replica replica;
+  private final FetchContext context;
+  private final PollSpec spec;
+  private final Function<RaftGroupId, CompletableFuture<Boolean>> readBarrier;
+  private final CompletableFuture<List<FetchResult>> results = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> deadline = new CompletableFuture<>();
+  private final AtomicInteger wakeups = new AtomicInteger();
+  private final AtomicBoolean allChanged = new AtomicBoolean();
+  private final Set<PolledPartition> changed = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
+  private long heldBytes; // Guarded by this.
+
+  // Only the running thread uses these.
+  private final List<PolledPartition> partitions = new ArrayList<>();
+  private final Map<PolledPartition, CompletableFuture<Boolean>> unconfirmed = new HashMap<>();
+  private boolean opened;
+  private boolean timerStarted;
+  private long availableBytes;
+
+  /**
+   * @param readBarrier completes with false if the barrier failed
+   */
+  LongPoll(
+      Replica replica,
+      FetchContext context,
+      PollSpec spec,
+      Function<RaftGroupId, CompletableFuture<Boolean>> readBarrier) {
+    this.replica = replica;
+    this.context = context;
+    this.spec = spec;
+    this.readBarrier = readBarrier;
+  }
+
+  @Override
+  public CompletableFuture<List<FetchResult>> results() {
+    return results;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    hold(0);
+    wake();
+  }
+
+  /** Checks every partition. */
+  void recheckAll() {
+    allChanged.set(true);
+    wake();
+  }
+
+  private void onAppend(PolledPartition partition) {
+    if (changed.add(partition)) {
+      wake();
+    }
+  }
+
+  private void wake() {
+    if (!results.isDone() && wakeups.getAndIncrement() == 0) {
+      try {
+        context.executor().execute(this::run);
+      } catch (RejectedExecutionException e) {
+        // The node is stopping and has closed its connections.
+      }
+    }
+  }
+
+  /** Leaves the count of wakeups above zero when it completes the poll, so it never runs again. */
+  private void run() {
+    try {
+      int seen = wakeups.get();
+      while (!isReady()) {
+        seen = wakeups.addAndGet(-seen);
+        if (seen == 0) {
+          return;
+        }
+      }
+      List<FetchResult> read = read();
+      stopListening();
+      results.complete(read);
+    } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
+      stopListening();
+      results.completeExceptionally(e);
+    }
+  }
+
+  private boolean isReady() {
+    if (!opened) {
+      open();
+    }
+    if (!confirm()) {
+      return false;
+    }
+    if (closed || deadline.isDone() || spec.waitMillisMax() == 0 || hasEnough()) {
+      return true;
+    }
+    if (!timerStarted) {
+      timerStarted = true;
+      var _ =
+          deadline
+              .completeOnTimeout(true, spec.waitMillisMax(), TimeUnit.MILLISECONDS)
+              .thenAccept(
+                  expired -> {
+                    if (expired) {
+                      wake();
+                    }
+                  });
+    }
+    return false;
+  }
+
+  private void open() {
+    opened = true;
+    Map<RaftGroupId, CompletableFuture<Boolean>> barriers = new HashMap<>();
+    for (PollSpec.Partition each : spec.partitions()) {
+      PolledPartition partition = new PolledPartition(replica, each, this::onAppend);
+      partitions.add(partition);
+      RaftGroupId group = partition.open();
+      if (group != null) {
+        unconfirmed.put(partition, barriers.computeIfAbsent(group, readBarrier));
+      }
+    }
+    for (CompletableFuture<Boolean> barrier : barriers.values()) {
+      var _ = barrier.thenRun(this::wake);
+    }
+  }
+
+  /** A consumer resets its position when it is out of range, so that result must be certain. */
+  private boolean confirm() {
+    if (!unconfirmed.values().stream().allMatch(CompletableFuture::isDone)) {
+      return false;
+    }
+    unconfirmed.forEach((partition, barrier) -> partition.reopen(barrier.join()));
+    unconfirmed.clear();
+    return true;
+  }
+
+  private boolean hasEnough() {
+    for (PolledPartition partition : allChanged.getAndSet(false) ? partitions : changed) {
+      changed.remove(partition);
+      availableBytes += partition.check();
+      if (partition.isComplete() || availableBytes >= spec.bytesMin()) {
+        return true;
+      }
+    }
+    return partitions.isEmpty();
+  }
+
+  private List<FetchResult> read() {
+    List<FetchResult> read = new ArrayList<>(partitions.size());
+    int bytesMax = context.bytes().chunkBytesMax(spec.bytesMax());
+    int bytes = 0;
+    for (PolledPartition partition : partitions) {
+      FetchResult result =
+          closed
+              ? partition.withoutBatches()
+              : partition.read(bytesMax - bytes, bytes == 0, spec.buffers());
+      if (result.content() instanceof FetchResult.Batches(var batches)) {
+        bytes += batches.remaining();
+      }
+      read.add(result);
+    }
+    hold(bytes);
+    return read;
+  }
+
+  private synchronized void hold(long bytes) {
+    context.bytes().released(heldBytes);
+    heldBytes = closed ? 0 : bytes;
+    context.bytes().stalled(heldBytes);
+  }
+
+  private void stopListening() {
+    deadline.complete(false); // Cancels the timer.
+    partitions.forEach(PolledPartition::close);
+  }
+}

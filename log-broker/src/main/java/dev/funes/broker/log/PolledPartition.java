@@ -1,0 +1,160 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.PollSpec;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** One partition of a {@link LongPoll}. Only the thread that runs the poll calls it. */
+final class PolledPartition {
+  private static final BrokerError NOT_LEADER =
+      Errors.of(ErrorCode.NOT_LEADER, "this node does not lead the partition");
+
+  private static final FetchResult.Batches NO_BATCHES =
+      new FetchResult.Batches(ByteBuffer.allocate(0).asReadOnlyBuffer());
+
+  private final Replica replica;
+  private final FetchRange range;
+  private final int bytesMax;
+  private final Runnable wake;
+  private @Nullable PartitionReader reader;
+  private @Nullable DataGroup group;
+
+  /** Set when the partition cannot be read. */
+  private @Nullable FetchResult problem;
+
+  private int availableBytes;
+  private boolean full;
+
+  PolledPartition(Replica replica, PollSpec.Partition spec, Consumer<PolledPartition> onAppend) {
+    this.replica = replica;
+    this.range =
+        new FetchRange(spec.topic(), spec.partition(), spec.offset(), FetchRange.NO_END, 0);
+    this.bytesMax = Math.max(0, spec.bytesMax());
+    this.wake = () -> onAppend.accept(this);
+  }
+
+  /**
+   * Finds the local replica.
+   *
+   * @return the partition's Raft group if the offset is out of range. That may be because this node
+   *     is behind without knowing it, so the caller passes a read barrier and calls {@link #reopen}
+   */
+  @Nullable RaftGroupId open() {
+    Topic topic = replica.view().topic(range.topic());
+    if (topic == null) {
+      return fail(Errors.unknownTopic(range.topic()));
+    }
+    if (!topic.hasPartition(range.partition())) {
+      return fail(
+          Errors.unknownPartition(range.topic(), range.partition(), topic.partitionCount()));
+    }
+    PartitionId id = topic.partition(range.partition());
+    DataGroup found = replica.dataGroup(replica.placement().raftGroupOf(id));
+    if (found == null || !found.leads()) {
+      return fail(NOT_LEADER);
+    }
+    group = found;
+    reader = new PartitionReader(replica, range, id, wake, _ -> null);
+    PartitionLog log = found.log(id); // Null until the first append.
+    if (log == null
+        ? range.offset() == 0
+        : range.offset() >= log.logStartOffset() && range.offset() <= log.endOffset()) {
+      return null;
+    }
+    problem = reader.outOfRange();
+    return found.id();
+  }
+
+  /** Checks the offset again after a read barrier, which may have failed. */
+  void reopen(boolean confirmed) {
+    problem = null;
+    var _ = confirmed ? open() : fail(NOT_LEADER);
+  }
+
+  /** Checks what could be read, without copying it. Returns how many more bytes that is now. */
+  int check() {
+    PartitionReader open = readable();
+    if (open == null) {
+      return 0;
+    }
+    int before = availableBytes;
+    problem =
+        open.read(
+            bytesMax,
+            batches -> {
+              availableBytes = batches.bytes().remaining();
+              full = batches.nextOffset() < open.localEnd();
+              return null;
+            });
+    return availableBytes - before;
+  }
+
+  /** True if waiting cannot add to the result: it is an error, or ends at a limit or a segment. */
+  boolean isComplete() {
+    return problem != null || full;
+  }
+
+  /**
+   * Returns the result, with batches of up to the given size.
+   *
+   * @param atLeastOne true to return the first batch even if it is larger
+   */
+  FetchResult read(int responseBytesLeft, boolean atLeastOne, IntFunction<ByteBuffer> buffers) {
+    PartitionReader open = readable();
+    int limit = Math.min(bytesMax, responseBytesLeft);
+    if (open == null || (limit <= 0 && !atLeastOne)) {
+      return withoutBatches();
+    }
+    FetchResult result =
+        open.read(
+            limit,
+            batches -> {
+              int size = batches.bytes().remaining();
+              if (size > limit && !atLeastOne) {
+                return null;
+              }
+              // The mapping may close before the listener has written the response.
+              ByteBuffer copy = buffers.apply(size).put(batches.bytes()).flip();
+              return open.result(new FetchResult.Batches(copy));
+            });
+    return result == null ? withoutBatches() : result;
+  }
+
+  FetchResult withoutBatches() {
+    if (problem != null) {
+      return problem;
+    }
+    return reader == null ? FetchResult.failed(range, NOT_LEADER) : reader.result(NO_BATCHES);
+  }
+
+  void close() {
+    if (reader != null) {
+      reader.close();
+    }
+  }
+
+  private @Nullable PartitionReader readable() {
+    if (problem == null && (group == null || !group.leads())) {
+      var _ = fail(NOT_LEADER);
+    }
+    return problem == null ? reader : null;
+  }
+
+  private @Nullable RaftGroupId fail(BrokerError error) {
+    problem = FetchResult.failed(range, error);
+    return null;
+  }
+}
