@@ -29,6 +29,8 @@ public interface Broker {
 
   ClusterApi cluster();
 
+  TopologyApi topology();
+
   BrokerLimits limits();
 
   /** The topics, nodes and placement that this node has applied. It may lag behind the leader. */

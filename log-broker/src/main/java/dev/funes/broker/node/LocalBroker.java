@@ -5,11 +5,13 @@ import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
+import dev.funes.broker.TopologyApi;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.group.GroupOperations;
@@ -22,6 +24,7 @@ import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.TopicAdmin;
+import dev.funes.broker.topology.NodeReports;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -50,6 +53,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final GroupApi groups;
   private final OffsetApi offsets;
   private final ClusterAdmin cluster;
+  private final NodeReports reports;
   private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -60,6 +64,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   public LocalBroker(
       Replica replica,
       BrokerLimits limits,
+      List<ListenerAddress> addresses,
       PeerNetwork network,
       InstantSource clock,
       int initialFeatureLevel) {
@@ -81,6 +86,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.topics = new TopicAdmin(routing);
     this.groups = new GroupOperations(routing, coordinator, clock, threads.requests());
     this.offsets = new OffsetOperations(routing, coordinator);
+    this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version());
   }
 
@@ -108,6 +114,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     replica.copyCheckpointsFrom(network.checkpoints());
     replica.connect(network.replicas());
     load.start(threads.timer());
+    reports.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 
@@ -139,6 +146,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ClusterApi cluster() {
     return cluster;
+  }
+
+  @Override
+  public TopologyApi topology() {
+    return reports;
   }
 
   @Override

@@ -35,6 +35,7 @@ import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.stall.Stalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -84,6 +85,10 @@ public final class Replica implements AutoCloseable {
 
   public NodeId self() {
     return config.self();
+  }
+
+  public Path dataDirectory() {
+    return config.data();
   }
 
   /** Where this node is reached. */

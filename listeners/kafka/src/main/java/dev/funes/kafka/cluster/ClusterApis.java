@@ -1,14 +1,69 @@
 package dev.funes.kafka.cluster;
 
+import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.broker.TopologyApi;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeAclsResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Lists the APIs of this package. */
 public final class ClusterApis {
   private ClusterApis() {}
 
   public static List<KafkaApi> of(ListenerContext node) {
-    return List.of();
+    Broker broker = node.broker();
+    TopologyApi topology = broker.topology();
+    return List.of(
+        KafkaApi.of(
+            ApiKeys.METADATA,
+            0,
+            13,
+            MetadataRequestData.class,
+            new MetadataHandler(broker, node.component(TopicAutoCreation.class))::handle),
+        KafkaApi.of(
+            ApiKeys.FIND_COORDINATOR,
+            0,
+            6,
+            FindCoordinatorRequestData.class,
+            new FindCoordinatorHandler(topology)::handle),
+        KafkaApi.of(
+            ApiKeys.DESCRIBE_CLUSTER,
+            0,
+            2,
+            DescribeClusterRequestData.class,
+            new DescribeClusterHandler(topology)::handle),
+        KafkaApi.of(
+            ApiKeys.DESCRIBE_LOG_DIRS,
+            1,
+            5,
+            DescribeLogDirsRequestData.class,
+            new LogDirsHandler(broker)::handle),
+        KafkaApi.of(
+            ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+            0,
+            0,
+            ListPartitionReassignmentsRequestData.class,
+            new ReassignmentsHandler(topology)::handle),
+        KafkaApi.of(
+            ApiKeys.DESCRIBE_ACLS, 1, 3, DescribeAclsRequestData.class, (_, _) -> noAcls()));
+  }
+
+  /** Kafka's response when it has no authorizer. MirrorMaker and UIs expect it. */
+  private static CompletableFuture<DescribeAclsResponseData> noAcls() {
+    return CompletableFuture.completedFuture(
+        new DescribeAclsResponseData()
+            .setErrorCode(Errors.SECURITY_DISABLED.code())
+            .setErrorMessage("Funes has no access control"));
   }
 }

@@ -25,6 +25,7 @@ import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.ListOffsetsResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
@@ -60,6 +61,7 @@ public final class GrpcPeerClient implements PeerClient {
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
+              NodeReportServiceGrpc.getServiceDescriptor(),
               AddressServiceGrpc.getServiceDescriptor(),
               RaftGroupServiceGrpc.getServiceDescriptor())
           .flatMap(service -> service.getMethods().stream())

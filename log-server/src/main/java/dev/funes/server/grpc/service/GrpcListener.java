@@ -11,6 +11,7 @@ import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.DiskService;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
+import dev.funes.server.grpc.peer.NodeReportService;
 import dev.funes.server.grpc.peer.RaftGroupService;
 import dev.funes.server.grpc.peer.ScrubService;
 import dev.funes.server.grpc.transport.ClientConnection;
@@ -81,6 +82,7 @@ public final class GrpcListener implements Listener {
             .addService(health.service())
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(new DiskService(replica, unary))
+            .addService(new NodeReportService(broker.topology(), unary))
             .addService(advertised);
     AddressRewriter rewriter = new AddressRewriter(advertised);
     for (BindableService service :

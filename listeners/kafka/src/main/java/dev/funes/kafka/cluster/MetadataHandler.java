@@ -1,0 +1,125 @@
+package dev.funes.kafka.cluster;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.broker.Topology;
+import dev.funes.cluster.TopicName;
+import dev.funes.kafka.api.KafkaErrors;
+import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.proto.v1.CreateTopicRequest;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Handles Metadata, and creates missing topics if the client and the configuration allow it. */
+final class MetadataHandler {
+  /** Further topics get a retriable error, and are created when the client asks again. */
+  private static final int CREATIONS_PER_REQUEST_MAX = 100;
+
+  /** Kafka's own topics. Tools ask for them, and empty ones would mislead their users. */
+  private static final Set<String> NEVER_CREATED =
+      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+  private final Broker broker;
+  private final TopicAutoCreation autoCreation;
+
+  MetadataHandler(Broker broker, TopicAutoCreation autoCreation) {
+    this.broker = broker;
+    this.autoCreation = autoCreation;
+  }
+
+  CompletableFuture<MetadataResponseData> handle(KafkaRequest request, MetadataRequestData data) {
+    boolean all = data.topics() == null || (request.version() == 0 && data.topics().isEmpty());
+    Set<String> names = new LinkedHashSet<>();
+    Set<Uuid> ids = new LinkedHashSet<>();
+    for (MetadataRequestTopic topic : all ? List.<MetadataRequestTopic>of() : data.topics()) {
+      if (topic.name() != null && topic.topicId().equals(Uuid.ZERO_UUID)) {
+        names.add(topic.name());
+      } else if (request.version() >= 12) {
+        ids.add(topic.topicId());
+      } else {
+        throw new InvalidRequestException("topic ids require Metadata version 12 or later");
+      }
+    }
+    RequestContext context = request.context();
+    CompletableFuture<Topology> first =
+        !all && data.topics().isEmpty()
+            ? broker.topology().describe(context)
+            : broker.topology().describeTopics(context, names);
+    return first.thenCompose(
+        topology -> {
+          Map<String, Errors> missing = new ConcurrentHashMap<>();
+          CompletableFuture<Topology> last =
+              data.allowAutoTopicCreation() && autoCreation.enabled()
+                  ? createMissing(context, topology, names, missing)
+                  : CompletableFuture.completedFuture(topology);
+          return last.thenApply(
+              latest -> {
+                MetadataResponse response = new MetadataResponse(latest, data);
+                if (all) {
+                  latest.view().topics().forEach(response::add);
+                }
+                names.forEach(name -> response.add(name, missing.get(name)));
+                ids.forEach(response::add);
+                return response.data();
+              });
+        });
+  }
+
+  /** Puts into {@code errors} what to report for each topic if it is still missing afterwards. */
+  private CompletableFuture<Topology> createMissing(
+      RequestContext context, Topology topology, Set<String> names, Map<String, Errors> errors) {
+    List<String> missing =
+        names.stream()
+            .filter(
+                name ->
+                    topology.view().topic(name) == null
+                        && TopicName.problem(name) == null
+                        && !NEVER_CREATED.contains(name))
+            .toList();
+    if (missing.isEmpty() || !topology.isViewCurrent()) {
+      return CompletableFuture.completedFuture(topology);
+    }
+    missing.forEach(name -> errors.put(name, Errors.LEADER_NOT_AVAILABLE));
+    // Any node accepts topic changes, so it must be able to forward them.
+    RequestContext forwardable =
+        new RequestContext(context.principal(), context.connection(), false);
+    return CompletableFuture.allOf(
+            missing.stream()
+                .limit(CREATIONS_PER_REQUEST_MAX)
+                .map(name -> create(forwardable, name, errors))
+                .toArray(CompletableFuture<?>[]::new))
+        .thenCompose(_ -> broker.topology().describeTopics(context, missing));
+  }
+
+  private CompletableFuture<?> create(
+      RequestContext context, String name, Map<String, Errors> errors) {
+    CreateTopicRequest request =
+        CreateTopicRequest.newBuilder()
+            .setName(name)
+            .setPartitionCount(autoCreation.partitions())
+            .build();
+    return broker
+        .topics()
+        .create(context, request)
+        .handle(
+            (_, failure) -> {
+              if (failure != null
+                  && KafkaErrors.exception(failure) instanceof PolicyViolationException) {
+                errors.put(name, Errors.POLICY_VIOLATION);
+              }
+              return name;
+            });
+  }
+}

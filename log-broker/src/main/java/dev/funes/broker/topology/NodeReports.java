@@ -1,0 +1,192 @@
+package dev.funes.broker.topology;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.NodeStorage;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.Topology;
+import dev.funes.broker.TopologyApi;
+import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.HostPort;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.NodeReportRequest;
+import dev.funes.proto.v1.NodeReportResponse;
+import dev.funes.raft.RaftGroupStatus;
+import dev.funes.replication.node.Replica;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Implements {@link TopologyApi} by polling the other nodes. Requests trigger polls, so that
+ * clients find a new leader at once. A timer keeps the reports recent for when a node is slow to
+ * respond.
+ */
+public final class NodeReports implements TopologyApi {
+  private static final int POLL_MILLIS = 1_000;
+
+  /** Kept short because clients that look for a new leader need an answer during an election. */
+  private static final int BARRIER_MILLIS_MAX = 1_000;
+
+  private static final int UNKNOWN_TOPIC_BARRIER_MILLIS_MAX = 10_000;
+
+  private final Replica replica;
+  private final Barriers barriers;
+  private final PeerClient peers;
+  private final Executor executor;
+  private final OwnReport own;
+  private final boolean hasListeners;
+  private final Map<NodeId, PeerReport> others = new ConcurrentHashMap<>();
+
+  public NodeReports(
+      Routing routing, PeerClient peers, List<ListenerAddress> listeners, Executor executor) {
+    this.replica = routing.replica();
+    this.barriers = routing.barriers();
+    this.peers = peers;
+    this.executor = executor;
+    this.own = new OwnReport(replica, listeners);
+    this.hasListeners = !listeners.isEmpty();
+  }
+
+  /** Starts the periodic polls. A node without optional listeners has no use for them. */
+  public void start(ScheduledExecutorService timer) {
+    if (hasListeners) {
+      var _ =
+          timer.scheduleWithFixedDelay(
+              () -> {
+                var _ = refresh();
+              },
+              0,
+              POLL_MILLIS,
+              TimeUnit.MILLISECONDS);
+    }
+  }
+
+  @Override
+  public CompletableFuture<Topology> describe(RequestContext context) {
+    return refresh().thenApplyAsync(_ -> topology(false), executor);
+  }
+
+  @Override
+  public CompletableFuture<Topology> describeTopics(
+      RequestContext context, Collection<String> expected) {
+    ClusterView view = replica.view();
+    boolean knowsAll = expected.stream().allMatch(name -> view.topic(name) != null);
+    return barriers
+        .view()
+        .handle((_, failure) -> failure == null)
+        .completeOnTimeout(
+            false,
+            knowsAll ? BARRIER_MILLIS_MAX : UNKNOWN_TOPIC_BARRIER_MILLIS_MAX,
+            TimeUnit.MILLISECONDS)
+        .thenCompose(isCurrent -> refresh().thenApplyAsync(_ -> topology(isCurrent), executor));
+  }
+
+  @Override
+  public CompletableFuture<NodeStorage> storage(RequestContext context) {
+    return barriers.viewOrStale().thenApplyAsync(this::storage, executor);
+  }
+
+  @Override
+  public NodeReportResponse report() {
+    return own.build(own.statuses());
+  }
+
+  private NodeStorage storage(ClusterView view) {
+    Map<PartitionId, Long> sizes = new HashMap<>();
+    view.topics().stream()
+        .flatMap(Topic::partitions)
+        .forEach(
+            partition -> {
+              if (replica.isHere(view.placement().raftGroupOf(partition))) {
+                PartitionLog log = replica.log(partition);
+                sizes.put(partition, log == null ? 0 : log.sizeBytes());
+              }
+            });
+    Path directory = replica.dataDirectory();
+    return new NodeStorage(
+        directory,
+        directory.toFile().getTotalSpace(),
+        replica.diskReserve().own().freeBytes(),
+        sizes);
+  }
+
+  private CompletableFuture<Void> refresh() {
+    Placement placement = replica.placement();
+    others.keySet().removeIf(node -> placement.node(node) == null);
+    return CompletableFuture.allOf(
+        placement.nodes().stream()
+            .map(NodeEndpoint::id)
+            .filter(node -> !node.equals(replica.self()))
+            .map(
+                node ->
+                    others.computeIfAbsent(node, _ -> new PeerReport(() -> poll(node))).refresh())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<NodeReportResponse> poll(NodeId node) {
+    return peers
+        .call(
+            node,
+            NodeReportRequest.getDefaultInstance(),
+            NodeReportResponse.class,
+            PeerReport.RESPONSE_MILLIS_MAX,
+            Errors::unavailable)
+        .thenApply(
+            report -> {
+              if (report.getNodeId() != node.value()
+                  || !report.getClusterId().equals(replica.placement().clusterId())) {
+                throw new BrokerException(
+                    Errors.unavailable("another node has the address of node " + node));
+              }
+              return report;
+            });
+  }
+
+  private Topology topology(boolean isViewCurrent) {
+    ClusterView view = replica.view();
+    List<RaftGroupStatus> local = own.statuses();
+    List<NodeReportResponse> reports =
+        Stream.concat(
+                Stream.of(own.build(local)),
+                others.values().stream().map(PeerReport::latest).filter(Objects::nonNull))
+            .toList();
+    Map<NodeId, Map<String, HostPort>> reachable = new TreeMap<>();
+    for (NodeReportResponse report : reports) {
+      Map<String, HostPort> addresses = new HashMap<>();
+      report
+          .getListenersList()
+          .forEach(
+              listener ->
+                  addresses.put(
+                      listener.getName(), new HostPort(listener.getHost(), listener.getPort())));
+      reachable.put(new NodeId(report.getNodeId()), addresses);
+    }
+    LeaderClaims claims = new LeaderClaims(reports, local);
+    Map<RaftGroupId, Topology.Replicas> raftGroups = new HashMap<>();
+    for (RaftGroupId group : view.placement().dataRaftGroups()) {
+      raftGroups.put(group, claims.replicas(group, view.placement().replicas(group)));
+    }
+    return new Topology(replica.self(), view, isViewCurrent, reachable, raftGroups);
+  }
+}

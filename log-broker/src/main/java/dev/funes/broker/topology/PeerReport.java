@@ -1,0 +1,46 @@
+package dev.funes.broker.topology;
+
+import dev.funes.proto.v1.NodeReportResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The latest report of one other node. At most one poll is in flight. Thread-safe. */
+final class PeerReport {
+  /** A node that does not respond within this time counts as unreachable. */
+  static final int RESPONSE_MILLIS_MAX = 3_000;
+
+  /** Polls start at most this often, however many clients ask. */
+  private static final int INTERVAL_MILLIS_MIN = 50;
+
+  /** How long a request waits for a poll before it uses the previous report. */
+  private static final int WAIT_MILLIS_MAX = 500;
+
+  private final Supplier<CompletableFuture<NodeReportResponse>> poll;
+  private volatile @Nullable NodeReportResponse latest;
+  private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> wait = inFlight;
+  private long startNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS_MIN);
+
+  PeerReport(Supplier<CompletableFuture<NodeReportResponse>> poll) {
+    this.poll = poll;
+  }
+
+  /** Returns null if the last poll failed. */
+  @Nullable NodeReportResponse latest() {
+    return latest;
+  }
+
+  /** Polls the node unless that was just done. The future never fails. */
+  synchronized CompletableFuture<?> refresh() {
+    long now = System.nanoTime();
+    if (inFlight.isDone()
+        && now - startNanos >= TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS_MIN)) {
+      startNanos = now;
+      inFlight = poll.get().handle((report, _) -> latest = report);
+      wait = inFlight.copy().completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    }
+    return wait;
+  }
+}
