@@ -16,11 +16,12 @@ data: /var/lib/funes/node-{id}
 replication-factor: 3
 
 # The initial nodes. Add others later with "funes server --join" and "funes cluster add-node".
-# Clients connect to port; Raft traffic between nodes uses raft-port.
+# Funes clients connect to port, and Kafka clients to the optional kafka-port. Raft traffic between
+# nodes uses raft-port.
 nodes:
-  - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080}
-  - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080}
-  - {id: 3, host: funes-3.example.net, port: 7070, raft-port: 7080}
+  - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
+  - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
+  - {id: 3, host: funes-3.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
 
 # A node listens on its host and advertises that address to clients. Behind NAT, in a container,
 # or where the host name resolves to 127.0.1.1, set the local address to listen on:
@@ -29,7 +30,7 @@ nodes:
 #
 # If clients must use a different address from the one that nodes use, add it to the node's entry:
 #
-#   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080,
-#      advertised-host: funes.example.com, advertised-port: 17071}
+#   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092,
+#      advertised-host: funes.example.com, advertised-port: 17071, kafka-advertised-port: 19091}
 #
 # "funes server --config cluster.yaml --check" validates this file.

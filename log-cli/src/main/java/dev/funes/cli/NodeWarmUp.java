@@ -48,7 +48,7 @@ final class NodeWarmUp {
   public static void main(String[] args) throws IOException, InterruptedException {
     Thread.ofPlatform().daemon().name("deadline").start(NodeWarmUp::haltWhenLate);
     Path data = Path.of(args[1]);
-    List<Integer> ports = FreePorts.pick(2 * NODES);
+    List<Integer> ports = FreePorts.pick(3 * NODES);
     Path config = data.resolve("cluster.yaml");
     Files.writeString(config, yaml(data, ports));
     for (int node = 1; node <= NODES; node++) {
@@ -132,8 +132,8 @@ final class NodeWarmUp {
     StringBuilder yaml = new StringBuilder("cluster: warm-up\ndata: " + data + "/{id}\nnodes:\n");
     for (int i = 0; i < NODES; i++) {
       yaml.append(
-          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d}%n"
-              .formatted(i + 1, ports.get(2 * i), ports.get(2 * i + 1)));
+          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d, kafka-port: %d}%n"
+              .formatted(i + 1, ports.get(2 * i), ports.get(2 * i + 1), ports.get(2 * NODES + i)));
     }
     return yaml.toString();
   }

@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +128,14 @@ public final class DevCluster implements AutoCloseable {
       DevAddresses addresses,
       UnaryOperator<RaftSettings> raft) {
     return new DevCluster(placement, data, limits, replicaLimits, fatal, addresses, raft).started();
+  }
+
+  /** Returns the client and Raft ports of a cluster that is started with these arguments. */
+  public static List<Integer> ports(int nodes, int firstPort) {
+    return IntStream.of(firstPort, firstPort + RAFT_PORT_DISTANCE)
+        .flatMap(first -> IntStream.range(first, first + nodes))
+        .boxed()
+        .toList();
   }
 
   private DevCluster started() {

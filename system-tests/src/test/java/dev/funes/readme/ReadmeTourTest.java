@@ -26,7 +26,10 @@ class ReadmeTourTest {
   private static final Path README = REPOSITORY.resolve("README.md");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. */
+  /**
+   * {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. The
+   * Kafka ports go in between.
+   */
   private static final int DEV_PORT_RANGE = 13;
 
   /** The tour test has no terminal, so it cannot see that a command is a dry run in one. */
@@ -82,7 +85,13 @@ class ReadmeTourTest {
       assertThat(commands).hasSize(2);
       assertThat(commands.getFirst()).startsWith("mvn ");
       assertThat(commands.getLast()).endsWith("/funes dev");
-      shell.run(commands.getLast() + " --port " + port + " --data \"$TMPDIR/data\" &");
+      shell.run(
+          commands.getLast()
+              + " --port "
+              + port
+              + " --kafka-port "
+              + (port + 3)
+              + " --data \"$TMPDIR/data\" &");
       runNext("export PATH");
       shell.run("funes cluster status --wait-healthy --timeout 2m");
     }

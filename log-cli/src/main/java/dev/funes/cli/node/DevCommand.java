@@ -8,13 +8,17 @@ import dev.funes.cli.console.Waiting;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
+import dev.funes.server.DevListener;
 import dev.funes.server.StartException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -36,6 +40,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes dev",
       "  funes dev --nodes 1 --port 9000",
+      "  funes dev --kafka-port 19092",
       "  funes dev --data ~/funes-data",
       "  funes dev --bind 0.0.0.0 --advertised-port 17070    (in a container)"
     })
@@ -43,6 +48,8 @@ import picocli.CommandLine.Spec;
 public final class DevCommand implements Callable<Integer> {
   private static final int NODES_MAX = DevCluster.NODES_MAX;
   private static final int DEFAULT_PORT = 7070;
+  private static final String KAFKA = "kafka";
+  private static final int DEFAULT_KAFKA_PORT = 9092;
   private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
   private static final long LEADERS_MILLIS_MAX = 60_000;
 
@@ -71,6 +78,15 @@ public final class DevCommand implements Callable<Integer> {
   private int port;
 
   @Option(
+      names = "--kafka-port",
+      paramLabel = "PORT",
+      description =
+          "Kafka port of the first node. The other nodes use the following ports. 0 disables the Kafka listener. Default: "
+              + DEFAULT_KAFKA_PORT
+              + ", or free ports if those are in use.")
+  private @Nullable Integer kafkaPort;
+
+  @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
       description =
@@ -92,6 +108,12 @@ public final class DevCommand implements Callable<Integer> {
           "Port that clients are told to use for the first node, if ports are mapped. The"
               + " other nodes advertise the following ports. Default: --port.")
   private @Nullable Integer advertisedPort;
+
+  @Option(
+      names = "--kafka-advertised-port",
+      paramLabel = "PORT",
+      description = "Like --advertised-port, for Kafka clients. Default: --kafka-port.")
+  private @Nullable Integer kafkaAdvertisedPort;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -117,6 +139,20 @@ public final class DevCommand implements Callable<Integer> {
     requireRange("--port", port, PORT_MAX);
     if (advertisedPort != null) {
       requireRange("--advertised-port", advertisedPort, 65_536 - nodes);
+    }
+    if (kafkaAdvertisedPort != null) {
+      requireRange("--kafka-advertised-port", kafkaAdvertisedPort, 65_536 - nodes);
+    }
+    if (kafkaPort != null && kafkaPort != 0) {
+      requireRange("--kafka-port", kafkaPort, 65_536 - nodes);
+      if (!Collections.disjoint(DevPorts.from(kafkaPort, nodes), DevCluster.ports(nodes, port))) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "--kafka-port: the ports from "
+                + kafkaPort
+                + " overlap the client or Raft ports, "
+                + DevCluster.ports(nodes, port));
+      }
     }
     requireHost("--bind", bind);
     requireHost("--advertised-host", advertisedHost);
@@ -145,14 +181,14 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   private void run(Path directory, Interruption interruption, CountDownLatch ended)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     try (DevCluster cluster = start(directory)) {
       if (!awaitLeaders(cluster) && !interruption.isRequested()) {
         throw new CommandFailure(
             ExitCode.UNHEALTHY, "the cluster did not elect leaders within one minute");
       }
-      printWelcome(cluster.addresses(), directory, out);
+      printWelcome(cluster, directory, out);
       ended.await();
     }
   }
@@ -163,26 +199,71 @@ public final class DevCommand implements Callable<Integer> {
     }
   }
 
-  private DevCluster start(Path directory) {
+  private DevCluster start(Path directory) throws IOException {
     try {
-      return DevCluster.start(
-          nodes,
-          directory,
-          port,
-          new DevAddresses(bind, advertisedHost, advertisedPort == null ? 0 : advertisedPort));
+      return kafkaPort == null
+          ? startWithDefaultKafkaPorts(directory)
+          : start(directory, kafkaPort == 0 ? List.of() : DevPorts.from(kafkaPort, nodes));
     } catch (StartException e) {
       throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }
   }
 
-  private void printWelcome(List<String> addresses, Path directory, PrintWriter out) {
+  private DevCluster startWithDefaultKafkaPorts(Path directory) throws IOException {
+    List<Integer> reserved = DevCluster.ports(nodes, port);
+    try {
+      return start(directory, DevPorts.preferring(DEFAULT_KAFKA_PORT, nodes, bind, reserved));
+    } catch (StartException e) {
+      if (!isBindFailure(e)) {
+        throw e;
+      }
+      // A cluster that started at the same moment may have taken the ports since the check.
+      return start(directory, DevPorts.free(nodes, reserved));
+    }
+  }
+
+  private static boolean isBindFailure(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof BindException || isBindFailure(failure.getCause()));
+  }
+
+  private DevCluster start(Path directory, List<Integer> kafkaPorts) {
+    DevAddresses addresses =
+        new DevAddresses(bind, advertisedHost, Objects.requireNonNullElse(advertisedPort, 0));
+    if (!kafkaPorts.isEmpty()) {
+      addresses =
+          addresses.with(
+              new DevListener(
+                  KAFKA,
+                  id -> kafkaPorts.get(id - 1),
+                  Objects.requireNonNullElse(kafkaAdvertisedPort, 0)));
+    }
+    return DevCluster.start(nodes, directory, port, addresses);
+  }
+
+  private String kafkaLine(DevCluster cluster) {
+    if (kafkaPort != null && kafkaPort == 0) {
+      return "";
+    }
+    boolean moved =
+        kafkaPort == null
+            && cluster.nodes().getFirst().config().listeners().getFirst().port()
+                != DEFAULT_KAFKA_PORT;
+    return "Kafka bootstrap servers: "
+        + String.join(",", cluster.addresses(KAFKA))
+        + (moved ? " (the default ports from " + DEFAULT_KAFKA_PORT + " are in use)" : "")
+        + "\n";
+  }
+
+  private void printWelcome(DevCluster cluster, Path directory, PrintWriter out) {
+    List<String> addresses = cluster.addresses();
     String first = addresses.getFirst().replaceFirst("^127\\.0\\.0\\.1:", "localhost:");
     String server =
         first.equals("localhost:" + DEFAULT_PORT) ? "" : "export FUNES_SERVER=" + first + "\n  ";
     out.printf(
         """
         %d node%s up: %s
-        data directory: %s%s
+        %sdata directory: %s%s
 
         In another terminal:
           %sfunes topic create greetings --partitions 3
@@ -195,6 +276,7 @@ public final class DevCommand implements Callable<Integer> {
         nodes,
         nodes == 1 ? " is" : "s are",
         String.join(", ", addresses),
+        kafkaLine(cluster),
         directory,
         data == null ? " (deleted on exit; use --data DIR to keep the data)" : "",
         server);
