@@ -25,6 +25,8 @@ public interface Broker {
 
   GroupApi groups();
 
+  ClassicGroupApi classicGroups();
+
   OffsetApi offsets();
 
   ClusterApi cluster();

@@ -89,11 +89,11 @@ class GroupCommandsTest {
   void groupsAreListedAndDescribed() {
     try (Consumer consumer = member("one")) {
       assertThat(cli.run("group", "list").succeeded().lines())
-          .anyMatch(line -> line.matches("GROUP +STATE +MEMBERS +OFFSETS"))
-          .anyMatch(line -> line.matches(group + " +stable +1 +2"));
+          .anyMatch(line -> line.matches("GROUP +STATE +MEMBERS +OFFSETS +KIND"))
+          .anyMatch(line -> line.matches(group + " +stable +1 +2 +native"));
       assertThat(cli.run("group", "list", "-f", "json").succeeded().lines())
           .contains(
-              "{\"group\":\"%s\",\"state\":\"stable\",\"members\":1,\"offsets\":2}"
+              "{\"group\":\"%s\",\"state\":\"stable\",\"members\":1,\"offsets\":2,\"kind\":\"native\"}"
                   .formatted(group));
 
       Cli.Result described = cli.run("group", "describe", group).succeeded();

@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.ClassicGroup;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupSummary;
 
@@ -12,7 +13,8 @@ final class FromGroupProto {
         summary.getGroup(),
         state(summary.getState()),
         summary.getMemberCount(),
-        summary.getOffsetCount());
+        summary.getOffsetCount(),
+        summary.hasClassic() ? classic(summary.getClassic()) : null);
   }
 
   static GroupDescription description(DescribeGroupResponse response) {
@@ -24,7 +26,12 @@ final class FromGroupProto {
         response.hasCoordinator() ? FromProto.nodeAddress(response.getCoordinator()) : null,
         assignor(response.getAssignor()),
         response.getMembersList().stream().map(FromGroupProto::member).toList(),
-        response.getPartitionsList().stream().map(FromGroupProto::partition).toList());
+        response.getPartitionsList().stream().map(FromGroupProto::partition).toList(),
+        response.hasClassic() ? classic(response.getClassic()) : null);
+  }
+
+  private static ClassicProtocol classic(ClassicGroup classic) {
+    return new ClassicProtocol(classic.getProtocolType(), classic.getProtocol());
   }
 
   private static GroupState state(dev.funes.proto.v1.GroupState state) {

@@ -209,6 +209,14 @@ public final class KeyedState implements AutoCloseable {
     return groups.offsets(group);
   }
 
+  /** True if a consumer group has a record, offsets, history or bookmarks. */
+  public boolean hasGroup(String group) {
+    return groupRecord(group) != null
+        || !offsets(group).isEmpty()
+        || historyBounds(group).newestId() > 0
+        || bookmarkCount(group) > 0;
+  }
+
   /** The record of a consumer group, as it was put; null when there is none. */
   public byte @Nullable [] groupRecord(String group) {
     return groups.record(group);

@@ -50,10 +50,7 @@ final class CompactInput {
     if (known > 0) {
       return texts.get(known - 1);
     }
-    int length = range(in.remaining());
-    need(length);
-    ByteBuffer utf8 = in.slice(in.position(), length);
-    in.position(in.position() + length);
+    ByteBuffer utf8 = ByteBuffer.wrap(block());
     try {
       String text = UTF_8.newDecoder().decode(utf8).toString();
       texts.add(text);
@@ -61,6 +58,14 @@ final class CompactInput {
     } catch (CharacterCodingException e) {
       throw new IllegalArgumentException("string is not valid UTF-8", e);
     }
+  }
+
+  byte[] block() {
+    int length = range(in.remaining());
+    need(length);
+    byte[] block = new byte[length];
+    in.get(block);
+    return block;
   }
 
   void end() {

@@ -30,12 +30,15 @@ final class CompactOutput {
       number(known);
       return;
     }
-    byte[] utf8 = text.getBytes(UTF_8);
     number(0);
-    number(utf8.length);
-    reserve(utf8.length);
-    System.arraycopy(utf8, 0, bytes, size, utf8.length);
-    size += utf8.length;
+    block(text.getBytes(UTF_8));
+  }
+
+  void block(byte[] block) {
+    number(block.length);
+    reserve(block.length);
+    System.arraycopy(block, 0, bytes, size, block.length);
+    size += block.length;
   }
 
   byte[] bytes() {

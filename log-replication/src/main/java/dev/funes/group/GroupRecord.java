@@ -23,7 +23,8 @@ public record GroupRecord(
     boolean paused,
     long emptySinceMillis,
     List<Member> members,
-    @Nullable PendingReset reset) {
+    @Nullable PendingReset reset)
+    implements StoredGroup {
 
   // Written out, so that callers in other modules see what may be null.
   public GroupRecord(
@@ -68,6 +69,7 @@ public record GroupRecord(
   }
 
   /** The layout is that of the newest version. */
+  @Override
   public byte[] encode() {
     return GroupRecordCodec.encode(this);
   }
@@ -80,6 +82,21 @@ public record GroupRecord(
    */
   public static GroupRecord decode(byte[] bytes) {
     return GroupRecordCodec.decode(bytes);
+  }
+
+  /** True if the group has state that a change of kind would lose. */
+  public boolean isInUse() {
+    return !members.isEmpty() || paused || reset != null;
+  }
+
+  @Override
+  public int memberCount() {
+    return members.size();
+  }
+
+  @Override
+  public GroupRecord asNative() {
+    return this;
   }
 
   private static void requireOneHolder(List<Member> members) {

@@ -292,6 +292,8 @@ public record NodeConfig(
         limits.integer("bookmarks-max", 1, 100_000, defaults.bookmarksMax()),
         limits.integer("offset-history-max", 1, 100_000_000, defaults.historyMax()),
         top.millis("offset-history-millis", 1_000, YEARS_MILLIS, defaults.historyMillis()),
-        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, defaults.offsetsMillis()));
+        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, defaults.offsetsMillis()),
+        top.millis(
+            "group-initial-rebalance-delay-millis", 0, 300_000, defaults.initialDelayMillis()));
   }
 }

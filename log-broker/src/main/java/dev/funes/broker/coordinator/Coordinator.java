@@ -44,7 +44,7 @@ public final class Coordinator implements AutoCloseable {
   private final GroupStore store;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final CoordinatorThread thread = new CoordinatorThread();
+  private final CoordinatorThread thread = new CoordinatorThread("funes-coordinator");
   private final AtomicBoolean topicsChanged = new AtomicBoolean();
 
   // The rest is for the executor's thread.

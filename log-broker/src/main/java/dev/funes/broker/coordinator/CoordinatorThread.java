@@ -10,16 +10,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one thread of a node on which consumer groups are coordinated. Any thread may call. */
-final class CoordinatorThread implements AutoCloseable {
+/** The thread on which a coordinator runs its consumer groups. Any thread may call. */
+public final class CoordinatorThread implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorThread.class);
 
-  private final ScheduledExecutorService executor =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("funes-coordinator").daemon().factory());
+  private final ScheduledExecutorService executor;
+
+  public CoordinatorThread(String name) {
+    executor =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name(name).daemon().factory());
+  }
 
   /** Behind everything that was handed in before; false when the node closes. */
-  boolean execute(Runnable task) {
+  public boolean execute(Runnable task) {
     try {
       executor.execute(safe(task));
       return true;
@@ -36,12 +40,12 @@ final class CoordinatorThread implements AutoCloseable {
     }
   }
 
-  void every(long millis, Runnable task) {
+  public void every(long millis, Runnable task) {
     var _ = executor.scheduleWithFixedDelay(safe(task), millis, millis, TimeUnit.MILLISECONDS);
   }
 
   /** On this thread, whichever one completes the future; null when it fails. */
-  <T> void whenDone(CompletableFuture<T> future, Consumer<@Nullable T> then) {
+  public <T> void whenDone(CompletableFuture<T> future, Consumer<@Nullable T> then) {
     var _ = future.whenComplete((value, _) -> execute(() -> then.accept(value)));
   }
 

@@ -26,7 +26,7 @@ public final class GroupProblem extends RuntimeException {
     record Replaced() implements Kind {}
 
     /** The operation requires a group without members. */
-    record NotEmpty(int memberCount) implements Kind {}
+    record NotEmpty() implements Kind {}
 
     /** Another offset reset is in progress. */
     record Resetting() implements Kind {}
@@ -85,9 +85,16 @@ public final class GroupProblem extends RuntimeException {
 
   static GroupProblem notEmpty(String group, int memberCount) {
     return new GroupProblem(
-        new Kind.NotEmpty(memberCount),
+        new Kind.NotEmpty(),
         "group %s has %d member%s; only an empty group can be deleted"
             .formatted(group, memberCount, memberCount == 1 ? "" : "s"));
+  }
+
+  /** The problem with a change that needs a classic group to be empty. */
+  public static GroupProblem classicMembers(String group) {
+    return new GroupProblem(
+        new Kind.NotEmpty(),
+        "group " + group + " has members that use Kafka's classic protocol; stop them first");
   }
 
   static GroupProblem resetting(String group) {
@@ -110,6 +117,7 @@ public final class GroupProblem extends RuntimeException {
                   new Kind.NotCoordinator(leader), "another node coordinates group " + group);
       case Outcome.VersionConflict _ ->
           unavailable("group " + group + " was modified concurrently");
+      case Outcome.ClassicRejection _ -> classicMembers(group);
       case null, default ->
           unknownOutcome("the outcome of the group update is unknown: " + outcome);
     };

@@ -65,11 +65,7 @@ final class ReplicaGroupStore implements GroupStore {
 
   @Override
   public boolean exists(String group) {
-    KeyedState state = state(group);
-    return state.groupRecord(group) != null
-        || !state.offsets(group).isEmpty()
-        || state.historyBounds(group).newestId() > 0
-        || state.bookmarkCount(group) > 0;
+    return state(group).hasGroup(group);
   }
 
   @Override

@@ -4,10 +4,12 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
 import dev.funes.proto.v1.GroupSummary;
@@ -28,12 +30,19 @@ import java.util.function.Supplier;
 final class GroupAdmin {
   private final Replica replica;
   private final Coordinator coordinator;
+  private final ClassicOperations classic;
   private final GroupRouting routing;
   private final GroupStates states;
 
-  GroupAdmin(Replica replica, Coordinator coordinator, GroupRouting routing, GroupStates states) {
+  GroupAdmin(
+      Replica replica,
+      Coordinator coordinator,
+      ClassicOperations classic,
+      GroupRouting routing,
+      GroupStates states) {
     this.replica = replica;
     this.coordinator = coordinator;
+    this.classic = classic;
     this.routing = routing;
     this.states = states;
   }
@@ -121,7 +130,7 @@ final class GroupAdmin {
         context.forwarded(),
         () ->
             here(
-                coordinator.pause(request.getGroup(), request.getPaused()),
+                pauseHere(request.getGroup(), request.getPaused()),
                 PauseGroupResponse::getDefaultInstance),
         leader ->
             context
@@ -143,7 +152,7 @@ final class GroupAdmin {
         context.forwarded(),
         () ->
             here(
-                coordinator.kick(request.getGroup(), request.getMemberId()),
+                kickHere(request.getGroup(), request.getMemberId()),
                 KickMemberResponse::getDefaultInstance),
         leader ->
             context
@@ -156,5 +165,23 @@ final class GroupAdmin {
 
   private <T> CompletableFuture<T> here(CompletableFuture<Void> done, Supplier<T> response) {
     return GroupProblems.mapped(replica.placement(), done).thenApply(_ -> response.get());
+  }
+
+  private CompletableFuture<Void> pauseHere(String group, boolean paused) {
+    if (paused && isClassic(group)) {
+      throw new BrokerException(
+          Errors.invalid(
+              "group",
+              "group " + group + " uses Kafka's classic protocol, which cannot pause its members"));
+    }
+    return coordinator.pause(group, paused);
+  }
+
+  private CompletableFuture<Void> kickHere(String group, String member) {
+    return isClassic(group) ? classic.kick(group, member) : coordinator.kick(group, member);
+  }
+
+  private boolean isClassic(String group) {
+    return replica.consumerGroups().storedGroup(group) instanceof ClassicRecord;
   }
 }

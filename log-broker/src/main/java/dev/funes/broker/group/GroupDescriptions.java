@@ -5,17 +5,17 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.coordinator.Coordinator;
-import dev.funes.broker.coordinator.GroupSnapshot;
 import dev.funes.broker.routing.GroupRouting;
+import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
-import dev.funes.group.Held;
-import dev.funes.group.Member;
+import dev.funes.group.ClassicRecord;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupPartition;
+import dev.funes.proto.v1.NodeAddress;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
@@ -46,10 +46,7 @@ final class GroupDescriptions {
 
   /** A consumer group at one moment. */
   private record Scene(
-      GroupSnapshot snapshot,
-      Map<PartitionId, CommittedOffset> stored,
-      Map<PartitionId, Map.Entry<Member, Held>> holders,
-      CommitRates rates) {}
+      Membership membership, Map<PartitionId, CommittedOffset> stored, CommitRates rates) {}
 
   private final Replica replica;
   private final Coordinator coordinator;
@@ -95,10 +92,10 @@ final class GroupDescriptions {
   private CompletableFuture<DescribeGroupResponse> here(String group, PeerClient peers) {
     CompletableFuture<KeyedState> current = states.current(group);
     return current
-        .thenCompose(_ -> GroupProblems.mapped(replica.placement(), coordinator.describe(group)))
+        .thenCompose(_ -> membership(group))
         .thenComposeAsync(
-            snapshot -> {
-              Scene scene = scene(group, snapshot, current.join());
+            membership -> {
+              Scene scene = scene(group, membership, current.join());
               List<Row> rows = rows(scene);
               return lookup
                   .list(queries(rows, scene), false, peers)
@@ -107,20 +104,23 @@ final class GroupDescriptions {
             executor);
   }
 
-  private Scene scene(String group, GroupSnapshot snapshot, KeyedState state) {
+  private CompletableFuture<Membership> membership(String group) {
+    return replica.consumerGroups().storedGroup(group) instanceof ClassicRecord classic
+        ? CompletableFuture.completedFuture(ClassicMessages.membership(classic, replica.view()))
+        : GroupProblems.mapped(replica.placement(), coordinator.describe(group))
+            .thenApplyAsync(GroupMessages::membership, executor);
+  }
+
+  private Scene scene(String group, Membership membership, KeyedState state) {
     Map<PartitionId, CommittedOffset> stored = new HashMap<>();
     for (GroupOffset each : state.offsets(group)) {
       stored.put(new PartitionId(each.topicId(), each.partition()), each.offset());
     }
-    Map<PartitionId, Map.Entry<Member, Held>> holders = new HashMap<>();
-    for (Member member : snapshot.record().members()) {
-      member.held().forEach((partition, held) -> holders.put(partition, Map.entry(member, held)));
-    }
-    return new Scene(snapshot, stored, holders, CommitRates.of(state, group, clock.millis()));
+    return new Scene(membership, stored, CommitRates.of(state, group, clock.millis()));
   }
 
   private List<Row> rows(Scene scene) {
-    Set<PartitionId> partitions = new HashSet<>(scene.snapshot.subscribed());
+    Set<PartitionId> partitions = new HashSet<>(scene.membership.subscribed());
     partitions.addAll(scene.stored.keySet());
     List<Row> rows = new ArrayList<>();
     for (PartitionId partition : partitions) {
@@ -153,7 +153,11 @@ final class GroupDescriptions {
   private DescribeGroupResponse response(
       String group, Scene scene, List<Row> rows, List<OffsetResult> results) {
     DescribeGroupResponse.Builder response =
-        GroupMessages.description(replica.placement(), replica.self(), group, scene.snapshot);
+        scene.membership.description().toBuilder().setGroup(group);
+    NodeAddress address = NodeAddresses.of(replica.placement(), replica.self());
+    if (address != null) {
+      response.setCoordinator(address);
+    }
     for (int i = 0; i < rows.size(); i++) {
       List<OffsetResult> found = results.subList(i * QUERIES, (i + 1) * QUERIES);
       response.addPartitions(partition(rows.get(i), scene, found));
@@ -167,9 +171,9 @@ final class GroupDescriptions {
             .setTopic(row.topic.name())
             .setPartition(row.partition)
             .setRecordsPerSecond(scene.rates.perSecond(row.id()));
-    Map.Entry<Member, Held> holder = scene.holders.get(row.id());
-    if (holder != null) {
-      partition.setMemberId(holder.getKey().id()).setRevoking(holder.getValue().revoking());
+    Membership.Owner owner = scene.membership.owners().get(row.id());
+    if (owner != null) {
+      partition.setMemberId(owner.memberId()).setRevoking(owner.revoking());
     }
     boolean isKnown =
         found.get(0) instanceof OffsetResult.Found && found.get(1) instanceof OffsetResult.Found;

@@ -1,33 +1,27 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.NodeId;
-import dev.funes.cluster.Placement;
+import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.group.StoredGroup;
 import dev.funes.proto.v1.Assignor;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupMember;
 import dev.funes.proto.v1.GroupState;
 import dev.funes.proto.v1.GroupSummary;
-import dev.funes.proto.v1.NodeAddress;
 import dev.funes.state.KeyedState;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Consumer groups as messages. */
 final class GroupMessages {
   private GroupMessages() {}
 
-  /**
-   * @param record null when there is none
-   */
-  static GroupState state(@Nullable GroupRecord record) {
-    if (record == null) {
-      return GroupState.GROUP_STATE_EMPTY;
-    }
+  private static GroupState state(GroupRecord record) {
     if (record.reset() != null) {
       return GroupState.GROUP_STATE_RESETTING;
     }
@@ -45,37 +39,44 @@ final class GroupMessages {
 
   static GroupSummary summary(KeyedState state, ClusterView view, String group) {
     byte[] stored = state.groupRecord(group);
-    GroupRecord record = stored == null ? null : GroupRecord.decode(stored);
+    StoredGroup record = stored == null ? null : StoredGroup.decode(stored);
     long offsets =
         state.offsets(group).stream()
             .filter(offset -> view.topic(offset.topicId()) != null)
             .count();
-    return GroupSummary.newBuilder()
-        .setGroup(group)
-        .setState(state(record))
-        .setMemberCount(record == null ? 0 : record.members().size())
-        .setOffsetCount((int) offsets)
-        .build();
+    GroupSummary.Builder summary =
+        GroupSummary.newBuilder()
+            .setGroup(group)
+            .setMemberCount(record == null ? 0 : record.memberCount())
+            .setOffsetCount((int) offsets);
+    return switch (record) {
+      case null -> summary.setState(GroupState.GROUP_STATE_EMPTY).build();
+      case GroupRecord nativeRecord -> summary.setState(state(nativeRecord)).build();
+      case ClassicRecord classic ->
+          summary
+              .setState(ClassicMessages.state(classic))
+              .setClassic(ClassicMessages.details(classic))
+              .build();
+    };
   }
 
-  /** All but the partitions. */
-  static DescribeGroupResponse.Builder description(
-      Placement placement, NodeId coordinator, String group, GroupSnapshot snapshot) {
+  static Membership membership(GroupSnapshot snapshot) {
     GroupRecord record = snapshot.record();
     DescribeGroupResponse.Builder description =
         DescribeGroupResponse.newBuilder()
-            .setGroup(group)
             .setState(state(record))
             .setGeneration(record.generation())
             .setPaused(record.paused());
-    NodeAddress address = NodeAddresses.of(placement, coordinator);
-    if (address != null) {
-      description.setCoordinator(address);
-    }
+    Map<PartitionId, Membership.Owner> owners = new HashMap<>();
     if (!record.members().isEmpty()) {
       description.setAssignor(assignor(record.members().getFirst()));
     }
     for (Member member : record.members()) {
+      member
+          .held()
+          .forEach(
+              (partition, held) ->
+                  owners.put(partition, new Membership.Owner(member.id(), held.revoking())));
       description.addMembers(
           GroupMember.newBuilder()
               .setMemberId(member.id())
@@ -88,7 +89,7 @@ final class GroupMessages {
               .setConnected(snapshot.connected().contains(member.id()))
               .setJoinedMillis(member.joinedMillis()));
     }
-    return description;
+    return new Membership(description.build(), snapshot.subscribed(), owners);
   }
 
   private static Assignor assignor(Member member) {

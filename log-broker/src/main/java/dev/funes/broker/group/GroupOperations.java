@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
@@ -36,13 +37,17 @@ public final class GroupOperations implements GroupApi {
   private final GroupDescriptions descriptions;
 
   public GroupOperations(
-      Routing routes, Coordinator coordinator, InstantSource clock, Executor executor) {
+      Routing routes,
+      Coordinator coordinator,
+      ClassicOperations classic,
+      InstantSource clock,
+      Executor executor) {
     this.replica = routes.replica();
     this.coordinator = coordinator;
     this.routing = routes.groups();
     this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
     GroupStates states = new GroupStates(replica, routes.barriers());
-    this.admin = new GroupAdmin(replica, coordinator, routing, states);
+    this.admin = new GroupAdmin(replica, coordinator, classic, routing, states);
     this.descriptions =
         new GroupDescriptions(
             replica, coordinator, routing, states, routes.offsets(), clock, executor);

@@ -78,10 +78,7 @@ final class GroupStates {
 
   /** Throws {@link BrokerException} when nothing at all is known of a consumer group. */
   static void requireKnown(KeyedState state, String group) {
-    if (state.groupRecord(group) == null
-        && state.offsets(group).isEmpty()
-        && state.historyBounds(group).newestId() == 0
-        && state.bookmarkCount(group) == 0) {
+    if (!state.hasGroup(group)) {
       throw new BrokerException(Errors.unknownGroup(group));
     }
   }

@@ -8,6 +8,7 @@ import dev.funes.broker.group.ResetPlan.Move;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.proto.v1.ResetOffset;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
@@ -147,7 +148,7 @@ final class OffsetResets {
               if (request.getDryRun() || stored == null) {
                 return plans.plan(request, state, context.peers());
               }
-              GroupRecord record = GroupRecord.decode(stored);
+              GroupRecord record = StoredGroup.decode(stored).asNative();
               if (record.reset() != null) { // Begun by the node that coordinated the group before.
                 throw resetting(request.getGroup());
               }

@@ -90,7 +90,8 @@ final class PartitionOffsets {
   private CompletableFuture<Void> admit(String group, Committer committer) {
     if (committer.isMember()) {
       int idBytes = committer.memberId().getBytes(UTF_8).length;
-      if (idBytes == 0 || idBytes > Short.MAX_VALUE) {
+      if (idBytes == 0
+          || idBytes + committer.instanceId().getBytes(UTF_8).length > Short.MAX_VALUE) {
         throw new BrokerException(failure(group, committer, new Outcome.UnknownMember()));
       }
     } else if (!members(group).isEmpty()) {
@@ -145,6 +146,7 @@ final class PartitionOffsets {
         .commitOffsets(
             group,
             member ? committer.memberId() : "",
+            member ? committer.instanceId() : "",
             member ? committer.generation() : 0,
             accepted)
         .thenApply(

@@ -1,6 +1,7 @@
 package dev.funes.broker.node;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
 import dev.funes.broker.GroupApi;
@@ -12,6 +13,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
+import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.group.GroupOperations;
@@ -51,6 +53,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
+  private final ClassicOperations classicGroups;
   private final OffsetApi offsets;
   private final ClusterAdmin cluster;
   private final NodeReports reports;
@@ -84,7 +87,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
             new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
             threads.requests());
     this.topics = new TopicAdmin(routing);
-    this.groups = new GroupOperations(routing, coordinator, clock, threads.requests());
+    this.classicGroups = new ClassicOperations(routing, clock);
+    this.groups =
+        new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.offsets = new OffsetOperations(routing, coordinator);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version());
@@ -139,6 +144,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public ClassicGroupApi classicGroups() {
+    return classicGroups;
+  }
+
+  @Override
   public OffsetApi offsets() {
     return offsets;
   }
@@ -178,6 +188,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   public void close() {
     listeners.forEach(Listener.Running::announceShutdown);
     coordinator.close(); // Before the connections close, so that members are told to move.
+    classicGroups.close();
     listeners.forEach(Listener.Running::close);
     peers.close();
     network.close();

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.coordinator.GroupProblem;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.record.BatchValidator;
@@ -72,6 +73,7 @@ public final class OutcomeMapping {
           Errors.of(ErrorCode.UNKNOWN_MEMBER, "group " + subject + " has no such member");
       case Outcome.VersionConflict(long version) ->
           Errors.retry("group " + subject + " was modified concurrently", CHANGED_RETRY_MILLIS);
+      case Outcome.ClassicRejection rejection -> error(subject, rejection);
       case Outcome.UnknownGroup() -> Errors.unknownGroup(subject);
       case Outcome.BookmarkExists() ->
           Errors.of(
@@ -93,6 +95,20 @@ public final class OutcomeMapping {
   }
 
   /** Returns the error for a batch that failed validation. */
+  private static BrokerError error(String group, Outcome.ClassicRejection rejection) {
+    return switch (rejection) {
+      case HAS_MEMBERS ->
+          Errors.of(ErrorCode.GROUP_NOT_EMPTY, GroupProblem.classicMembers(group).text());
+      case NATIVE_IN_USE -> Errors.unavailable("group " + group + " is in use as a native group");
+      case OTHER_GENERATION ->
+          Errors.of(ErrorCode.NOT_OWNER, "group " + group + " is in another generation");
+      case FENCED_INSTANCE ->
+          Errors.of(ErrorCode.MEMBER_REPLACED, "another member has joined with this instance id");
+      case UNASSIGNED ->
+          Errors.of(ErrorCode.GROUP_RESETTING, "group " + group + " is waiting for its assignment");
+    };
+  }
+
   public static BrokerError error(BatchValidator.Validation.Invalid invalid) {
     ErrorCode code =
         switch (invalid.reason()) {

@@ -3,6 +3,7 @@ package dev.funes.cli.group;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Lags;
+import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
@@ -10,6 +11,7 @@ import dev.funes.client.GroupPartition;
 import dev.funes.client.GroupState;
 import java.io.IOException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of consumer groups in JSON; their names are stable. */
 final class GroupJson {
@@ -19,11 +21,29 @@ final class GroupJson {
     return state.name().toLowerCase(Locale.ROOT);
   }
 
+  static String kind(@Nullable ClassicProtocol classic) {
+    return classic == null ? "native" : "classic";
+  }
+
+  static String assignor(GroupDescription group) {
+    ClassicProtocol classic = group.classic();
+    return classic == null ? group.assignor().name().toLowerCase(Locale.ROOT) : classic.name();
+  }
+
+  private static void writeKind(@Nullable ClassicProtocol classic, JsonGenerator json)
+      throws IOException {
+    json.writeStringField("kind", kind(classic));
+    if (classic != null) {
+      json.writeStringField("protocolType", classic.type());
+    }
+  }
+
   static void writeInfo(GroupInfo group, JsonGenerator json) throws IOException {
     json.writeStringField("group", group.name());
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("members", group.memberCount());
     json.writeNumberField("offsets", group.offsetCount());
+    writeKind(group.classic(), json);
   }
 
   static void write(GroupDescription group, JsonGenerator json) throws IOException {
@@ -31,7 +51,8 @@ final class GroupJson {
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("generation", group.generation());
     json.writeBooleanField("paused", group.paused());
-    json.writeStringField("assignor", group.assignor().name().toLowerCase(Locale.ROOT));
+    json.writeStringField("assignor", assignor(group));
+    writeKind(group.classic(), json);
     if (group.coordinator() == null) {
       json.writeNullField("coordinator");
     } else {

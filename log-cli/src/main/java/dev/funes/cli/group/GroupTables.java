@@ -4,6 +4,7 @@ import dev.funes.cli.console.Lags;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
+import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
@@ -33,16 +34,18 @@ final class GroupTables {
   }
 
   private static void printSummary(GroupDescription group, PrintWriter out) {
+    ClassicProtocol classic = group.classic();
     out.println(
-        "group %s: %s, %d member%s, generation %d, assignor %s, coordinator %s"
+        "group %s: %s, %d member%s, generation %d, assignor %s, coordinator %s%s"
             .formatted(
                 group.name(),
                 GroupJson.state(group.state()),
                 group.members().size(),
                 group.members().size() == 1 ? "" : "s",
                 group.generation(),
-                group.assignor().name().toLowerCase(Locale.ROOT),
-                group.coordinator() == null ? "unknown" : group.coordinator()));
+                orDash(GroupJson.assignor(group)),
+                group.coordinator() == null ? "unknown" : group.coordinator(),
+                classic == null ? "" : "; classic Kafka group of type " + orDash(classic.type())));
     GroupLag lag = GroupLag.of(group.partitions());
     if (lag.records() != null) {
       out.println(
@@ -68,7 +71,7 @@ final class GroupTables {
           orDash(member.host()),
           orDash(member.zone()),
           Times.printTimestamp(member.joinedMillis() / SECOND_MILLIS * SECOND_MILLIS),
-          member.connected() ? "open" : "BROKEN",
+          group.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
           held.getOrDefault(member.id(), 0));
     }
     table.print(out);
@@ -89,8 +92,9 @@ final class GroupTables {
     table.print(out);
   }
 
+  /** The text comes from clients, so its control characters must not reach the terminal. */
   private static String orDash(String text) {
-    return text.isEmpty() ? "-" : text;
+    return text.isEmpty() ? "-" : text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 
   private static String rate(double recordsPerSecond) {

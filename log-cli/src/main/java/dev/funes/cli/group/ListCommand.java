@@ -48,13 +48,14 @@ final class ListCommand implements Callable<Integer> {
     switch (format.value()) {
       case JSON -> printJson(groups, out);
       case TABLE -> {
-        Table table = new Table("GROUP", "STATE", "MEMBERS", "OFFSETS");
+        Table table = new Table("GROUP", "STATE", "MEMBERS", "OFFSETS", "KIND");
         for (GroupInfo group : groups) {
           table.row(
               group.name(),
               GroupJson.state(group.state()),
               group.memberCount(),
-              group.offsetCount());
+              group.offsetCount(),
+              GroupJson.kind(group.classic()));
         }
         table.print(out);
         if (!watch.isOn()) {

@@ -1,8 +1,10 @@
 package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
@@ -13,11 +15,13 @@ import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
+import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.BookmarkExists;
 import dev.funes.replication.command.Outcome.BookmarksFull;
+import dev.funes.replication.command.Outcome.ClassicRejection;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.GroupUpdated;
 import dev.funes.replication.command.Outcome.UnknownBookmark;
@@ -62,6 +66,7 @@ final class GroupApplier {
       case CommitOffsets commit -> commit(commit);
       case DeleteOffsets(String group, List<PartitionId> partitions) -> delete(group, partitions);
       case UpdateGroup update -> update(update);
+      case UpdateClassicGroup update -> updateClassic(update);
       case DeleteGroup(String group, long expectedVersion) -> deleteGroup(group, expectedVersion);
       case ExpireGroup expire -> expire(expire);
       case TrimHistory(String group, long beforeId, long resetsBeforeId) -> {
@@ -90,7 +95,7 @@ final class GroupApplier {
     Applied problem =
         commit.memberId().isEmpty()
             ? groups.get(group).problem(partitions)
-            : groups.get(group).problem(commit.memberId(), commit.generation(), partitions);
+            : groups.get(group).problem(commit, partitions);
     if (problem != null) {
       return problem;
     }
@@ -133,11 +138,34 @@ final class GroupApplier {
       return new VersionConflict(version);
     }
     GroupRecord next = update.next();
+    if (groups.get(group).record() instanceof ClassicRecord classic) {
+      if (classic.memberCount() > 0) {
+        return ClassicRejection.HAS_MEMBERS;
+      }
+      if (!next.isInUse()) { // A reset does not change the kind of the group.
+        return replace(group, classic.next(), update.offsets());
+      }
+    }
+    return replace(group, next, update.offsets());
+  }
+
+  private Applied updateClassic(UpdateClassicGroup update) throws IOException {
+    KnownGroup known = groups.get(update.group());
+    if (known.version() != update.next().version() - 1) {
+      return new VersionConflict(known.version());
+    }
+    if (known.record() instanceof GroupRecord other && other.isInUse()) {
+      return ClassicRejection.NATIVE_IN_USE;
+    }
+    return replace(update.group(), update.next(), null);
+  }
+
+  private Applied replace(String group, StoredGroup next, @Nullable OffsetUpdate offsets)
+      throws IOException {
     changes.now().putGroupRecord(group, next.encode());
-    OffsetUpdate offsets = update.offsets();
     long historyId = offsets == null ? 0 : set(group, offsets);
     changes.flush(); // so that the record can be read when it is not kept in memory any more
-    groups.put(group, new KnownGroup(next));
+    groups.put(group, KnownGroup.of(next));
     return new GroupUpdated(next.version(), historyId);
   }
 
@@ -146,10 +174,13 @@ final class GroupApplier {
     if (version != expectedVersion) {
       return new VersionConflict(version);
     }
+    if (groups.get(group).record() instanceof ClassicRecord classic && classic.memberCount() > 0) {
+      return ClassicRejection.HAS_MEMBERS;
+    }
     changes.flush(); // what is written can be deleted more cheaply
     changes.now().deleteGroup(group);
     changes.flush();
-    groups.put(group, KnownGroup.NONE);
+    groups.put(group, KnownGroup.of(null));
     return new Done();
   }
 

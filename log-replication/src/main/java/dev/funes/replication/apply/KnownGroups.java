@@ -1,6 +1,6 @@
 package dev.funes.replication.apply;
 
-import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.state.KeyedState;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ final class KnownGroups {
     KnownGroup known = recent.get(group);
     if (known == null) {
       byte[] record = keyed.groupRecord(group);
-      known = record == null ? KnownGroup.NONE : new KnownGroup(GroupRecord.decode(record));
+      known = KnownGroup.of(record == null ? null : StoredGroup.decode(record));
       put(group, known);
     }
     return known;

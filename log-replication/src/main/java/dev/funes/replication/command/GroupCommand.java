@@ -1,6 +1,7 @@
 package dev.funes.replication.command;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.state.GroupOffset;
 import java.util.List;
@@ -17,9 +18,17 @@ public sealed interface GroupCommand extends Command {
    *
    * @param memberId who asks; empty for somebody who is not a member
    * @param generation the newest that the member has seen
+   * @param instanceId of a static member of a classic group; otherwise empty. A command that has
+   *     one needs {@code FeatureLevel.KAFKA}.
    */
-  record CommitOffsets(String group, String memberId, long generation, List<GroupOffset> offsets)
+  record CommitOffsets(
+      String group, String memberId, long generation, List<GroupOffset> offsets, String instanceId)
       implements GroupCommand {
+    public CommitOffsets(
+        String group, String memberId, long generation, List<GroupOffset> offsets) {
+      this(group, memberId, generation, offsets, "");
+    }
+
     public CommitOffsets {
       offsets = List.copyOf(offsets);
     }
@@ -55,6 +64,11 @@ public sealed interface GroupCommand extends Command {
       this.offsets = offsets;
     }
   }
+
+  /**
+   * Replaces the record that has the version before {@code next}. Needs {@code FeatureLevel.KAFKA}.
+   */
+  record UpdateClassicGroup(String group, ClassicRecord next) implements GroupCommand {}
 
   /** Forgets the record, offsets, history and bookmarks, if the record is this one still. */
   record DeleteGroup(String group, long expectedVersion) implements GroupCommand {}

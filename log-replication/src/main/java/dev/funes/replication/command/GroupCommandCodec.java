@@ -1,8 +1,10 @@
 package dev.funes.replication.command;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.StoredGroup;
 import dev.funes.group.UnknownLayoutException;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
@@ -13,6 +15,7 @@ import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
+import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
@@ -35,6 +38,8 @@ final class GroupCommandCodec {
   private static final byte TRIM_HISTORY = 14;
   private static final byte PUT_BOOKMARK = 15;
   private static final byte DELETE_BOOKMARK = 16;
+  private static final byte UPDATE_CLASSIC_GROUP = 24;
+  private static final byte COMMIT_AS_INSTANCE = 25;
 
   private static final int OFFSET_BYTES_MIN =
       Wire.PARTITION_BYTES + Long.BYTES + Integer.BYTES + Short.BYTES;
@@ -49,13 +54,17 @@ final class GroupCommandCodec {
     return Wire.stringBytes(command.group())
         + switch (command) {
           case CommitOffsets commit ->
-              Wire.stringBytes(commit.memberId()) + Long.BYTES + offsetsBytes(commit.offsets());
+              Wire.stringBytes(commit.memberId())
+                  + Long.BYTES
+                  + offsetsBytes(commit.offsets())
+                  + (commit.instanceId().isEmpty() ? 0 : Wire.stringBytes(commit.instanceId()));
           case DeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
           case UpdateGroup update ->
               Long.BYTES
                   + Integer.BYTES
                   + update.next().encode().length
                   + updateBytes(update.offsets());
+          case UpdateClassicGroup update -> Integer.BYTES + update.next().encode().length;
           case DeleteGroup _ -> Long.BYTES;
           case ExpireGroup _, TrimHistory _ -> 2 * Long.BYTES;
           case PutBookmark put -> Wire.stringBytes(put.name()) + 1 + Integer.BYTES;
@@ -93,7 +102,11 @@ final class GroupCommandCodec {
         Wire.putString(out, commit.memberId());
         out.putLong(commit.generation());
         putOffsets(out, commit.offsets());
-        yield COMMIT_OFFSETS;
+        if (commit.instanceId().isEmpty()) {
+          yield COMMIT_OFFSETS;
+        }
+        Wire.putString(out, commit.instanceId());
+        yield COMMIT_AS_INSTANCE;
       }
       case DeleteOffsets(_, List<PartitionId> partitions) -> {
         putPartitions(out, partitions);
@@ -104,6 +117,11 @@ final class GroupCommandCodec {
         out.putLong(update.expectedVersion()).putInt(next.length).put(next);
         putUpdate(out, update.offsets());
         yield UPDATE_GROUP;
+      }
+      case UpdateClassicGroup update -> {
+        byte[] next = update.next().encode();
+        out.putInt(next.length).put(next);
+        yield UPDATE_CLASSIC_GROUP;
       }
       case DeleteGroup(_, long expectedVersion) -> {
         out.putLong(expectedVersion);
@@ -176,6 +194,15 @@ final class GroupCommandCodec {
       case COMMIT_OFFSETS ->
           new CommitOffsets(
               Wire.readString(in), Wire.readString(in), Wire.readLong(in), readOffsets(in));
+      case COMMIT_AS_INSTANCE ->
+          new CommitOffsets(
+              Wire.readString(in),
+              Wire.readString(in),
+              Wire.readLong(in),
+              readOffsets(in),
+              Wire.readString(in));
+      case UPDATE_CLASSIC_GROUP ->
+          new UpdateClassicGroup(Wire.readString(in), readRecord(in, ClassicRecord.class));
       case DELETE_OFFSETS -> new DeleteOffsets(Wire.readString(in), readPartitions(in));
       case UPDATE_GROUP -> readUpdateGroup(in);
       case DELETE_GROUP -> new DeleteGroup(Wire.readString(in), Wire.readLong(in));
@@ -190,7 +217,8 @@ final class GroupCommandCodec {
       case STORE_OFFSETS -> new StoreOffsets(Wire.readString(in), readOffsets(in));
       case LEGACY_DELETE_OFFSETS ->
           new LegacyDeleteOffsets(Wire.readString(in), readPartitions(in));
-      default -> throw new UnknownCommandException("command type", type, "1 to " + DELETE_BOOKMARK);
+      default ->
+          throw new UnknownCommandException("command type", type, "1 to " + COMMIT_AS_INSTANCE);
     };
   }
 
@@ -223,10 +251,23 @@ final class GroupCommandCodec {
   private static UpdateGroup readUpdateGroup(ByteBuffer in) {
     String group = Wire.readString(in);
     long expectedVersion = Wire.readLong(in);
-    byte[] next = new byte[Wire.readCount(in, 1)];
-    in.get(next);
+    GroupRecord next = readRecord(in, GroupRecord.class);
     try {
-      return new UpdateGroup(group, expectedVersion, GroupRecord.decode(next), readUpdate(in));
+      return new UpdateGroup(group, expectedVersion, next, readUpdate(in));
+    } catch (IllegalArgumentException e) {
+      throw new MalformedEntryException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static <T extends StoredGroup> T readRecord(ByteBuffer in, Class<T> kind) {
+    byte[] bytes = new byte[Wire.readCount(in, 1)];
+    in.get(bytes);
+    try {
+      StoredGroup record = StoredGroup.decode(bytes);
+      if (!kind.isInstance(record)) {
+        throw new MalformedEntryException("expected a " + kind.getSimpleName());
+      }
+      return kind.cast(record);
     } catch (UnknownLayoutException e) {
       throw new UnknownCommandException(e);
     } catch (IllegalArgumentException e) {

@@ -49,6 +49,20 @@ public sealed interface Outcome {
   /** Nothing was stored: the consumer group has no such member. */
   record UnknownMember() implements Applied {}
 
+  /** Nothing was stored because of a rule of classic groups. */
+  enum ClassicRejection implements Applied {
+    /** The change needs a classic group without members. */
+    HAS_MEMBERS,
+    /** The group cannot become classic: it has native members or is paused. */
+    NATIVE_IN_USE,
+    /** The member's generation is not the group's. */
+    OTHER_GENERATION,
+    /** Another member has taken over the instance id. */
+    FENCED_INSTANCE,
+    /** The generation has no assignment yet. */
+    UNASSIGNED
+  }
+
   /**
    * The record was replaced.
    *

@@ -5,6 +5,7 @@ import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.BookmarkExists;
 import dev.funes.replication.command.Outcome.BookmarksFull;
+import dev.funes.replication.command.Outcome.ClassicRejection;
 import dev.funes.replication.command.Outcome.Conflict;
 import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Fenced;
@@ -44,6 +45,7 @@ public record Reply(List<Applied> outcomes) {
   private static final byte BOOKMARK_EXISTS = 15;
   private static final byte UNKNOWN_BOOKMARK = 16;
   private static final byte BOOKMARKS_FULL = 17;
+  private static final byte CLASSIC_REJECTION = 24;
 
   public Reply {
     outcomes = List.copyOf(outcomes);
@@ -69,6 +71,7 @@ public record Reply(List<Applied> outcomes) {
           case NotOwner _ -> Wire.PARTITION_BYTES;
           case BookmarksFull _ -> Integer.BYTES;
           case OutOfOrder _ -> 2 * Integer.BYTES;
+          case ClassicRejection rejection -> Wire.stringBytes(rejection.name());
           case Fenced _ -> Short.BYTES;
           case Invalid(String why) -> Wire.stringBytes(why);
           case Done _,
@@ -95,6 +98,8 @@ public record Reply(List<Applied> outcomes) {
       case Invalid(String why) -> Wire.putString(out.put(INVALID), why);
       case Conflict(long endOffset) -> out.put(CONFLICT).putLong(endOffset);
       case NotOwner(PartitionId partition) -> Wire.putPartition(out.put(NOT_OWNER), partition);
+      case ClassicRejection rejection ->
+          Wire.putString(out.put(CLASSIC_REJECTION), rejection.name());
       case UnknownMember _ -> out.put(UNKNOWN_MEMBER);
       case GroupUpdated(long version, long historyId) ->
           out.put(GROUP_UPDATED).putLong(version).putLong(historyId);
@@ -140,6 +145,7 @@ public record Reply(List<Applied> outcomes) {
       case INVALID -> new Invalid(Wire.readString(in));
       case CONFLICT -> new Conflict(Wire.readLong(in));
       case NOT_OWNER -> new NotOwner(Wire.readPartition(in));
+      case CLASSIC_REJECTION -> ClassicRejection.valueOf(Wire.readString(in));
       case UNKNOWN_MEMBER -> new UnknownMember();
       case GROUP_UPDATED -> new GroupUpdated(Wire.readLong(in), Wire.readLong(in));
       case VERSION_CONFLICT -> new VersionConflict(Wire.readLong(in));

@@ -1,6 +1,6 @@
 package dev.funes.replication.data;
 
-import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
@@ -58,9 +58,9 @@ final class GroupExpiry {
 
   private boolean expire(String group, KeyedState state, long beforeMillis) {
     byte[] bytes = state.groupRecord(group);
-    GroupRecord record = bytes == null ? null : GroupRecord.decode(bytes);
+    StoredGroup record = bytes == null ? null : StoredGroup.decode(bytes);
     boolean used =
-        record != null && (!record.members().isEmpty() || record.emptySinceMillis() > beforeMillis);
+        record != null && (record.memberCount() > 0 || record.emptySinceMillis() > beforeMillis);
     if (used || state.lastUsedMillis(group) >= beforeMillis) {
       return false;
     }

@@ -1,8 +1,11 @@
 package dev.funes.replication.node;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
@@ -10,6 +13,7 @@ import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
+import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
@@ -52,6 +56,19 @@ public final class ConsumerGroups {
   public CompletableFuture<Outcome> commitOffsets(
       String group, String memberId, long generation, List<GroupOffset> offsets) {
     return propose(new CommitOffsets(group, memberId, generation, offsets));
+  }
+
+  /** Commits as a member that may be static. A classic group also validates the instance id. */
+  public CompletableFuture<Outcome> commitOffsets(
+      String group,
+      String memberId,
+      String instanceId,
+      long generation,
+      List<GroupOffset> offsets) {
+    // Below the level there is no classic group, and older nodes cannot read the instance id.
+    boolean readable = replica.view().featureLevel() >= FeatureLevel.KAFKA;
+    return propose(
+        new CommitOffsets(group, memberId, generation, offsets, readable ? instanceId : ""));
   }
 
   /**
@@ -101,10 +118,24 @@ public final class ConsumerGroups {
    * The record of a consumer group as applied on this node; null when it has none, or when this
    * node does not replicate it.
    */
-  public @Nullable GroupRecord groupRecord(String group) {
+  public @Nullable StoredGroup storedGroup(String group) {
     DataGroup data = replica.dataGroup(replica.placement().raftGroupOfConsumerGroup(group));
     byte[] record = data == null ? null : data.state().groupRecord(group);
-    return record == null ? null : GroupRecord.decode(record);
+    return record == null ? null : StoredGroup.decode(record);
+  }
+
+  /** {@link #storedGroup} as {@linkplain StoredGroup#asNative the native coordinator sees it}. */
+  public @Nullable GroupRecord groupRecord(String group) {
+    StoredGroup record = storedGroup(group);
+    return record == null ? null : record.asNative();
+  }
+
+  /**
+   * Replaces the record that has the version before {@code next}. The caller must have checked the
+   * feature level.
+   */
+  public CompletableFuture<Outcome> updateClassicGroup(String group, ClassicRecord next) {
+    return propose(new UpdateClassicGroup(group, next));
   }
 
   private CompletableFuture<Outcome> propose(GroupCommand command) {

@@ -77,6 +77,8 @@ final class ModelConsumerGroups {
                 ? 0
                 : set(group, offsets.cause(), offsets.undoneId(), offsets.targets()));
       }
+      case GroupCommand.UpdateClassicGroup _ ->
+          throw new IllegalArgumentException("the model has native groups only");
       case GroupCommand.DeleteGroup(String name, long version) -> remove(name, version);
       case GroupCommand.ExpireGroup(String name, long version, long beforeMillis) ->
           lastUsed(group) < beforeMillis ? remove(name, version) : new Done();

@@ -3,9 +3,12 @@ package dev.funes.replication.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.group.Assignor;
+import dev.funes.group.ClassicMember;
+import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Member;
 import dev.funes.group.OffsetTarget;
+import dev.funes.group.OpaqueBytes;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
@@ -14,6 +17,7 @@ import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
+import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.state.CommittedOffset;
@@ -76,6 +80,25 @@ class GroupExpiryTest {
 
     assertThat(round(4_999)).as("a twentieth of the history's life has not passed").isEmpty();
     assertThat(round(1)).hasSize(1);
+  }
+
+  @Test
+  void aClassicGroupExpiresOnlyAfterItHasBeenEmpty() throws IOException {
+    ClassicMember member =
+        new ClassicMember("one", "", "", "", 10_000, 60_000, 1, List.of(), OpaqueBytes.EMPTY);
+    ClassicRecord running =
+        new ClassicRecord(
+            1, 1, ClassicRecord.Phase.STABLE, "consumer", "range", "one", 0, List.of(member));
+    replica.apply(index++, new Entry(nowMillis, List.of(new UpdateClassicGroup("a", running))));
+    assertThat(round(2 * OFFSETS_MILLIS)).isEmpty();
+
+    replica.apply(
+        index++,
+        new Entry(
+            nowMillis, List.of(new UpdateClassicGroup("a", ClassicRecord.empty(2, nowMillis)))));
+    assertThat(round(OFFSETS_MILLIS / 2)).isEmpty();
+    assertThat(round(OFFSETS_MILLIS)).hasSize(1);
+    assertThat(keyed().groups()).isEmpty();
   }
 
   @Test

@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Calls the broker for the groups that a request names. */
-final class GroupCalls {
+public final class GroupCalls {
   /** The groups of one request that are in flight at a time. */
   private static final int CONCURRENT_MAX = 100;
 
   private GroupCalls() {}
 
   /** Runs an operation on this node, never on another, and turns a failure into a result. */
-  static <T> CompletableFuture<T> call(
+  public static <T> CompletableFuture<T> call(
       KafkaRequest request,
       Function<RequestContext, CompletableFuture<T>> operation,
       Function<BrokerError, T> onError) {
@@ -33,7 +33,7 @@ final class GroupCalls {
   }
 
   /** Runs an operation for each group, and returns the results in the same order. */
-  static <G, T> CompletableFuture<List<T>> each(
+  public static <G, T> CompletableFuture<List<T>> each(
       List<G> groups, Function<G, CompletableFuture<T>> operation) {
     List<T> results = new ArrayList<>();
     CompletableFuture<Void> done = CompletableFuture.completedFuture(null);

@@ -45,6 +45,12 @@ final class GroupListings {
 
   private static ListedGroup listed(GroupSummary group) {
     ListedGroup listed = new ListedGroup().setGroupId(group.getGroup());
+    if (group.hasClassic()) {
+      return listed
+          .setGroupType(name(GroupType.CLASSIC))
+          .setProtocolType(group.getClassic().getProtocolType())
+          .setGroupState(classicState(group).toString());
+    }
     if (group.getMemberCount() == 0) {
       // Kafka calls this a simple consumer group: offsets, but no protocol.
       return listed
@@ -60,6 +66,17 @@ final class GroupListings {
         .setProtocolType("consumer")
         .setGroupType(name(GroupType.CONSUMER))
         .setGroupState(state.toString());
+  }
+
+  private static GroupState classicState(GroupSummary group) {
+    return switch (group.getState()) {
+      case GROUP_STATE_EMPTY -> GroupState.EMPTY;
+      case GROUP_STATE_REBALANCING ->
+          group.getClassic().getAwaitingAssignment()
+              ? GroupState.COMPLETING_REBALANCE
+              : GroupState.PREPARING_REBALANCE;
+      default -> GroupState.STABLE;
+    };
   }
 
   private static String name(GroupType type) {

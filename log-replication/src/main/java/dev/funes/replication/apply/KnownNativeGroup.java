@@ -1,0 +1,67 @@
+package dev.funes.replication.apply;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.group.GroupRecord;
+import dev.funes.group.Held;
+import dev.funes.group.Member;
+import dev.funes.replication.command.GroupCommand.CommitOffsets;
+import dev.funes.replication.command.Outcome.Applied;
+import dev.funes.replication.command.Outcome.NotOwner;
+import dev.funes.replication.command.Outcome.UnknownMember;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Validates offset changes against the partition owners of a native record, if there is one. */
+final class KnownNativeGroup implements KnownGroup {
+
+  private final @Nullable GroupRecord record;
+  private final Map<String, Member> members = new HashMap<>();
+  private final Map<PartitionId, Member> holders = new HashMap<>();
+
+  KnownNativeGroup(@Nullable GroupRecord record) {
+    this.record = record;
+    if (record != null) {
+      for (Member member : record.members()) {
+        members.put(member.id(), member);
+        member.held().keySet().forEach(partition -> holders.put(partition, member));
+      }
+    }
+  }
+
+  @Override
+  public @Nullable GroupRecord record() {
+    return record;
+  }
+
+  @Override
+  public int weight() {
+    return 1 + members.size() + holders.size();
+  }
+
+  @Override
+  public @Nullable Applied problem(List<PartitionId> partitions) {
+    for (PartitionId partition : partitions) {
+      if (holders.containsKey(partition)) {
+        return new NotOwner(partition);
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public @Nullable Applied problem(CommitOffsets commit, List<PartitionId> partitions) {
+    Member member = members.get(commit.memberId());
+    if (member == null) {
+      return new UnknownMember();
+    }
+    for (PartitionId partition : partitions) {
+      Held held = member.held().get(partition);
+      if (held == null || commit.generation() < held.grantedGeneration()) {
+        return new NotOwner(partition);
+      }
+    }
+    return null;
+  }
+}
