@@ -1,5 +1,8 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
 import dev.funes.proto.v1.CreateTopicRequest;
@@ -21,6 +24,10 @@ public interface TopicApi {
   CompletableFuture<CreateTopicResponse> create(RequestContext context, CreateTopicRequest request);
 
   CompletableFuture<AlterTopicResponse> alter(RequestContext context, AlterTopicRequest request);
+
+  CompletableFuture<AlterTopicResponse> alterConfigs(RequestContext context, AlterTopicConfigsRequest request);
+
+  CompletableFuture<AlterTopicResponse> addPartitions(RequestContext context, AddPartitionsRequest request);
 
   CompletableFuture<DeleteTopicResponse> delete(RequestContext context, DeleteTopicRequest request);
 

@@ -1,6 +1,8 @@
 package dev.funes.cluster;
 
 import dev.funes.log.LogSettings;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,10 +13,22 @@ import java.util.stream.Stream;
  * @param topicId from 1; never given twice
  * @param partitionCount 1 or more; partitions count from 0
  * @param settings of each of its partitions
+ * @param configs the stored {@link TopicConfig} values; see {@link #explicitConfigs}
  */
-public record Topic(String name, long topicId, int partitionCount, LogSettings settings) {
+public record Topic(
+    String name,
+    long topicId,
+    int partitionCount,
+    LogSettings settings,
+    Map<String, String> configs) {
+
+  /** A topic without stored configs. */
+  public Topic(String name, long topicId, int partitionCount, LogSettings settings) {
+    this(name, topicId, partitionCount, settings, Map.of());
+  }
 
   public Topic {
+    configs = Map.copyOf(configs);
     TopicName.require(name);
     if (topicId < 1) {
       throw new IllegalArgumentException("topic id must be 1 or more, was " + topicId);
@@ -49,6 +63,51 @@ public record Topic(String name, long topicId, int partitionCount, LogSettings s
 
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
-    return settings.cappedByRetention();
+    return hasRetention()
+        ? settings.cappedByRetention()
+        : new LogSettings(
+            settings.segmentBytes(),
+            settings.segmentMillis(),
+            LogSettings.UNLIMITED,
+            LogSettings.UNLIMITED);
+  }
+
+  /** False if {@code cleanup.policy} lacks {@code delete}, which turns retention off. */
+  public boolean hasRetention() {
+    String policy = configs.get(TopicConfig.CLEANUP_POLICY.key());
+    return policy == null || ConfigRule.items(policy).contains("delete");
+  }
+
+  /** The topic's own limit on the size of a batch, in bytes. */
+  public int batchBytesMax() {
+    String limit = configs.get(TopicConfig.MAX_MESSAGE_BYTES.key());
+    return limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
+  }
+
+  /** True if the leader replaces the producers' timestamps with its own time. */
+  public boolean usesLogAppendTime() {
+    return "LogAppendTime".equals(configs.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE.key()));
+  }
+
+  /**
+   * The configs that were set explicitly. Below {@link FeatureLevel#KAFKA} only the settings are
+   * stored, so a setting that differs from its default counts as set.
+   */
+  public Map<String, String> explicitConfigs() {
+    Map<String, String> explicit = new TreeMap<>(configs);
+    Map<String, String> defaults = TopicConfigs.of(TopicConfigs.DEFAULT_SETTINGS);
+    TopicConfigs.of(settings)
+        .forEach(
+            (key, value) -> {
+              if (configs.containsKey(key) || !value.equals(defaults.get(key))) {
+                explicit.put(key, value);
+              }
+            });
+    return explicit;
+  }
+
+  /** This topic with other settings and configs. */
+  public Topic with(LogSettings newSettings, Map<String, String> newConfigs) {
+    return new Topic(name, topicId, partitionCount, newSettings, newConfigs);
   }
 }

@@ -1,5 +1,11 @@
 package dev.funes.broker.topic;
 
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.cluster.FeatureLevel;
+import java.util.Map;
+import dev.funes.cluster.TopicConfigs;
+
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
@@ -36,9 +42,9 @@ public final class TopicAdmin implements TopicApi {
   private final Barriers barriers;
   private final TopicDescriptions descriptions;
   private final PartitionReadiness readiness;
-  private final TopicDeletions deletions;
+  private final TopicPropagation propagation;
   private final TopicTrims trims;
-  private CompletableFuture<?> lastAlteration = CompletableFuture.completedFuture(0);
+  private final TopicProposals proposals;
 
   public TopicAdmin(Routing routing) {
     this.replica = routing.replica();
@@ -46,8 +52,9 @@ public final class TopicAdmin implements TopicApi {
     this.barriers = routing.barriers();
     this.descriptions = new TopicDescriptions(replica, routing.leaders());
     this.readiness = new PartitionReadiness(replica, barriers);
-    this.deletions = new TopicDeletions(replica);
+    this.propagation = new TopicPropagation(replica);
     this.trims = new TopicTrims(routing);
+    this.proposals = new TopicProposals(routing);
   }
 
   @Override
@@ -61,19 +68,20 @@ public final class TopicAdmin implements TopicApi {
           Errors.invalid(
               "partition_count", "partition_count must be 1 or more, was " + partitions));
     }
-    LogSettings settings =
-        TopicSettingsMapping.apply(request.getSettings(), TopicSettingsMapping.DEFAULTS);
+    Map<String, String> configs = ConfigRequests.of(request);
+    CreateTopicRequest.Builder forward = request.toBuilder().setForwarded(true);
+    if (replica.view().featureLevel() < FeatureLevel.KAFKA) {
+      // The leader may run an older build, which reads only the settings.
+      forward.setSettings(TopicSettingsMapping.toProto(TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs)));
+      configs.keySet().stream().filter(TopicConfigs::isSetting).forEach(forward::removeConfigs);
+    }
     return change(
-            replica.createTopic(request.getName(), partitions, settings),
+            proposals.create(request.getName(), partitions, configs, request.getDryRun()),
             context,
             TopicAdmin::created,
-            request.toBuilder().setForwarded(true).build(),
+            forward.build(),
             CreateTopicResponse.class)
-        .thenCompose(
-            response ->
-                readiness
-                    .await(response.getTopic().getName(), response.getTopic().getTopicId())
-                    .thenApply(_ -> response));
+        .thenCompose(response -> whenReady(response.getTopic(), request.getDryRun(), response));
   }
 
   @Override
@@ -82,28 +90,36 @@ public final class TopicAdmin implements TopicApi {
 
     requireName(request.getName());
     return change(
-        alterInTurn(request),
+        proposals.alter(request),
         context,
         TopicAdmin::altered,
         request.toBuilder().setForwarded(true).build(),
         AlterTopicResponse.class);
   }
 
-  /**
-   * New settings derive from the current ones, so concurrent changes would overwrite each other.
-   */
-  private synchronized CompletableFuture<TopicOutcome> alterInTurn(AlterTopicRequest request) {
-    CompletableFuture<TopicOutcome> alteration =
-        lastAlteration
-            .handle((_, _) -> request.getName())
-            .thenCompose(name -> barriers.view().thenCompose(_ -> topics.find(name)))
-            .thenCompose(
-                topic ->
-                    replica.alterTopic(
-                        topic.name(),
-                        TopicSettingsMapping.apply(request.getSettings(), topic.settings())));
-    lastAlteration = alteration;
-    return alteration;
+  @Override
+  public CompletableFuture<AlterTopicResponse> alterConfigs(RequestContext context, AlterTopicConfigsRequest request) {
+    requireName(request.getName());
+    return change(
+            proposals.alterConfigs(request),
+            context,
+            TopicAdmin::altered,
+            request.toBuilder().setForwarded(true).build(),
+            AlterTopicResponse.class)
+        .thenCompose(response -> propagated(request.getName(), context, request.getDryRun(), response));
+  }
+
+  @Override
+  public CompletableFuture<AlterTopicResponse> addPartitions(RequestContext context, AddPartitionsRequest request) {
+    requireName(request.getName());
+    return change(
+            proposals.addPartitions(request),
+            context,
+            TopicAdmin::altered,
+            request.toBuilder().setForwarded(true).build(),
+            AlterTopicResponse.class)
+        .thenCompose(response -> propagated(request.getName(), context, request.getDryRun(), response))
+        .thenCompose(response -> whenReady(response.getTopic(), request.getDryRun(), response));
   }
 
   @Override
@@ -112,19 +128,13 @@ public final class TopicAdmin implements TopicApi {
 
     requireName(request.getName());
     return change(
-            replica.deleteTopic(request.getName()),
+            proposals.delete(request.getName(), request.getTopicId()),
             context,
             _ -> DeleteTopicResponse.getDefaultInstance(),
             request.toBuilder().setForwarded(true).build(),
             DeleteTopicResponse.class)
-        .thenCompose(
-            response ->
-                context.forwarded()
-                    ? CompletableFuture.completedFuture(response)
-                    : deletions
-                        .awaitPropagation(request.getName(), context.peers())
-                        .thenApply(_ -> response));
-  }
+.thenCompose(response -> propagated(request.getName(), context, false, response));
+}
 
   @Override
   public CompletableFuture<TrimTopicResponse> trim(
@@ -161,6 +171,18 @@ public final class TopicAdmin implements TopicApi {
                 request.getLocal()
                     ? CompletableFuture.completedFuture(own)
                     : descriptions.complete(own, context.peers()));
+  }
+
+  private <T> CompletableFuture<T> whenReady(dev.funes.proto.v1.Topic topic, boolean dryRun, T response) {
+    return dryRun
+        ? CompletableFuture.completedFuture(response)
+        : readiness.await(topic.getName(), topic.getTopicId()).thenApply(_ -> response);
+  }
+
+  private <T> CompletableFuture<T> propagated(String name, RequestContext context, boolean dryRun, T response) {
+    return dryRun || context.forwarded()
+        ? CompletableFuture.completedFuture(response)
+        : propagation.await(name, context.peers()).thenApply(_ -> response);
   }
 
   private static void requireName(String name) {

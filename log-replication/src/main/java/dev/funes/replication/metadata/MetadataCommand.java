@@ -7,15 +7,16 @@ import java.nio.ByteBuffer;
 
 /**
  * Everything that may enter the Raft log of the metadata raft group, one an entry: {@code
- * [version:u8][type:u8][body]}. Type numbers are never used again; 5 and above are those of {@link
- * PlacementCommand}.
+ * [version:u8][type:u8][body]}. Type numbers are never used again; 5 to 19 are those of {@link
+ * PlacementCommand}, and 20 and above those of {@link TopicCommand}.
  */
 sealed interface MetadataCommand
     permits MetadataCommand.CreateTopic,
         MetadataCommand.AlterTopic,
         MetadataCommand.DeleteTopic,
         MetadataCommand.AllocateProducerId,
-        PlacementCommand {
+        PlacementCommand,
+        TopicCommand {
 
   /**
    * Makes a topic with the next topic id.
@@ -55,7 +56,7 @@ sealed interface MetadataCommand
         yield out.flip();
       }
       case AllocateProducerId() -> header((byte) 4, 0).flip();
-      case PlacementCommand _ -> throw new IllegalStateException("expected its own encoding");
+      case PlacementCommand _, TopicCommand _ -> throw new IllegalStateException("expected its own encoding");
     };
   }
 
@@ -78,17 +79,22 @@ sealed interface MetadataCommand
     byte type = Wire.readByte(in);
     MetadataCommand command =
         switch (type) {
-          case 1 -> {
-            String name = Wire.readString(in);
-            LogSettings settings = Wire.readSettings(in);
-            yield new CreateTopic(name, Wire.readInt(in), settings, Wire.readInt(in));
-          }
+          case 1 -> readCreate(in);
           case 2 -> new AlterTopic(Wire.readString(in), Wire.readSettings(in));
           case 3 -> new DeleteTopic(Wire.readString(in));
           case 4 -> new AllocateProducerId();
-          default -> PlacementCommand.decode(type, in);
+          default -> {
+ TopicCommand topic = TopicCommand.decode(type, in);
+ yield topic != null ? topic : PlacementCommand.decode(type, in);
+}
         };
     Wire.readEnd(in);
     return command;
+  }
+
+  static CreateTopic readCreate(ByteBuffer in) {
+    String name = Wire.readString(in);
+    LogSettings settings = Wire.readSettings(in);
+    return new CreateTopic(name, Wire.readInt(in), settings, Wire.readInt(in));
   }
 }

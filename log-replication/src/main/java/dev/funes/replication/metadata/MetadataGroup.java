@@ -24,6 +24,9 @@ import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
 import dev.funes.replication.propose.Batcher;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfigs;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +80,41 @@ public final class MetadataGroup {
   /** Makes a topic; it exists for every node that has applied it when the outcome is Created. */
   public CompletableFuture<TopicOutcome> createTopic(
       String name, int partitionCount, LogSettings settings) {
+    return createTopic(name, partitionCount, settings, Map.of(), false);
+  }
+
+  /**
+   * Creates a topic. Configs require {@link dev.funes.cluster.FeatureLevel#KAFKA}.
+   *
+   * @param dryRun changes nothing, and returns the outcome that this node's view predicts
+   */
+  public CompletableFuture<TopicOutcome> createTopic(
+      String name, int partitionCount, LogSettings settings, Map<String, String> configs, boolean dryRun) {
     String problem = TopicName.problem(name);
     if (problem != null) {
       return completedFuture(new TopicOutcome.Invalid("name", problem));
     }
-    return change(new CreateTopic(name, partitionCount, settings, limits.partitionsMax()));
+    CreateTopic create = new CreateTopic(name, partitionCount, settings, limits.partitionsMax());
+    return change(
+        configs.isEmpty() ? create : new TopicCommand.CreateConfiguredTopic(create, configs), dryRun);
+  }
+
+  /** Increases the partition count. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  public CompletableFuture<TopicOutcome> growTopic(Topic topic, int partitionCount, boolean dryRun) {
+    return change(
+        new TopicCommand.GrowTopic(topic.name(), topic.topicId(), partitionCount, limits.partitionsMax()), dryRun);
+  }
+
+  /** Sets and removes configs. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  public CompletableFuture<TopicOutcome> configureTopic(
+      Topic topic, Map<String, String> set, List<String> remove, boolean dryRun) {
+    return change(
+        new TopicCommand.ConfigureTopic(topic.name(), topic.topicId(), set, remove, TopicConfigs.DEFAULT_SETTINGS), dryRun);
+  }
+
+  /** Deletes a topic if it has this id. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  public CompletableFuture<TopicOutcome> deleteTopic(String name, long topicId) {
+    return change(new TopicCommand.DeleteTopicById(name, topicId));
   }
 
   /** Gives a topic these settings, all of them. */
@@ -98,6 +131,10 @@ public final class MetadataGroup {
       return completedFuture(new TopicOutcome.UnknownTopic(name));
     }
     return change(new DeleteTopic(name));
+  }
+
+  private CompletableFuture<TopicOutcome> change(MetadataCommand command, boolean dryRun) {
+    return dryRun ? completedFuture(TopicApplier.decide(view(), command)) : change(command);
   }
 
   private CompletableFuture<TopicOutcome> change(MetadataCommand command) {

@@ -99,9 +99,15 @@ sealed interface MetadataReply {
   }
 
   private static ByteBuffer topic(byte type, Topic topic) {
-    ByteBuffer out = allocate(type, topicBytes(topic));
+    ByteBuffer out = allocate(type, topicBytes(topic) + TopicCommand.configsBytes(topic.configs()));
     putTopic(out, topic);
+    TopicCommand.putConfigs(out, topic.configs());
     return out.flip();
+  }
+
+  private static Topic readConfiguredTopic(ByteBuffer in) {
+    Topic topic = readTopic(in);
+    return topic.with(topic.settings(), TopicCommand.readConfigs(in));
   }
 
   static int topicBytes(Topic topic) {
@@ -134,10 +140,10 @@ sealed interface MetadataReply {
   static MetadataReply decode(ByteBuffer in) {
     byte type = Wire.readByte(in);
     return switch (type) {
-      case CREATED -> new OfTopic(new Created(readTopic(in)));
-      case ALTERED -> new OfTopic(new Altered(readTopic(in)));
-      case DELETED -> new OfTopic(new Deleted(readTopic(in)));
-      case EXISTS -> new OfTopic(new TopicExists(readTopic(in)));
+      case CREATED -> new OfTopic(new Created(readConfiguredTopic(in)));
+      case ALTERED -> new OfTopic(new Altered(readConfiguredTopic(in)));
+      case DELETED -> new OfTopic(new Deleted(readConfiguredTopic(in)));
+      case EXISTS -> new OfTopic(new TopicExists(readConfiguredTopic(in)));
       case UNKNOWN -> new OfTopic(new UnknownTopic(Wire.readString(in)));
       case LIMIT -> new OfTopic(new LimitExceeded(Wire.readLong(in)));
       case INVALID -> new OfTopic(new Invalid(Wire.readString(in), Wire.readString(in)));

@@ -52,6 +52,9 @@ record MetadataSnapshot(
   /** The section {@code [level:i32]}. */
   private static final byte SECTION_FEATURE_LEVEL = 1;
 
+  /** The section with the configs of every topic, in the order of the topics. */
+  private static final byte SECTION_TOPIC_CONFIGS = 2;
+
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
       Short.BYTES + Wire.PARTITION_BYTES + Wire.SETTINGS_BYTES;
@@ -138,6 +141,11 @@ record MetadataSnapshot(
     if (hasSections) {
       size += Byte.BYTES + Integer.BYTES;
     }
+    boolean hasConfigs = hasSections && topics.stream().anyMatch(each -> !each.configs().isEmpty());
+    if (hasConfigs) {
+      size += Byte.BYTES;
+      size += topics.stream().mapToInt(each -> TopicCommand.configsBytes(each.configs())).sum();
+    }
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
     out.putLong(viewVersion).putLong(lastTopicId).putLong(nextProducerId);
@@ -150,6 +158,10 @@ record MetadataSnapshot(
     }
     if (hasSections) {
       out.put(SECTION_FEATURE_LEVEL).putInt(featureLevel);
+    }
+    if (hasConfigs) {
+      out.put(SECTION_TOPIC_CONFIGS);
+      topics.forEach(topic -> TopicCommand.putConfigs(out, topic.configs()));
     }
     return out.flip()
         .put(0, hasSections ? VERSION : VERSION_WITHOUT_SECTIONS)
@@ -188,8 +200,10 @@ record MetadataSnapshot(
       byte tag = Wire.readByte(in);
       if (tag == SECTION_FEATURE_LEVEL) {
         featureLevel = PlacementWire.readFeatureLevel(in);
+      } else if (tag == SECTION_TOPIC_CONFIGS) {
+        topics.replaceAll(topic -> topic.with(topic.settings(), TopicCommand.readConfigs(in)));
       } else {
-        throw new UnknownCommandException("section", tag, "section " + SECTION_FEATURE_LEVEL);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_TOPIC_CONFIGS);
       }
     }
     Wire.readEnd(in);

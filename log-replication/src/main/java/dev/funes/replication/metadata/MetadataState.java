@@ -195,58 +195,19 @@ public final class MetadataState implements GroupStateMachine {
 
   private MetadataReply apply(MetadataCommand command) {
     return switch (command) {
-      case CreateTopic create -> new MetadataReply.OfTopic(create(create));
-      case AlterTopic alter -> new MetadataReply.OfTopic(alter(alter));
-      case DeleteTopic delete -> new MetadataReply.OfTopic(delete(delete));
+      case CreateTopic _, AlterTopic _, DeleteTopic _, TopicCommand _ -> new MetadataReply.OfTopic(changeTopic(command));
       case AllocateProducerId _ -> new MetadataReply.ProducerId(nextProducerId++);
       case PlacementCommand change -> new MetadataReply.OfPlacement(place(change));
     };
   }
 
-  private TopicOutcome create(CreateTopic create) {
-    String problem = TopicName.problem(create.name());
-    if (problem != null) {
-      return new Invalid("name", problem);
+  private TopicOutcome changeTopic(MetadataCommand command) {
+    TopicOutcome outcome = TopicApplier.decide(view, command);
+    ClusterView changed = TopicApplier.after(view, outcome);
+    if (changed != view) {
+      publish(changed);
     }
-    if (create.partitionCount() < 1) {
-      return new Invalid(
-          "partition_count",
-          "a topic must have 1 partition or more, was " + create.partitionCount());
-    }
-    Topic namesake = view.topic(create.name());
-    if (namesake != null) {
-      return new TopicExists(namesake);
-    }
-    if (create.partitionCount() > create.partitionsMax() - view.partitionCount()) {
-      return new LimitExceeded(create.partitionsMax());
-    }
-    Topic topic =
-        new Topic(
-            create.name(), view.lastTopicId() + 1, create.partitionCount(), create.settings());
-    publish(view.with(topic));
-    return new Created(topic);
-  }
-
-  private TopicOutcome alter(AlterTopic alter) {
-    Topic topic = view.topic(alter.name());
-    if (topic == null) {
-      return new UnknownTopic(alter.name());
-    }
-    Topic altered =
-        new Topic(topic.name(), topic.topicId(), topic.partitionCount(), alter.settings());
-    if (!altered.equals(topic)) {
-      publish(view.with(altered));
-    }
-    return new Altered(altered);
-  }
-
-  private TopicOutcome delete(DeleteTopic delete) {
-    Topic topic = view.topic(delete.name());
-    if (topic == null) {
-      return new UnknownTopic(delete.name());
-    }
-    publish(view.without(topic));
-    return new Deleted(topic);
+    return outcome;
   }
 
   private PlacementOutcome place(PlacementCommand change) {

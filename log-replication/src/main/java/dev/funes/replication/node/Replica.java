@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,10 +130,15 @@ public final class Replica implements AutoCloseable {
    */
   public CompletableFuture<TopicOutcome> createTopic(
       String name, int partitionCount, LogSettings settings) {
+    return addPartitions(() -> metadata().createTopic(name, partitionCount, settings));
+  }
+
+  /** Proposes a change that adds partitions, unless a node is short of disk space. */
+  public CompletableFuture<TopicOutcome> addPartitions(Supplier<CompletableFuture<TopicOutcome>> change) {
     Shortage shortage = metadata().leads() ? shortage(RaftGroupId.METADATA) : null;
     return shortage != null
         ? CompletableFuture.completedFuture(new TopicOutcome.DiskFull(shortage))
-        : metadata().createTopic(name, partitionCount, settings);
+        : change.get();
   }
 
   /** See {@link MetadataGroup#alterTopic}. */

@@ -1,5 +1,8 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+
 import dev.funes.broker.TopicApi;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
@@ -36,6 +39,16 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   @Override
   public void alterTopic(AlterTopicRequest request, StreamObserver<AlterTopicResponse> responses) {
     unary.call(responses, request.getForwarded(), context -> topics.alter(context, request));
+  }
+
+  @Override
+  public void alterTopicConfigs(AlterTopicConfigsRequest request, StreamObserver<AlterTopicResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> topics.alterConfigs(context, request));
+  }
+
+  @Override
+  public void addPartitions(AddPartitionsRequest request, StreamObserver<AlterTopicResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> topics.addPartitions(context, request));
   }
 
   @Override

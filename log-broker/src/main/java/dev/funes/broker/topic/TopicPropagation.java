@@ -6,21 +6,21 @@ import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Waits until the other nodes have heard that a topic is gone. A leader that has not would still
- * take records into it, also those for a new topic of that name. A bounded wait: a node that is
- * down does not keep topics from being deleted.
+ * Waits until the other nodes have applied a change to a topic. A leader that has not would still
+ * accept records for a deleted topic, or use its old configs. The wait is bounded, so a node that
+ * is down does not block changes.
  */
-final class TopicDeletions {
+final class TopicPropagation {
   private static final int WAIT_MILLIS_MAX = 2_000;
 
   private final Replica replica;
 
-  TopicDeletions(Replica replica) {
+  TopicPropagation(Replica replica) {
     this.replica = replica;
   }
 
   /** Never fails. */
-  CompletableFuture<Void> awaitPropagation(String name, PeerClient peers) {
+  CompletableFuture<Void> await(String name, PeerClient peers) {
     // Who is asked about a topic looks behind everything that was decided before.
     return CompletableFuture.allOf(
         replica.placement().nodes().stream()

@@ -1,0 +1,98 @@
+package dev.funes.kafka.topic;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import dev.funes.kafka.api.KafkaRequest;
+import java.util.List;
+import dev.funes.cluster.Topic;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.cluster.TopicName;
+import dev.funes.broker.Topology;
+
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
+
+/** Handles DescribeConfigs. */
+final class ConfigDescriptions {
+  private final Broker broker;
+  private final TopicAutoCreation autoCreation;
+
+  ConfigDescriptions(Broker broker, TopicAutoCreation autoCreation) {
+    this.broker = broker;
+    this.autoCreation = autoCreation;
+  }
+
+  CompletableFuture<DescribeConfigsResponseData> describe(KafkaRequest request, DescribeConfigsRequestData data) {
+    List<String> topics = data.resources().stream().filter(ConfigDescriptions::isTopic).map(DescribeConfigsResource::resourceName).toList();
+    CompletableFuture<Topology> topology = broker.topology().describeTopics(request.context(), topics);
+    return TopicCalls.each(
+            data.resources().stream().distinct().toList(),
+            resource -> resource,
+            resource -> topology.thenApply(known -> result(resource).setConfigs(entries(configs(known, resource), resource, data))),
+            (resource, error) -> result(resource).setErrorCode(error.error().code()).setErrorMessage(error.message()))
+        .thenApply(results -> new DescribeConfigsResponseData().setResults(results));
+  }
+
+  private List<ReportedConfig> configs(Topology topology, DescribeConfigsResource resource) {
+    String name = resource.resourceName();
+    if (isTopic(resource)) {
+      return ReportedConfig.ofTopic(topic(topology, name).explicitConfigs(), broker.limits());
+    }
+    if (resource.resourceType() != ConfigResource.Type.BROKER.id()) {
+      throw Errors.INVALID_REQUEST.exception("only topics and brokers have configs");
+    }
+    int self = topology.self().value();
+    if (name.isEmpty()) {
+      return List.of(); // the dynamic defaults of all brokers
+    }
+    if (!name.equals(Integer.toString(self))) {
+      throw Errors.INVALID_REQUEST.exception("node " + self + " describes only its own configs");
+    }
+    return ReportedConfig.ofNode(self, broker, autoCreation);
+  }
+
+  private static Topic topic(Topology topology, String name) {
+    String problem = TopicName.problem(name);
+    if (problem != null) {
+      throw Errors.INVALID_TOPIC_EXCEPTION.exception(problem);
+    }
+    Topic topic = topology.view().topic(name);
+    if (topic != null) {
+      return topic;
+    }
+    throw topology.isViewCurrent()
+        ? new BrokerException(dev.funes.broker.Errors.unknownTopic(name))
+        : Errors.LEADER_NOT_AVAILABLE.exception("the cluster metadata cannot be read right now");
+  }
+
+  private static List<DescribeConfigsResourceResult> entries(
+      List<ReportedConfig> configs, DescribeConfigsResource resource, DescribeConfigsRequestData data) {
+    List<String> keys = resource.configurationKeys();
+    return configs.stream()
+        .filter(config -> keys == null || keys.isEmpty() || keys.contains(config.name()))
+        .map(config -> new DescribeConfigsResourceResult()
+                    .setName(config.name())
+                    .setValue(config.value())
+                    .setReadOnly(!isTopic(resource))
+                    .setConfigSource(config.source())
+                    .setConfigType(ConfigType.valueOf(config.type().name()).id())
+                    .setSynonyms(data.includeSynonyms() ? config.synonyms() : List.of())
+                    .setDocumentation(data.includeDocumentation() ? config.description() : null))
+        .toList();
+  }
+
+  private static DescribeConfigsResult result(DescribeConfigsResource resource) {
+    return new DescribeConfigsResult().setResourceType(resource.resourceType()).setResourceName(resource.resourceName());
+  }
+
+  private static boolean isTopic(DescribeConfigsResource resource) {
+    return resource.resourceType() == ConfigResource.Type.TOPIC.id();
+  }
+}

@@ -1,0 +1,82 @@
+package dev.funes.kafka.topic;
+
+import java.util.ArrayList;
+import dev.funes.broker.Broker;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.cluster.ConfigRule;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.cluster.TopicConfig;
+
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+
+/**
+ * A config as clients see it.
+ *
+ * @param synonyms the values that could apply, starting with the one that does
+ */
+record ReportedConfig(String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
+  static List<ReportedConfig> ofTopic(Map<String, String> explicit, BrokerLimits limits) {
+    List<ReportedConfig> all = new ArrayList<>();
+    for (TopicConfig config : TopicConfig.values()) {
+      List<DescribeConfigsSynonym> values = new ArrayList<>();
+      String value = explicit.get(config.key());
+      if (value != null) {
+        values.add(synonym(config.key(), value, ConfigSource.TOPIC_CONFIG));
+      }
+      String fallback = defaultOf(config, limits);
+      if (fallback != null) {
+        String name = Objects.requireNonNullElse(config.brokerKey(), config.key());
+        values.add(synonym(name, fallback, ConfigSource.DEFAULT_CONFIG));
+      }
+      if (!values.isEmpty()) {
+        all.add(new ReportedConfig(config.key(), config.type(), config.description(), values));
+      }
+    }
+    return all;
+  }
+
+  /** The broker configs that have a counterpart in Funes. */
+  static List<ReportedConfig> ofNode(int id, Broker broker, TopicAutoCreation autoCreation) {
+    List<ReportedConfig> all = new ArrayList<>();
+    all.add(fixed("broker.id", id, "The node id."));
+    all.add(fixed("node.id", id, "The node id."));
+    all.add(fixed("auto.create.topics.enable", autoCreation.enabled(), "Whether a Metadata request can create a topic."));
+    all.add(fixed("delete.topic.enable", true, "Topics can always be deleted."));
+    all.add(fixed("num.partitions", autoCreation.partitions(), "The default partition count."));
+    all.add(fixed("default.replication.factor", broker.view().placement().replicationFactor(), "The replication factor of every topic."));
+    for (TopicConfig config : TopicConfig.values()) {
+      String name = config.brokerKey();
+      String value = defaultOf(config, broker.limits());
+      if (name != null && value != null) {
+        all.add(new ReportedConfig(name, config.type(), config.description(), List.of(synonym(name, value, ConfigSource.DEFAULT_CONFIG))));
+      }
+    }
+    return all;
+  }
+
+  String value() {
+    return synonyms.getFirst().value();
+  }
+
+  byte source() {
+    return synonyms.getFirst().source();
+  }
+
+  private static @Nullable String defaultOf(TopicConfig config, BrokerLimits limits) {
+    return config == TopicConfig.MAX_MESSAGE_BYTES ? Integer.toString(limits.batchBytesMax()) : config.defaultValue();
+  }
+
+  private static ReportedConfig fixed(String name, Object value, String description) {
+    return new ReportedConfig(name, value instanceof Boolean ? ConfigRule.Type.BOOLEAN : ConfigRule.Type.INT, description,
+        List.of(synonym(name, value.toString(), ConfigSource.STATIC_BROKER_CONFIG)));
+  }
+
+  private static DescribeConfigsSynonym synonym(String name, String value, ConfigSource source) {
+    return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.id());
+  }
+}

@@ -1,0 +1,98 @@
+package dev.funes.broker.topic;
+
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import dev.funes.broker.BrokerException;
+import dev.funes.proto.v1.ConfigChange;
+import dev.funes.cluster.ConfigRule;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.broker.Errors;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
+
+/** Validates the topic configs in requests. Every method throws {@link BrokerException}. */
+final class ConfigRequests {
+  private static final String FIELD = "configs";
+
+  private ConfigRequests() {}
+
+  /** The configs to set, in their stored form, and those to remove. */
+  record Changes(Map<String, String> set, List<String> remove) {}
+
+  /** The configs of a new topic, including those that the request gives as settings. */
+  static Map<String, String> of(CreateTopicRequest request) {
+    Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
+    request
+        .getConfigsMap()
+        .forEach(
+            (key, value) -> {
+              if (configs.put(key, canonical(config(key), value)) != null) {
+                throw invalid(key + " is given both as a setting and as a config");
+              }
+            });
+    return configs;
+  }
+
+  static Changes of(AlterTopicConfigsRequest request, Topic topic) {
+    Map<String, String> set = new HashMap<>();
+    List<String> remove = new ArrayList<>();
+    for (ConfigChange change : request.getChangesList()) {
+      TopicConfig config = config(change.getName());
+      String key = config.key();
+      if (set.containsKey(key) || remove.contains(key)) {
+        throw invalid(key + " is listed twice");
+      }
+      switch (change.getOperationCase()) {
+        case SET -> set.put(key, canonical(config, change.getSet()));
+        case APPEND -> set.put(key, editList(topic, config, change.getAppend(), ""));
+        case SUBTRACT -> set.put(key, editList(topic, config, "", change.getSubtract()));
+        case OPERATION_NOT_SET -> remove.add(key);
+      }
+    }
+    if (request.getReplace()) {
+      Arrays.stream(TopicConfig.values())
+          .map(TopicConfig::key)
+          .filter(key -> !set.containsKey(key) && !remove.contains(key))
+          .forEach(remove::add);
+    }
+    return new Changes(set, remove);
+  }
+
+  private static String editList(Topic topic, TopicConfig config, String append, String subtract) {
+    if (config.type() != ConfigRule.Type.LIST) {
+      throw invalid(config.key() + " is not a list, so it can only be set or deleted");
+    }
+    String current =
+        topic.configs().getOrDefault(config.key(), Objects.toString(config.defaultValue(), ""));
+    List<String> items = new ArrayList<>(ConfigRule.items(current));
+    items.addAll(ConfigRule.items(canonical(config, append)));
+    items.removeAll(ConfigRule.items(canonical(config, subtract)));
+    return canonical(config, String.join(",", items));
+  }
+
+  private static TopicConfig config(String key) {
+    return checked(() -> TopicConfig.of(key));
+  }
+
+  private static String canonical(TopicConfig config, String value) {
+    return checked(() -> config.canonical(value));
+  }
+
+  private static <T> T checked(Supplier<T> value) {
+    try {
+      return value.get();
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static BrokerException invalid(String message) {
+    return new BrokerException(Errors.invalid(FIELD, message));
+  }
+}

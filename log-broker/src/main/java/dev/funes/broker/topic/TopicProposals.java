@@ -1,0 +1,124 @@
+package dev.funes.broker.topic;
+
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.broker.routing.Barriers;
+import java.util.concurrent.CompletableFuture;
+import dev.funes.broker.routing.FeatureGate;
+import dev.funes.cluster.FeatureLevel;
+import java.util.function.Function;
+import java.util.List;
+import dev.funes.log.LogSettings;
+import java.util.Map;
+import dev.funes.replication.node.Replica;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfigs;
+import dev.funes.replication.metadata.TopicOutcome;
+import dev.funes.broker.routing.Topics;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+/**
+ * Turns requests into commands of the metadata Raft group, choosing those that the cluster's
+ * feature level allows. On a follower the outcome is NotLeader, except in a dry run. Thread-safe.
+ */
+final class TopicProposals {
+  private final Replica replica;
+  private final Topics topics;
+  private final Barriers barriers;
+  private final FeatureGate features;
+  private CompletableFuture<?> lastAlteration = completedFuture(0);
+
+  TopicProposals(Routing routing) {
+    this.replica = routing.replica();
+    this.topics = routing.topics();
+    this.barriers = routing.barriers();
+    this.features = routing.features();
+  }
+
+  CompletableFuture<TopicOutcome> create(
+      String name, int partitions, Map<String, String> configs, boolean dryRun) {
+    LogSettings settings = TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs);
+    String other =
+        configs.keySet().stream().filter(key -> !TopicConfigs.isSetting(key)).findAny().orElse(null);
+    CompletableFuture<?> allowed =
+        other == null
+            ? completedFuture(0)
+            : features.require(FeatureLevel.KAFKA, "the topic config " + other);
+    return allowed
+        .thenCompose(_ -> dryRun ? barriers.view() : completedFuture(replica.view()))
+        .thenCompose(
+            _ -> {
+              Map<String, String> stored = isUpgraded() ? configs : Map.of();
+              return replica.addPartitions(
+                  () -> replica.metadata().createTopic(name, partitions, settings, stored, dryRun));
+            });
+  }
+
+  CompletableFuture<TopicOutcome> addPartitions(AddPartitionsRequest request) {
+    return features
+        .require(FeatureLevel.KAFKA, "adding partitions")
+        .thenCompose(_ -> current(request.getName()))
+        .thenCompose(
+            topic ->
+                replica.addPartitions(
+                    () -> replica.metadata().growTopic(topic, request.getPartitionCount(), request.getDryRun())));
+  }
+
+  CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
+    return inTurn(
+        request.getName(),
+        topic -> {
+          Map<String, String> given = TopicSettingsMapping.toConfigs(request.getSettings());
+          return isUpgraded()
+              ? replica.metadata().configureTopic(topic, given, List.of(), false)
+              : replica.alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
+        });
+  }
+
+  CompletableFuture<TopicOutcome> alterConfigs(AlterTopicConfigsRequest request) {
+    return features
+        .require(FeatureLevel.KAFKA, "changing topic configs")
+        .thenCompose(_ -> inTurn(request.getName(), topic -> configure(topic, request)));
+  }
+
+  CompletableFuture<TopicOutcome> delete(String name, long topicId) {
+    if (topicId == 0) {
+      return replica.deleteTopic(name);
+    }
+    return current(name)
+        .thenCompose(
+            topic -> {
+              if (topic.topicId() != topicId) {
+                return completedFuture(new TopicOutcome.UnknownTopic(name));
+              }
+              return isUpgraded()
+                  ? replica.metadata().deleteTopic(name, topicId)
+                  : replica.deleteTopic(name);
+            });
+  }
+
+  private CompletableFuture<TopicOutcome> configure(Topic topic, AlterTopicConfigsRequest request) {
+    ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
+    return replica.metadata().configureTopic(topic, changes.set(), changes.remove(), request.getDryRun());
+  }
+
+  /** Runs one change at a time, because some new values derive from the current ones. */
+  private synchronized CompletableFuture<TopicOutcome> inTurn(
+      String name, Function<Topic, CompletableFuture<TopicOutcome>> change) {
+    CompletableFuture<TopicOutcome> alteration =
+        lastAlteration.handle((_, _) -> name).thenCompose(this::current).thenCompose(change);
+    lastAlteration = alteration;
+    return alteration;
+  }
+
+  private CompletableFuture<Topic> current(String name) {
+    return barriers.view().thenCompose(_ -> topics.find(name));
+  }
+
+  private boolean isUpgraded() {
+    return replica.view().featureLevel() >= FeatureLevel.KAFKA;
+  }
+}

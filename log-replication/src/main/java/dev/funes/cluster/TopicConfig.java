@@ -1,0 +1,174 @@
+package dev.funes.cluster;
+
+import static dev.funes.cluster.ConfigRule.bool;
+import static dev.funes.cluster.ConfigRule.intFrom;
+import static dev.funes.cluster.ConfigRule.intRange;
+import static dev.funes.cluster.ConfigRule.listOf;
+import static dev.funes.cluster.ConfigRule.longFrom;
+import static dev.funes.cluster.ConfigRule.matching;
+import static dev.funes.cluster.ConfigRule.oneOf;
+import static dev.funes.cluster.ConfigRule.ratio;
+import static dev.funes.cluster.ConfigRule.replicas;
+
+import dev.funes.log.LogSettings;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of topic configs. A constant's name, in lower case and with dots, is Kafka's name for
+ * the config and is stored in the Raft log.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // the rules are stateless
+public enum TopicConfig {
+  CLEANUP_POLICY(
+      listOf("compact", "delete"),
+      "delete",
+      "log.cleanup.policy",
+      "Retention applies only if the list contains delete. Funes does not compact yet, so compact"
+          + " alone keeps every record."),
+  MAX_MESSAGE_BYTES(
+      intFrom(0),
+      null,
+      "message.max.bytes",
+      "The maximum size of a record batch, after compression. The node's limits also apply."),
+  MESSAGE_TIMESTAMP_TYPE(
+      oneOf("CreateTime", "LogAppendTime"),
+      "CreateTime",
+      "log.message.timestamp.type",
+      "Whether records have the producer's timestamp or the time at which the leader took them."),
+  RETENTION_BYTES(
+      longFrom(LogSettings.UNLIMITED),
+      LogSettings.UNLIMITED,
+      "log.retention.bytes",
+      "How many bytes of each partition are retained, or -1 for no limit."),
+  RETENTION_MS(
+      longFrom(LogSettings.UNLIMITED),
+      7L * 24 * 60 * 60 * 1_000,
+      "log.retention.ms",
+      "How long a segment is retained after its last append, or -1 for no limit."),
+  SEGMENT_BYTES(
+      intRange(LogSettings.SEGMENT_BYTES_MIN, LogSettings.SEGMENT_BYTES_MAX),
+      LogSettings.SEGMENT_BYTES_DEFAULT,
+      "log.segment.bytes",
+      "The size at which a new segment is started."),
+  SEGMENT_MS(
+      longFrom(LogSettings.SEGMENT_MILLIS_MIN),
+      LogSettings.SEGMENT_MILLIS_DEFAULT,
+      "log.roll.ms",
+      "The age at which a new segment is started."),
+
+  // Stored and reported, without effect.
+  COMPRESSION_GZIP_LEVEL(matching("-1|[1-9]", "-1 or an integer from 1 to 9"), -1),
+  COMPRESSION_LZ4_LEVEL(intRange(1, 17), 9),
+  COMPRESSION_TYPE(oneOf("producer", "uncompressed", "gzip", "lz4", "snappy", "zstd"), "producer"),
+  COMPRESSION_ZSTD_LEVEL(intRange(-131_072, 22), 3),
+  DELETE_RETENTION_MS(longFrom(0), 86_400_000),
+  FILE_DELETE_DELAY_MS(longFrom(0), 60_000),
+  FLUSH_MESSAGES(longFrom(1), Long.MAX_VALUE),
+  FLUSH_MS(longFrom(0), Long.MAX_VALUE),
+  FOLLOWER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
+  INDEX_INTERVAL_BYTES(intFrom(0), 4_096),
+  LEADER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
+  LOCAL_RETENTION_BYTES(longFrom(-2), -2),
+  LOCAL_RETENTION_MS(longFrom(-2), -2),
+  MAX_COMPACTION_LAG_MS(longFrom(1), Long.MAX_VALUE),
+  MESSAGE_TIMESTAMP_AFTER_MAX_MS(longFrom(0), Long.MAX_VALUE),
+  MESSAGE_TIMESTAMP_BEFORE_MAX_MS(longFrom(0), Long.MAX_VALUE),
+  MIN_CLEANABLE_DIRTY_RATIO(ratio(), 0.5),
+  MIN_COMPACTION_LAG_MS(longFrom(0), 0),
+  MIN_INSYNC_REPLICAS(intFrom(1), 1),
+  PREALLOCATE(bool(), false),
+  REMOTE_LOG_COPY_DISABLE(bool(), false),
+  REMOTE_LOG_DELETE_ON_DISABLE(bool(), false),
+  REMOTE_STORAGE_ENABLE(bool(), false),
+  SEGMENT_INDEX_BYTES(intFrom(4), 10 << 20),
+  SEGMENT_JITTER_MS(longFrom(0), 0),
+  UNCLEAN_LEADER_ELECTION_ENABLE(bool(), false),
+
+  // Kafka 4 removed these. Older tools still send them; they are reported only when set.
+  MESSAGE_DOWNCONVERSION_ENABLE(bool(), null),
+  MESSAGE_FORMAT_VERSION(matching("[0-9][0-9.]*(-IV[0-9]+)?", "a Kafka version"), null),
+  MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS(longFrom(0), null);
+
+  public static final int VALUE_LENGTH_MAX = 4_096;
+
+  private static final int SHOWN_LENGTH_MAX = 60;
+
+  private static final Map<String, TopicConfig> BY_KEY =
+      Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(TopicConfig::key, each -> each));
+
+  private final String key = name().toLowerCase(Locale.ROOT).replace('_', '.');
+  private final ConfigRule rule;
+  private final @Nullable String defaultValue;
+  private final @Nullable String brokerKey;
+  private final String description;
+
+  TopicConfig(ConfigRule rule, @Nullable Object defaultValue) {
+    this(rule, defaultValue, null, "Funes stores this config, but it has no effect.");
+  }
+
+  TopicConfig(
+      ConfigRule rule,
+      @Nullable Object defaultValue,
+      @Nullable String brokerKey,
+      String description) {
+    this.rule = rule;
+    this.defaultValue = defaultValue == null ? null : defaultValue.toString();
+    this.brokerKey = brokerKey;
+    this.description = description;
+  }
+
+  /** Returns the config with this key, or throws IllegalArgumentException. */
+  public static TopicConfig of(String key) {
+    TopicConfig config = BY_KEY.get(key);
+    if (config == null) {
+      throw new IllegalArgumentException("unknown topic config " + shown(key));
+    }
+    return config;
+  }
+
+  /** Returns the stored form of a value, or throws IllegalArgumentException if it is invalid. */
+  public String canonical(String value) {
+    if (value.length() > VALUE_LENGTH_MAX) {
+      throw new IllegalArgumentException(
+          "%s must have at most %d characters, has %d"
+              .formatted(key, VALUE_LENGTH_MAX, value.length()));
+    }
+    try {
+      return rule.canonical().apply(value.strip());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s must be %s, was %s".formatted(key, rule.expected(), shown(value)), e);
+    }
+  }
+
+  public String key() {
+    return key;
+  }
+
+  public ConfigRule.Type type() {
+    return rule.type();
+  }
+
+  /** Null if there is none, or if it depends on the node. */
+  public @Nullable String defaultValue() {
+    return defaultValue;
+  }
+
+  /** The name of Kafka's broker config for the default; null if this config has no effect. */
+  public @Nullable String brokerKey() {
+    return brokerKey;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  private static String shown(String text) {
+    String start = text.substring(0, Math.min(text.length(), SHOWN_LENGTH_MAX));
+    return '"' + start.replaceAll("[^ -~]", "?") + (start.equals(text) ? "\"" : "...\"");
+  }
+}
