@@ -2,7 +2,6 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
-
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
 import dev.funes.proto.v1.CreateTopicRequest;
@@ -25,9 +24,11 @@ public interface TopicApi {
 
   CompletableFuture<AlterTopicResponse> alter(RequestContext context, AlterTopicRequest request);
 
-  CompletableFuture<AlterTopicResponse> alterConfigs(RequestContext context, AlterTopicConfigsRequest request);
+  CompletableFuture<AlterTopicResponse> alterConfigs(
+      RequestContext context, AlterTopicConfigsRequest request);
 
-  CompletableFuture<AlterTopicResponse> addPartitions(RequestContext context, AddPartitionsRequest request);
+  CompletableFuture<AlterTopicResponse> addPartitions(
+      RequestContext context, AddPartitionsRequest request);
 
   CompletableFuture<DeleteTopicResponse> delete(RequestContext context, DeleteTopicRequest request);
 

@@ -1,20 +1,20 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.ConfigRule;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.ConfigChange;
+import dev.funes.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import dev.funes.broker.BrokerException;
-import dev.funes.proto.v1.ConfigChange;
-import dev.funes.cluster.ConfigRule;
-import dev.funes.proto.v1.CreateTopicRequest;
-import dev.funes.broker.Errors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import dev.funes.cluster.Topic;
-import dev.funes.cluster.TopicConfig;
 
 /** Validates the topic configs in requests. Every method throws {@link BrokerException}. */
 final class ConfigRequests {

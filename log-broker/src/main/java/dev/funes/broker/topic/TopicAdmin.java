@@ -1,11 +1,5 @@
 package dev.funes.broker.topic;
 
-import dev.funes.proto.v1.AddPartitionsRequest;
-import dev.funes.proto.v1.AlterTopicConfigsRequest;
-import dev.funes.cluster.FeatureLevel;
-import java.util.Map;
-import dev.funes.cluster.TopicConfigs;
-
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
@@ -14,10 +8,13 @@ import dev.funes.broker.TopicApi;
 import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
-import dev.funes.log.LogSettings;
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
 import dev.funes.proto.v1.CreateTopicRequest;
@@ -32,6 +29,7 @@ import dev.funes.proto.v1.TrimTopicRequest;
 import dev.funes.proto.v1.TrimTopicResponse;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.Replica;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -72,7 +70,9 @@ public final class TopicAdmin implements TopicApi {
     CreateTopicRequest.Builder forward = request.toBuilder().setForwarded(true);
     if (replica.view().featureLevel() < FeatureLevel.KAFKA) {
       // The leader may run an older build, which reads only the settings.
-      forward.setSettings(TopicSettingsMapping.toProto(TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs)));
+      forward.setSettings(
+          TopicSettingsMapping.toProto(
+              TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs)));
       configs.keySet().stream().filter(TopicConfigs::isSetting).forEach(forward::removeConfigs);
     }
     return change(
@@ -98,7 +98,8 @@ public final class TopicAdmin implements TopicApi {
   }
 
   @Override
-  public CompletableFuture<AlterTopicResponse> alterConfigs(RequestContext context, AlterTopicConfigsRequest request) {
+  public CompletableFuture<AlterTopicResponse> alterConfigs(
+      RequestContext context, AlterTopicConfigsRequest request) {
     requireName(request.getName());
     return change(
             proposals.alterConfigs(request),
@@ -106,11 +107,13 @@ public final class TopicAdmin implements TopicApi {
             TopicAdmin::altered,
             request.toBuilder().setForwarded(true).build(),
             AlterTopicResponse.class)
-        .thenCompose(response -> propagated(request.getName(), context, request.getDryRun(), response));
+        .thenCompose(
+            response -> propagated(request.getName(), context, request.getDryRun(), response));
   }
 
   @Override
-  public CompletableFuture<AlterTopicResponse> addPartitions(RequestContext context, AddPartitionsRequest request) {
+  public CompletableFuture<AlterTopicResponse> addPartitions(
+      RequestContext context, AddPartitionsRequest request) {
     requireName(request.getName());
     return change(
             proposals.addPartitions(request),
@@ -118,7 +121,8 @@ public final class TopicAdmin implements TopicApi {
             TopicAdmin::altered,
             request.toBuilder().setForwarded(true).build(),
             AlterTopicResponse.class)
-        .thenCompose(response -> propagated(request.getName(), context, request.getDryRun(), response))
+        .thenCompose(
+            response -> propagated(request.getName(), context, request.getDryRun(), response))
         .thenCompose(response -> whenReady(response.getTopic(), request.getDryRun(), response));
   }
 
@@ -133,8 +137,8 @@ public final class TopicAdmin implements TopicApi {
             _ -> DeleteTopicResponse.getDefaultInstance(),
             request.toBuilder().setForwarded(true).build(),
             DeleteTopicResponse.class)
-.thenCompose(response -> propagated(request.getName(), context, false, response));
-}
+        .thenCompose(response -> propagated(request.getName(), context, false, response));
+  }
 
   @Override
   public CompletableFuture<TrimTopicResponse> trim(
@@ -173,13 +177,15 @@ public final class TopicAdmin implements TopicApi {
                     : descriptions.complete(own, context.peers()));
   }
 
-  private <T> CompletableFuture<T> whenReady(dev.funes.proto.v1.Topic topic, boolean dryRun, T response) {
+  private <T> CompletableFuture<T> whenReady(
+      dev.funes.proto.v1.Topic topic, boolean dryRun, T response) {
     return dryRun
         ? CompletableFuture.completedFuture(response)
         : readiness.await(topic.getName(), topic.getTopicId()).thenApply(_ -> response);
   }
 
-  private <T> CompletableFuture<T> propagated(String name, RequestContext context, boolean dryRun, T response) {
+  private <T> CompletableFuture<T> propagated(
+      String name, RequestContext context, boolean dryRun, T response) {
     return dryRun || context.forwarded()
         ? CompletableFuture.completedFuture(response)
         : propagation.await(name, context.peers()).thenApply(_ -> response);

@@ -1,24 +1,24 @@
 package dev.funes.broker.topic;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfigs;
+import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
-import dev.funes.broker.routing.Barriers;
-import java.util.concurrent.CompletableFuture;
-import dev.funes.broker.routing.FeatureGate;
-import dev.funes.cluster.FeatureLevel;
-import java.util.function.Function;
-import java.util.List;
-import dev.funes.log.LogSettings;
-import java.util.Map;
-import dev.funes.replication.node.Replica;
-import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.Topic;
-import dev.funes.cluster.TopicConfigs;
 import dev.funes.replication.metadata.TopicOutcome;
-import dev.funes.broker.routing.Topics;
-
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import dev.funes.replication.node.Replica;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Turns requests into commands of the metadata Raft group, choosing those that the cluster's
@@ -42,7 +42,10 @@ final class TopicProposals {
       String name, int partitions, Map<String, String> configs, boolean dryRun) {
     LogSettings settings = TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs);
     String other =
-        configs.keySet().stream().filter(key -> !TopicConfigs.isSetting(key)).findAny().orElse(null);
+        configs.keySet().stream()
+            .filter(key -> !TopicConfigs.isSetting(key))
+            .findAny()
+            .orElse(null);
     CompletableFuture<?> allowed =
         other == null
             ? completedFuture(0)
@@ -64,7 +67,10 @@ final class TopicProposals {
         .thenCompose(
             topic ->
                 replica.addPartitions(
-                    () -> replica.metadata().growTopic(topic, request.getPartitionCount(), request.getDryRun())));
+                    () ->
+                        replica
+                            .metadata()
+                            .growTopic(topic, request.getPartitionCount(), request.getDryRun())));
   }
 
   CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
@@ -102,7 +108,9 @@ final class TopicProposals {
 
   private CompletableFuture<TopicOutcome> configure(Topic topic, AlterTopicConfigsRequest request) {
     ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
-    return replica.metadata().configureTopic(topic, changes.set(), changes.remove(), request.getDryRun());
+    return replica
+        .metadata()
+        .configureTopic(topic, changes.set(), changes.remove(), request.getDryRun());
   }
 
   /** Runs one change at a time, because some new values derive from the current ones. */

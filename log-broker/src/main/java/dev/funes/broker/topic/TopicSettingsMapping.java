@@ -1,14 +1,13 @@
 package dev.funes.broker.topic;
 
-import java.util.HashMap;
-import java.util.Map;
-import dev.funes.cluster.TopicConfig;
-
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.TopicSettings;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Between the settings of a topic in the API and in the log. */
 final class TopicSettingsMapping {
@@ -18,16 +17,37 @@ final class TopicSettingsMapping {
   static Map<String, String> toConfigs(TopicSettings given) {
     Map<String, String> configs = new HashMap<>();
     if (given.hasSegmentBytes()) {
-      configs.put(TopicConfig.SEGMENT_BYTES.key(), inRange("segment_bytes", given.getSegmentBytes(), LogSettings.SEGMENT_BYTES_MIN, LogSettings.SEGMENT_BYTES_MAX));
+      configs.put(
+          TopicConfig.SEGMENT_BYTES.key(),
+          inRange(
+              "segment_bytes",
+              given.getSegmentBytes(),
+              LogSettings.SEGMENT_BYTES_MIN,
+              LogSettings.SEGMENT_BYTES_MAX));
     }
     if (given.hasSegmentMillis()) {
-      configs.put(TopicConfig.SEGMENT_MS.key(), inRange("segment_millis", given.getSegmentMillis(), LogSettings.SEGMENT_MILLIS_MIN, Long.MAX_VALUE));
+      configs.put(
+          TopicConfig.SEGMENT_MS.key(),
+          inRange(
+              "segment_millis",
+              given.getSegmentMillis(),
+              LogSettings.SEGMENT_MILLIS_MIN,
+              Long.MAX_VALUE));
     }
     if (given.hasRetentionMillis()) {
-      configs.put(TopicConfig.RETENTION_MS.key(), inRange("retention_millis", given.getRetentionMillis(), LogSettings.UNLIMITED, Long.MAX_VALUE));
+      configs.put(
+          TopicConfig.RETENTION_MS.key(),
+          inRange(
+              "retention_millis",
+              given.getRetentionMillis(),
+              LogSettings.UNLIMITED,
+              Long.MAX_VALUE));
     }
     if (given.hasRetentionBytes()) {
-      configs.put(TopicConfig.RETENTION_BYTES.key(), inRange("retention_bytes", given.getRetentionBytes(), LogSettings.UNLIMITED, Long.MAX_VALUE));
+      configs.put(
+          TopicConfig.RETENTION_BYTES.key(),
+          inRange(
+              "retention_bytes", given.getRetentionBytes(), LogSettings.UNLIMITED, Long.MAX_VALUE));
     }
     return configs;
   }
@@ -46,8 +66,10 @@ final class TopicSettingsMapping {
         .setName(topic.name())
         .setTopicId(topic.topicId())
         .setPartitionCount(topic.partitionCount())
-.setSettings(toProto(topic.settings())).putAllConfigs(topic.explicitConfigs()).build();
-}
+        .setSettings(toProto(topic.settings()))
+        .putAllConfigs(topic.explicitConfigs())
+        .build();
+  }
 
   private static String inRange(String field, long value, long min, long max) {
     if (value < min || value > max) {

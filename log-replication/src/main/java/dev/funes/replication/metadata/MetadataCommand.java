@@ -56,7 +56,8 @@ sealed interface MetadataCommand
         yield out.flip();
       }
       case AllocateProducerId() -> header((byte) 4, 0).flip();
-      case PlacementCommand _, TopicCommand _ -> throw new IllegalStateException("expected its own encoding");
+      case PlacementCommand _, TopicCommand _ ->
+          throw new IllegalStateException("expected its own encoding");
     };
   }
 
@@ -84,9 +85,9 @@ sealed interface MetadataCommand
           case 3 -> new DeleteTopic(Wire.readString(in));
           case 4 -> new AllocateProducerId();
           default -> {
- TopicCommand topic = TopicCommand.decode(type, in);
- yield topic != null ? topic : PlacementCommand.decode(type, in);
-}
+            TopicCommand topic = TopicCommand.decode(type, in);
+            yield topic != null ? topic : PlacementCommand.decode(type, in);
+          }
         };
     Wire.readEnd(in);
     return command;

@@ -8,6 +8,8 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
 import dev.funes.log.LogSettings;
 import dev.funes.raft.Submission;
@@ -25,8 +27,6 @@ import dev.funes.replication.propose.Batcher;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import dev.funes.cluster.Topic;
-import dev.funes.cluster.TopicConfigs;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,27 +89,37 @@ public final class MetadataGroup {
    * @param dryRun changes nothing, and returns the outcome that this node's view predicts
    */
   public CompletableFuture<TopicOutcome> createTopic(
-      String name, int partitionCount, LogSettings settings, Map<String, String> configs, boolean dryRun) {
+      String name,
+      int partitionCount,
+      LogSettings settings,
+      Map<String, String> configs,
+      boolean dryRun) {
     String problem = TopicName.problem(name);
     if (problem != null) {
       return completedFuture(new TopicOutcome.Invalid("name", problem));
     }
     CreateTopic create = new CreateTopic(name, partitionCount, settings, limits.partitionsMax());
     return change(
-        configs.isEmpty() ? create : new TopicCommand.CreateConfiguredTopic(create, configs), dryRun);
+        configs.isEmpty() ? create : new TopicCommand.CreateConfiguredTopic(create, configs),
+        dryRun);
   }
 
   /** Increases the partition count. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
-  public CompletableFuture<TopicOutcome> growTopic(Topic topic, int partitionCount, boolean dryRun) {
+  public CompletableFuture<TopicOutcome> growTopic(
+      Topic topic, int partitionCount, boolean dryRun) {
     return change(
-        new TopicCommand.GrowTopic(topic.name(), topic.topicId(), partitionCount, limits.partitionsMax()), dryRun);
+        new TopicCommand.GrowTopic(
+            topic.name(), topic.topicId(), partitionCount, limits.partitionsMax()),
+        dryRun);
   }
 
   /** Sets and removes configs. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
   public CompletableFuture<TopicOutcome> configureTopic(
       Topic topic, Map<String, String> set, List<String> remove, boolean dryRun) {
     return change(
-        new TopicCommand.ConfigureTopic(topic.name(), topic.topicId(), set, remove, TopicConfigs.DEFAULT_SETTINGS), dryRun);
+        new TopicCommand.ConfigureTopic(
+            topic.name(), topic.topicId(), set, remove, TopicConfigs.DEFAULT_SETTINGS),
+        dryRun);
   }
 
   /** Deletes a topic if it has this id. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */

@@ -4,8 +4,6 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.cluster.Topic;
-import dev.funes.cluster.TopicName;
 import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
@@ -21,13 +19,6 @@ import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AlterTopic;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
-import dev.funes.replication.metadata.TopicOutcome.Altered;
-import dev.funes.replication.metadata.TopicOutcome.Created;
-import dev.funes.replication.metadata.TopicOutcome.Deleted;
-import dev.funes.replication.metadata.TopicOutcome.Invalid;
-import dev.funes.replication.metadata.TopicOutcome.LimitExceeded;
-import dev.funes.replication.metadata.TopicOutcome.TopicExists;
-import dev.funes.replication.metadata.TopicOutcome.UnknownTopic;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -195,7 +186,8 @@ public final class MetadataState implements GroupStateMachine {
 
   private MetadataReply apply(MetadataCommand command) {
     return switch (command) {
-      case CreateTopic _, AlterTopic _, DeleteTopic _, TopicCommand _ -> new MetadataReply.OfTopic(changeTopic(command));
+      case CreateTopic _, AlterTopic _, DeleteTopic _, TopicCommand _ ->
+          new MetadataReply.OfTopic(changeTopic(command));
       case AllocateProducerId _ -> new MetadataReply.ProducerId(nextProducerId++);
       case PlacementCommand change -> new MetadataReply.OfPlacement(place(change));
     };

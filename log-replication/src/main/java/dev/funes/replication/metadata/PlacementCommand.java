@@ -121,7 +121,11 @@ sealed interface PlacementCommand extends MetadataCommand {
       case SET_BALANCING -> new SetBalancing(Wire.readFlag(in));
       case SET_LEVEL -> new SetLevel(PlacementWire.readFeatureLevel(in), PlacementWire.readIds(in));
       default ->
-          throw new UnknownCommandException("metadata command type", type, "1 to %d and %d to %d".formatted(SET_LEVEL, TopicCommand.CREATE, TopicCommand.DELETE));
+          throw new UnknownCommandException(
+              "metadata command type",
+              type,
+              "1 to %d and %d to %d"
+                  .formatted(SET_LEVEL, TopicCommand.CREATE, TopicCommand.DELETE));
     };
   }
 }

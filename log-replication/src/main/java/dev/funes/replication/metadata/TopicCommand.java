@@ -34,11 +34,7 @@ sealed interface TopicCommand extends MetadataCommand {
    *     other defaults applies it the same way
    */
   record ConfigureTopic(
-      String name,
-      long topicId,
-      Map<String, String> set,
-      List<String> remove,
-      LogSettings defaults)
+      String name, long topicId, Map<String, String> set, List<String> remove, LogSettings defaults)
       implements TopicCommand {}
 
   record DeleteTopicById(String name, long topicId) implements TopicCommand {}

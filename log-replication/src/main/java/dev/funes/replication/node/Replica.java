@@ -134,7 +134,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Proposes a change that adds partitions, unless a node is short of disk space. */
-  public CompletableFuture<TopicOutcome> addPartitions(Supplier<CompletableFuture<TopicOutcome>> change) {
+  public CompletableFuture<TopicOutcome> addPartitions(
+      Supplier<CompletableFuture<TopicOutcome>> change) {
     Shortage shortage = metadata().leads() ? shortage(RaftGroupId.METADATA) : null;
     return shortage != null
         ? CompletableFuture.completedFuture(new TopicOutcome.DiskFull(shortage))

@@ -1,23 +1,22 @@
 package dev.funes.kafka.topic;
 
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import dev.funes.proto.v1.AlterTopicConfigsRequest;
-import org.apache.kafka.common.requests.ApiError;
-import java.util.function.BiFunction;
-import java.util.concurrent.CompletableFuture;
-import dev.funes.proto.v1.ConfigChange;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import dev.funes.kafka.api.KafkaRequest;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.funes.broker.TopicApi;
-
-import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
+import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.ConfigChange;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.jspecify.annotations.Nullable;
 
 /** Handles AlterConfigs and IncrementalAlterConfigs. */
 final class ConfigChanges {
@@ -27,39 +26,62 @@ final class ConfigChanges {
     this.topics = topics;
   }
 
-  CompletableFuture<AlterConfigsResponseData> replace(KafkaRequest request, AlterConfigsRequestData data) {
-    BiFunction<AlterConfigsRequestData.AlterConfigsResource, ApiError, AlterConfigsResponseData.AlterConfigsResourceResponse> result =
-        (resource, error) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
-                .setResourceType(resource.resourceType()).setResourceName(resource.resourceName())
-                .setErrorCode(error.error().code()).setErrorMessage(error.message());
+  CompletableFuture<AlterConfigsResponseData> replace(
+      KafkaRequest request, AlterConfigsRequestData data) {
+    BiFunction<
+            AlterConfigsRequestData.AlterConfigsResource,
+            ApiError,
+            AlterConfigsResponseData.AlterConfigsResourceResponse>
+        result =
+            (resource, error) ->
+                new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                    .setResourceType(resource.resourceType())
+                    .setResourceName(resource.resourceName())
+                    .setErrorCode(error.error().code())
+                    .setErrorMessage(error.message());
     return TopicCalls.each(
             data.resources(),
             resource -> List.of(resource.resourceType(), resource.resourceName()),
             resource -> {
-              var change = start(resource.resourceType(), resource.resourceName(), data.validateOnly()).setReplace(true);
+              var change =
+                  start(resource.resourceType(), resource.resourceName(), data.validateOnly())
+                      .setReplace(true);
               for (AlterableConfig config : resource.configs()) {
                 change.addChanges(change(config.name(), OpType.SET.id(), config.value()));
               }
-              return topics.alterConfigs(request.context(), change.build()).thenApply(_ -> result.apply(resource, ApiError.NONE));
+              return topics
+                  .alterConfigs(request.context(), change.build())
+                  .thenApply(_ -> result.apply(resource, ApiError.NONE));
             },
             result)
         .thenApply(results -> new AlterConfigsResponseData().setResponses(results));
   }
 
-  CompletableFuture<IncrementalAlterConfigsResponseData> alter(KafkaRequest request, IncrementalAlterConfigsRequestData data) {
-    BiFunction<IncrementalAlterConfigsRequestData.AlterConfigsResource, ApiError, IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse> result =
-        (resource, error) -> new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
-                .setResourceType(resource.resourceType()).setResourceName(resource.resourceName())
-                .setErrorCode(error.error().code()).setErrorMessage(error.message());
+  CompletableFuture<IncrementalAlterConfigsResponseData> alter(
+      KafkaRequest request, IncrementalAlterConfigsRequestData data) {
+    BiFunction<
+            IncrementalAlterConfigsRequestData.AlterConfigsResource,
+            ApiError,
+            IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse>
+        result =
+            (resource, error) ->
+                new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                    .setResourceType(resource.resourceType())
+                    .setResourceName(resource.resourceName())
+                    .setErrorCode(error.error().code())
+                    .setErrorMessage(error.message());
     return TopicCalls.each(
             data.resources(),
             resource -> List.of(resource.resourceType(), resource.resourceName()),
             resource -> {
-              var change = start(resource.resourceType(), resource.resourceName(), data.validateOnly());
+              var change =
+                  start(resource.resourceType(), resource.resourceName(), data.validateOnly());
               for (var config : resource.configs()) {
                 change.addChanges(change(config.name(), config.configOperation(), config.value()));
               }
-              return topics.alterConfigs(request.context(), change.build()).thenApply(_ -> result.apply(resource, ApiError.NONE));
+              return topics
+                  .alterConfigs(request.context(), change.build())
+                  .thenApply(_ -> result.apply(resource, ApiError.NONE));
             },
             result)
         .thenApply(results -> new IncrementalAlterConfigsResponseData().setResponses(results));
@@ -67,7 +89,8 @@ final class ConfigChanges {
 
   static String requireValue(String name, @Nullable String value) {
     if (value == null) {
-      throw Errors.INVALID_CONFIG.exception("a topic config must not be null: " + name.substring(0, Math.min(name.length(), 60)));
+      throw Errors.INVALID_CONFIG.exception(
+          "a topic config must not be null: " + name.substring(0, Math.min(name.length(), 60)));
     }
     return value;
   }

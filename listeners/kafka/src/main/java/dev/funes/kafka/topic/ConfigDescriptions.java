@@ -2,21 +2,20 @@ package dev.funes.kafka.topic;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.DescribeConfigsResponseData;
-import org.apache.kafka.common.protocol.Errors;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.broker.Topology;
+import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.List;
-import dev.funes.cluster.Topic;
-import dev.funes.broker.TopicAutoCreation;
-import dev.funes.cluster.TopicName;
-import dev.funes.broker.Topology;
-
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
 /** Handles DescribeConfigs. */
@@ -29,14 +28,27 @@ final class ConfigDescriptions {
     this.autoCreation = autoCreation;
   }
 
-  CompletableFuture<DescribeConfigsResponseData> describe(KafkaRequest request, DescribeConfigsRequestData data) {
-    List<String> topics = data.resources().stream().filter(ConfigDescriptions::isTopic).map(DescribeConfigsResource::resourceName).toList();
-    CompletableFuture<Topology> topology = broker.topology().describeTopics(request.context(), topics);
+  CompletableFuture<DescribeConfigsResponseData> describe(
+      KafkaRequest request, DescribeConfigsRequestData data) {
+    List<String> topics =
+        data.resources().stream()
+            .filter(ConfigDescriptions::isTopic)
+            .map(DescribeConfigsResource::resourceName)
+            .toList();
+    CompletableFuture<Topology> topology =
+        broker.topology().describeTopics(request.context(), topics);
     return TopicCalls.each(
             data.resources().stream().distinct().toList(),
             resource -> resource,
-            resource -> topology.thenApply(known -> result(resource).setConfigs(entries(configs(known, resource), resource, data))),
-            (resource, error) -> result(resource).setErrorCode(error.error().code()).setErrorMessage(error.message()))
+            resource ->
+                topology.thenApply(
+                    known ->
+                        result(resource)
+                            .setConfigs(entries(configs(known, resource), resource, data))),
+            (resource, error) ->
+                result(resource)
+                    .setErrorCode(error.error().code())
+                    .setErrorMessage(error.message()))
         .thenApply(results -> new DescribeConfigsResponseData().setResults(results));
   }
 
@@ -73,11 +85,15 @@ final class ConfigDescriptions {
   }
 
   private static List<DescribeConfigsResourceResult> entries(
-      List<ReportedConfig> configs, DescribeConfigsResource resource, DescribeConfigsRequestData data) {
+      List<ReportedConfig> configs,
+      DescribeConfigsResource resource,
+      DescribeConfigsRequestData data) {
     List<String> keys = resource.configurationKeys();
     return configs.stream()
         .filter(config -> keys == null || keys.isEmpty() || keys.contains(config.name()))
-        .map(config -> new DescribeConfigsResourceResult()
+        .map(
+            config ->
+                new DescribeConfigsResourceResult()
                     .setName(config.name())
                     .setValue(config.value())
                     .setReadOnly(!isTopic(resource))
@@ -89,7 +105,9 @@ final class ConfigDescriptions {
   }
 
   private static DescribeConfigsResult result(DescribeConfigsResource resource) {
-    return new DescribeConfigsResult().setResourceType(resource.resourceType()).setResourceName(resource.resourceName());
+    return new DescribeConfigsResult()
+        .setResourceType(resource.resourceType())
+        .setResourceName(resource.resourceName());
   }
 
   private static boolean isTopic(DescribeConfigsResource resource) {

@@ -1,28 +1,27 @@
 package dev.funes.kafka.topic;
 
-import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.broker.Broker;
+import dev.funes.cluster.Placement;
+import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.api.TopicUuids;
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.Topic;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import dev.funes.proto.v1.CreateTopicRequest;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import dev.funes.kafka.api.KafkaRequest;
-import org.jspecify.annotations.Nullable;
-import dev.funes.cluster.Placement;
-import dev.funes.kafka.api.TopicUuids;
 import org.apache.kafka.common.Uuid;
-
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResultCollection;
-import dev.funes.proto.v1.Topic;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** Handles CreateTopics and CreatePartitions. */
 final class Creations {
@@ -36,32 +35,53 @@ final class Creations {
     this.defaultPartitions = defaultPartitions;
   }
 
-  CompletableFuture<CreateTopicsResponseData> createTopics(KafkaRequest request, CreateTopicsRequestData data) {
+  CompletableFuture<CreateTopicsResponseData> createTopics(
+      KafkaRequest request, CreateTopicsRequestData data) {
     return TopicCalls.each(
             data.topics(),
             CreatableTopic::name,
-            topic -> broker.topics().create(request.context(), toRequest(topic, data.validateOnly()))
+            topic ->
+                broker
+                    .topics()
+                    .create(request.context(), toRequest(topic, data.validateOnly()))
                     .thenApply(response -> created(response.getTopic(), data.validateOnly())),
-            (topic, error) -> new CreatableTopicResult().setName(topic.name())
-                    .setErrorCode(error.error().code()).setErrorMessage(error.message()))
-        .thenApply(results -> new CreateTopicsResponseData().setTopics(new CreatableTopicResultCollection(results.iterator())));
+            (topic, error) ->
+                new CreatableTopicResult()
+                    .setName(topic.name())
+                    .setErrorCode(error.error().code())
+                    .setErrorMessage(error.message()))
+        .thenApply(
+            results ->
+                new CreateTopicsResponseData()
+                    .setTopics(new CreatableTopicResultCollection(results.iterator())));
   }
 
-  CompletableFuture<CreatePartitionsResponseData> createPartitions(KafkaRequest request, CreatePartitionsRequestData data) {
+  CompletableFuture<CreatePartitionsResponseData> createPartitions(
+      KafkaRequest request, CreatePartitionsRequestData data) {
     return TopicCalls.each(
             data.topics(),
             CreatePartitionsTopic::name,
             topic -> grow(request, topic, data.validateOnly()),
-            (topic, error) -> new CreatePartitionsTopicResult().setName(topic.name())
-                    .setErrorCode(error.error().code()).setErrorMessage(error.message()))
+            (topic, error) ->
+                new CreatePartitionsTopicResult()
+                    .setName(topic.name())
+                    .setErrorCode(error.error().code())
+                    .setErrorMessage(error.message()))
         .thenApply(results -> new CreatePartitionsResponseData().setResults(results));
   }
 
-  private CompletableFuture<CreatePartitionsTopicResult> grow(KafkaRequest request, CreatePartitionsTopic topic, boolean dryRun) {
+  private CompletableFuture<CreatePartitionsTopicResult> grow(
+      KafkaRequest request, CreatePartitionsTopic topic, boolean dryRun) {
     requireNoAssignments(topic.assignments());
     AddPartitionsRequest add =
-        AddPartitionsRequest.newBuilder().setName(topic.name()).setPartitionCount(topic.count()).setDryRun(dryRun).build();
-    return broker.topics().addPartitions(request.context(), add)
+        AddPartitionsRequest.newBuilder()
+            .setName(topic.name())
+            .setPartitionCount(topic.count())
+            .setDryRun(dryRun)
+            .build();
+    return broker
+        .topics()
+        .addPartitions(request.context(), add)
         .thenApply(_ -> new CreatePartitionsTopicResult().setName(topic.name()));
   }
 
@@ -74,11 +94,20 @@ final class Creations {
     }
     if (topic.replicationFactor() < 1 && topic.replicationFactor() != DEFAULT) {
       throw Errors.INVALID_REPLICATION_FACTOR.exception(
-          "the replication factor must be 1 or more, or -1 for the default, was " + topic.replicationFactor());
+          "the replication factor must be 1 or more, or -1 for the default, was "
+              + topic.replicationFactor());
     }
     CreateTopicRequest.Builder create =
-        CreateTopicRequest.newBuilder().setName(topic.name()).setPartitionCount(partitions).setDryRun(dryRun);
-    topic.configs().forEach(each -> create.putConfigs(each.name(), ConfigChanges.requireValue(each.name(), each.value())));
+        CreateTopicRequest.newBuilder()
+            .setName(topic.name())
+            .setPartitionCount(partitions)
+            .setDryRun(dryRun);
+    topic
+        .configs()
+        .forEach(
+            each ->
+                create.putConfigs(
+                    each.name(), ConfigChanges.requireValue(each.name(), each.value())));
     return create.build();
   }
 
@@ -87,12 +116,18 @@ final class Creations {
     return new CreatableTopicResult()
         .setName(topic.getName())
         .setErrorMessage(null)
-        .setTopicId(dryRun ? Uuid.ZERO_UUID : new TopicUuids(placement.clusterId()).of(topic.getTopicId()))
+        .setTopicId(
+            dryRun ? Uuid.ZERO_UUID : new TopicUuids(placement.clusterId()).of(topic.getTopicId()))
         .setNumPartitions(topic.getPartitionCount())
         .setReplicationFactor((short) placement.replicationFactor())
         .setConfigs(
             ReportedConfig.ofTopic(topic.getConfigsMap(), broker.limits()).stream()
-                .map(each -> new CreatableTopicConfigs().setName(each.name()).setValue(each.value()).setConfigSource(each.source()))
+                .map(
+                    each ->
+                        new CreatableTopicConfigs()
+                            .setName(each.name())
+                            .setValue(each.value())
+                            .setConfigSource(each.source()))
                 .toList());
   }
 

@@ -1,35 +1,34 @@
 package dev.funes.kafka.topic;
 
-import java.util.ArrayList;
 import dev.funes.broker.Broker;
-import dev.funes.cluster.ClusterView;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.DeleteRecordsRequestData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import dev.funes.proto.v1.DeleteTopicRequest;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import dev.funes.kafka.api.KafkaRequest;
-import java.util.List;
-import dev.funes.proto.v1.ListTopicsRequest;
-import java.util.Map;
-import dev.funes.proto.v1.PartitionTrim;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
+import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
+import dev.funes.proto.v1.DeleteTopicRequest;
+import dev.funes.proto.v1.ListTopicsRequest;
+import dev.funes.proto.v1.PartitionTrim;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
-
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResultCollection;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
 
 /** Handles DeleteTopics and DeleteRecords. */
@@ -46,19 +45,28 @@ final class Deletions {
     this.broker = broker;
   }
 
-  CompletableFuture<DeleteTopicsResponseData> deleteTopics(KafkaRequest request, DeleteTopicsRequestData data) {
+  CompletableFuture<DeleteTopicsResponseData> deleteTopics(
+      KafkaRequest request, DeleteTopicsRequestData data) {
     List<DeleteTopicState> topics = new ArrayList<>(data.topics());
     data.topicNames().forEach(name -> topics.add(new DeleteTopicState().setName(name)));
     return TopicCalls.each(
             topics,
             topic -> topic,
             topic -> delete(request.context(), topic),
-            (topic, error) -> new DeletableTopicResult().setName(topic.name()).setTopicId(topic.topicId())
-                    .setErrorCode(deletionError(topic, error.error()).code()).setErrorMessage(error.message()))
-        .thenApply(results -> new DeleteTopicsResponseData().setResponses(new DeletableTopicResultCollection(results.iterator())));
+            (topic, error) ->
+                new DeletableTopicResult()
+                    .setName(topic.name())
+                    .setTopicId(topic.topicId())
+                    .setErrorCode(deletionError(topic, error.error()).code())
+                    .setErrorMessage(error.message()))
+        .thenApply(
+            results ->
+                new DeleteTopicsResponseData()
+                    .setResponses(new DeletableTopicResultCollection(results.iterator())));
   }
 
-  CompletableFuture<DeleteRecordsResponseData> deleteRecords(KafkaRequest request, DeleteRecordsRequestData data) {
+  CompletableFuture<DeleteRecordsResponseData> deleteRecords(
+      KafkaRequest request, DeleteRecordsRequestData data) {
     List<Trim> trims = new ArrayList<>();
     for (DeleteRecordsTopic topic : data.topics()) {
       topic.partitions().forEach(partition -> trims.add(new Trim(topic.name(), partition)));
@@ -66,8 +74,16 @@ final class Deletions {
     return TopicCalls.each(
             trims,
             trim -> List.of(trim.topic(), trim.partition().partitionIndex()),
-            trim -> trim(request.context(), trim).thenApply(start -> Map.entry(trim.topic(), trim.result().setLowWatermark(start))),
-            (trim, error) -> Map.entry(trim.topic(), trim.result().setLowWatermark(-1).setErrorCode(trimError(error.error()).code())))
+            trim ->
+                trim(request.context(), trim)
+                    .thenApply(
+                        start -> Map.entry(trim.topic(), trim.result().setLowWatermark(start))),
+            (trim, error) ->
+                Map.entry(
+                    trim.topic(),
+                    trim.result()
+                        .setLowWatermark(-1)
+                        .setErrorCode(trimError(error.error()).code())))
         .thenApply(
             results -> {
               DeleteRecordsResponseData response = new DeleteRecordsResponseData();
@@ -81,17 +97,29 @@ final class Deletions {
             });
   }
 
-  private CompletableFuture<DeletableTopicResult> delete(RequestContext context, DeleteTopicState topic) {
+  private CompletableFuture<DeletableTopicResult> delete(
+      RequestContext context, DeleteTopicState topic) {
     if ((topic.name() == null) == topic.topicId().equals(Uuid.ZERO_UUID)) {
       throw Errors.INVALID_REQUEST.exception("give either a topic name or a topic id");
     }
     CompletableFuture<DeleteTopicRequest> request =
         topic.name() != null
-            ? CompletableFuture.completedFuture(DeleteTopicRequest.newBuilder().setName(topic.name()).build())
-            : broker.topics().list(context, ListTopicsRequest.getDefaultInstance()).thenApply(_ -> byId(topic.topicId()));
+            ? CompletableFuture.completedFuture(
+                DeleteTopicRequest.newBuilder().setName(topic.name()).build())
+            : broker
+                .topics()
+                .list(context, ListTopicsRequest.getDefaultInstance())
+                .thenApply(_ -> byId(topic.topicId()));
     return request.thenCompose(
-        delete -> broker.topics().delete(context, delete)
-                .thenApply(_ -> new DeletableTopicResult().setName(delete.getName()).setTopicId(topic.topicId())));
+        delete ->
+            broker
+                .topics()
+                .delete(context, delete)
+                .thenApply(
+                    _ ->
+                        new DeletableTopicResult()
+                            .setName(delete.getName())
+                            .setTopicId(topic.topicId())));
   }
 
   /** Call it after a read barrier. */
@@ -101,7 +129,10 @@ final class Deletions {
     if (topic == null) {
       throw Errors.UNKNOWN_TOPIC_ID.exception("no topic has the id " + uuid);
     }
-    return DeleteTopicRequest.newBuilder().setName(topic.name()).setTopicId(topic.topicId()).build();
+    return DeleteTopicRequest.newBuilder()
+        .setName(topic.name())
+        .setTopicId(topic.topicId())
+        .build();
   }
 
   /** Returns the new log start offset. */
@@ -118,9 +149,14 @@ final class Deletions {
     TrimTopicRequest request =
         TrimTopicRequest.newBuilder()
             .setName(trim.topic())
-            .addPartitions(PartitionTrim.newBuilder().setPartition(trim.partition().partitionIndex()).setBefore(before))
+            .addPartitions(
+                PartitionTrim.newBuilder()
+                    .setPartition(trim.partition().partitionIndex())
+                    .setBefore(before))
             .build();
-    return broker.topics().trim(context.withoutForwarding(), request)
+    return broker
+        .topics()
+        .trim(context.withoutForwarding(), request)
         .thenApply(response -> response.getPartitions(0).getLogStartOffset());
   }
 

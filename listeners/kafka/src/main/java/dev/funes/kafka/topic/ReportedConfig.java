@@ -1,25 +1,25 @@
 package dev.funes.kafka.topic;
 
-import java.util.ArrayList;
 import dev.funes.broker.Broker;
+import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.ConfigRule;
+import dev.funes.cluster.TopicConfig;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.funes.broker.TopicAutoCreation;
-import dev.funes.cluster.TopicConfig;
-
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A config as clients see it.
  *
  * @param synonyms the values that could apply, starting with the one that does
  */
-record ReportedConfig(String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
+record ReportedConfig(
+    String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
   static List<ReportedConfig> ofTopic(Map<String, String> explicit, BrokerLimits limits) {
     List<ReportedConfig> all = new ArrayList<>();
     for (TopicConfig config : TopicConfig.values()) {
@@ -45,15 +45,28 @@ record ReportedConfig(String name, ConfigRule.Type type, String description, Lis
     List<ReportedConfig> all = new ArrayList<>();
     all.add(fixed("broker.id", id, "The node id."));
     all.add(fixed("node.id", id, "The node id."));
-    all.add(fixed("auto.create.topics.enable", autoCreation.enabled(), "Whether a Metadata request can create a topic."));
+    all.add(
+        fixed(
+            "auto.create.topics.enable",
+            autoCreation.enabled(),
+            "Whether a Metadata request can create a topic."));
     all.add(fixed("delete.topic.enable", true, "Topics can always be deleted."));
     all.add(fixed("num.partitions", autoCreation.partitions(), "The default partition count."));
-    all.add(fixed("default.replication.factor", broker.view().placement().replicationFactor(), "The replication factor of every topic."));
+    all.add(
+        fixed(
+            "default.replication.factor",
+            broker.view().placement().replicationFactor(),
+            "The replication factor of every topic."));
     for (TopicConfig config : TopicConfig.values()) {
       String name = config.brokerKey();
       String value = defaultOf(config, broker.limits());
       if (name != null && value != null) {
-        all.add(new ReportedConfig(name, config.type(), config.description(), List.of(synonym(name, value, ConfigSource.DEFAULT_CONFIG))));
+        all.add(
+            new ReportedConfig(
+                name,
+                config.type(),
+                config.description(),
+                List.of(synonym(name, value, ConfigSource.DEFAULT_CONFIG))));
       }
     }
     return all;
@@ -68,11 +81,16 @@ record ReportedConfig(String name, ConfigRule.Type type, String description, Lis
   }
 
   private static @Nullable String defaultOf(TopicConfig config, BrokerLimits limits) {
-    return config == TopicConfig.MAX_MESSAGE_BYTES ? Integer.toString(limits.batchBytesMax()) : config.defaultValue();
+    return config == TopicConfig.MAX_MESSAGE_BYTES
+        ? Integer.toString(limits.batchBytesMax())
+        : config.defaultValue();
   }
 
   private static ReportedConfig fixed(String name, Object value, String description) {
-    return new ReportedConfig(name, value instanceof Boolean ? ConfigRule.Type.BOOLEAN : ConfigRule.Type.INT, description,
+    return new ReportedConfig(
+        name,
+        value instanceof Boolean ? ConfigRule.Type.BOOLEAN : ConfigRule.Type.INT,
+        description,
         List.of(synonym(name, value.toString(), ConfigSource.STATIC_BROKER_CONFIG)));
   }
 

@@ -1,18 +1,18 @@
 package dev.funes.kafka.topic;
 
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import dev.funes.broker.Broker;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.TopicAutoCreation;
+import dev.funes.kafka.api.KafkaApi;
+import java.util.List;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import dev.funes.kafka.api.KafkaApi;
-import java.util.List;
-import dev.funes.broker.ListenerContext;
-import dev.funes.broker.TopicAutoCreation;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists the APIs of this package. */
 public final class TopicApis {
@@ -25,13 +25,30 @@ public final class TopicApis {
     Deletions deletions = new Deletions(broker);
     ConfigChanges changes = new ConfigChanges(broker.topics());
     return List.of(
-        KafkaApi.of(ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, creations::createTopics),
-        KafkaApi.of(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, creations::createPartitions),
-        KafkaApi.of(ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, deletions::deleteTopics),
-        KafkaApi.of(ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, deletions::deleteRecords),
-        KafkaApi.of(ApiKeys.DESCRIBE_CONFIGS, 1, 4, DescribeConfigsRequestData.class,
+        KafkaApi.of(
+            ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, creations::createTopics),
+        KafkaApi.of(
+            ApiKeys.CREATE_PARTITIONS,
+            0,
+            3,
+            CreatePartitionsRequestData.class,
+            creations::createPartitions),
+        KafkaApi.of(
+            ApiKeys.DELETE_TOPICS, 1, 6, DeleteTopicsRequestData.class, deletions::deleteTopics),
+        KafkaApi.of(
+            ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, deletions::deleteRecords),
+        KafkaApi.of(
+            ApiKeys.DESCRIBE_CONFIGS,
+            1,
+            4,
+            DescribeConfigsRequestData.class,
             new ConfigDescriptions(broker, autoCreation)::describe),
         KafkaApi.of(ApiKeys.ALTER_CONFIGS, 0, 2, AlterConfigsRequestData.class, changes::replace),
-        KafkaApi.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, IncrementalAlterConfigsRequestData.class, changes::alter));
+        KafkaApi.of(
+            ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+            0,
+            1,
+            IncrementalAlterConfigsRequestData.class,
+            changes::alter));
   }
 }

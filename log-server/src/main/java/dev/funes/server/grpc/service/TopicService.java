@@ -1,9 +1,8 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.TopicApi;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
-
-import dev.funes.broker.TopicApi;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
 import dev.funes.proto.v1.CreateTopicRequest;
@@ -42,13 +41,16 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   }
 
   @Override
-  public void alterTopicConfigs(AlterTopicConfigsRequest request, StreamObserver<AlterTopicResponse> responses) {
+  public void alterTopicConfigs(
+      AlterTopicConfigsRequest request, StreamObserver<AlterTopicResponse> responses) {
     unary.call(responses, request.getForwarded(), context -> topics.alterConfigs(context, request));
   }
 
   @Override
-  public void addPartitions(AddPartitionsRequest request, StreamObserver<AlterTopicResponse> responses) {
-    unary.call(responses, request.getForwarded(), context -> topics.addPartitions(context, request));
+  public void addPartitions(
+      AddPartitionsRequest request, StreamObserver<AlterTopicResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> topics.addPartitions(context, request));
   }
 
   @Override
