@@ -15,6 +15,9 @@
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
 
+  <!-- The Kafka listener uses the message classes of kafka-clients, and reports bad input itself. -->
+  <logger name="org.apache.kafka" level="ERROR"/>
+
   <root level="INFO">
     <appender-ref ref="CONSOLE"/>
   </root>

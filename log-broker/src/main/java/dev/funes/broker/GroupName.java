@@ -26,7 +26,7 @@ public final class GroupName {
       return "group must have at most %d bytes, has %d".formatted(BYTES_MAX, bytes);
     }
     return name.codePoints()
-        .filter(GroupName::isForbidden)
+        .filter(c -> !PrintableText.isPrintable(c))
         .mapToObj("group must be valid UTF-8 without control characters, has U+%04X"::formatted)
         .findFirst()
         .orElse(null);
@@ -43,12 +43,5 @@ public final class GroupName {
   /** True if {@link #require} raised this error. */
   public static boolean isRejection(BrokerError error) {
     return error.code() == ErrorCode.INVALID_ARGUMENT && error.field().equals(FIELD);
-  }
-
-  private static boolean isForbidden(int c) {
-    boolean breaksOrReordersLines = (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
-    // Every invalid byte decodes to U+FFFD, so different names would become one group.
-    boolean invalid = c == 0xfffd || Character.getType(c) == Character.SURROGATE;
-    return Character.isISOControl(c) || breaksOrReordersLines || invalid;
   }
 }

@@ -29,7 +29,7 @@ public final class KafkaListener implements Listener {
     Optional<ListenerAddress> address = node.address(KafkaRequest.LISTENER);
     return address.isEmpty()
         ? Optional.empty()
-        : Optional.of(KafkaServer.start(node.broker(), address.get(), apis(node)));
+        : Optional.of(KafkaServer.start(node, address.get(), apis(node)));
   }
 
   private static List<KafkaApi> apis(ListenerContext node) {

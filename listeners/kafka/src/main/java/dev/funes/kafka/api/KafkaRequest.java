@@ -10,7 +10,7 @@ public interface KafkaRequest {
 
   short version();
 
-  /** The id that the client gave itself; empty if none. It is untrusted text. */
+  /** The id that the client gave itself, as up to 249 printable characters; empty if none. */
   String clientId();
 
   RequestContext context();

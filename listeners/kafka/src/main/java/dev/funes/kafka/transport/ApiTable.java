@@ -27,8 +27,9 @@ final class ApiTable {
     apis.forEach(this::add);
   }
 
-  @Nullable KafkaApi find(short key) {
-    return byKey.get(key);
+  @Nullable KafkaApi find(short key, short version) {
+    KafkaApi api = byKey.get(key);
+    return api != null && api.supports(version) ? api : null;
   }
 
   ApiVersionsResponseData versions(Errors error) {

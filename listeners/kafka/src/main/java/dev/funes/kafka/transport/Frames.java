@@ -3,65 +3,93 @@ package dev.funes.kafka.transport;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the bytes of a connection into length-prefixed frames. It allocates a frame only when all
- * of its bytes have arrived, never on the word of the length field. Not thread-safe.
+ * of its bytes have arrived, so a length field alone costs nothing. Not thread-safe.
  */
 final class Frames {
-  private static final int INCOMPLETE = -1;
+  private static final int KEY_AND_VERSION_BYTES = 2 * Short.BYTES;
 
-  private final Queue<ByteBuf> received = new ArrayDeque<>();
+  private final Deque<ByteBuf> received = new ArrayDeque<>();
   private long receivedBytes;
-  private long length = INCOMPLETE;
+  private long capacityBytes;
+  private @Nullable Integer length;
+  private @Nullable FrameHeader header;
 
+  /** Takes ownership of the buffer. Small reads are merged, so they do not hold a buffer each. */
   void add(ByteBuf bytes) {
     receivedBytes += bytes.readableBytes();
-    received.add(bytes);
+    ByteBuf last = received.peekLast();
+    if (last != null && last.isWritable(bytes.readableBytes())) {
+      last.writeBytes(bytes);
+      bytes.release();
+    } else {
+      capacityBytes += bytes.capacity();
+      received.add(bytes);
+    }
   }
 
-  /** The unsigned length of the next frame; negative until its length field has arrived. */
-  long nextLength() {
-    if (length == INCOMPLETE && receivedBytes >= Integer.BYTES) {
-      length = Integer.toUnsignedLong(read(Integer.BYTES).getInt());
+  /** The memory of the buffers that it holds. */
+  long capacityBytes() {
+    return capacityBytes;
+  }
+
+  /** The header of the next frame; null until it has arrived or its length is known to be bad. */
+  @Nullable FrameHeader header() {
+    if (length == null && receivedBytes >= Integer.BYTES) {
+      length = read(Integer.BYTES).getInt();
     }
-    return length;
+    if (header == null && length != null) {
+      if (!FrameHeader.isValidLength(length)) {
+        header = new FrameHeader(length, (short) -1, (short) -1);
+      } else if (receivedBytes >= KEY_AND_VERSION_BYTES) {
+        ByteBuffer start = read(KEY_AND_VERSION_BYTES);
+        header = new FrameHeader(length, start.getShort(), start.getShort());
+      }
+    }
+    return header;
   }
 
   boolean hasFrame() {
-    return nextLength() >= 0 && receivedBytes >= length;
+    FrameHeader next = header();
+    return next != null && receivedBytes + KEY_AND_VERSION_BYTES >= next.length();
   }
 
-  /** Returns the next frame in an array of its own; null if it is incomplete. */
-  @Nullable ByteBuffer next() {
-    if (!hasFrame()) {
-      return null;
-    }
-    ByteBuffer frame = read((int) length);
-    length = INCOMPLETE;
-    return frame;
+  /** Removes the complete frame with this header, and returns it in an array of its own. */
+  ByteBuffer take(FrameHeader next) {
+    ByteBuffer frame =
+        ByteBuffer.allocate(next.length()).putShort(next.apiKey()).putShort(next.version());
+    length = null;
+    header = null;
+    return fill(frame);
   }
 
   void release() {
     received.forEach(ByteBuf::release);
     received.clear();
     receivedBytes = 0;
+    capacityBytes = 0;
   }
 
   private ByteBuffer read(int count) {
-    byte[] bytes = new byte[count];
-    for (int filled = 0; filled < count; ) {
+    return fill(ByteBuffer.allocate(count));
+  }
+
+  private ByteBuffer fill(ByteBuffer target) {
+    receivedBytes -= target.remaining();
+    for (int filled = target.position(); filled < target.limit(); ) {
       ByteBuf first = received.element();
-      int part = Math.min(count - filled, first.readableBytes());
-      first.readBytes(bytes, filled, part);
+      int part = Math.min(target.limit() - filled, first.readableBytes());
+      first.readBytes(target.array(), target.arrayOffset() + filled, part);
       filled += part;
       if (!first.isReadable()) {
+        capacityBytes -= first.capacity();
         received.remove().release();
       }
     }
-    receivedBytes -= count;
-    return ByteBuffer.wrap(bytes);
+    return target.rewind();
   }
 }

@@ -1,10 +1,10 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.broker.Connection;
+import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
-import dev.funes.kafka.api.KafkaRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,34 +19,28 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One client connection. Requests start in order and responses are sent in order. The connection
- * stops reading while a complete request waits, and starts no request while the client is not
- * reading its responses, so it holds bounded memory.
+ * stops reading while the next request cannot start, and starts no request while the client is not
+ * reading its responses, so it holds bounded memory. Two {@link MemoryBudget}s bound the sum.
  *
  * <p>All state belongs to the channel's event loop.
  */
 final class KafkaConnection extends ChannelInboundHandlerAdapter {
-  private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
+  static final int IN_FLIGHT_MAX = 1_000;
 
-  /** API key, version and correlation id. */
-  private static final int FRAME_BYTES_MIN = 8;
+  private static final int CLIENT_ID_LENGTH_MAX = 249;
 
-  /** A larger frame is read only when the node has capacity for it. */
-  private static final int UNMETERED_BYTES_MAX = 10 << 10;
-
-  private static final int IN_FLIGHT_MAX = 1_000;
+  /** An estimate for the objects around a request or a response, however small it is. */
+  private static final int OVERHEAD_BYTES = 512;
 
   private enum Admission {
     NOT_REQUESTED,
@@ -55,28 +49,40 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   }
 
   private final Channel channel;
-  private final ApiTable apis;
+  private final Transport transport;
   private final RequestContext context;
-  private final int frameBytesMax;
+  private final MemoryBudget.Share requestMemory;
+  private final MemoryBudget.Share responseMemory;
+  private final IdleTimer idle;
   private final Frames frames = new Frames();
   private final Queue<Exchange> inFlight = new ArrayDeque<>();
   private final Map<Class<?>, AutoCloseable> states = new HashMap<>();
   private Admission admission = Admission.NOT_REQUESTED;
+  private long inFlightBytes;
+  private String clientId = "";
 
   /** The request that holds back the next one; null if none does. */
   private @Nullable Exchange current;
 
   private boolean pumping;
 
-  KafkaConnection(Channel channel, ApiTable apis, Connection connection, int frameBytesMax) {
+  KafkaConnection(Channel channel, Transport transport, Connection connection) {
     this.channel = channel;
-    this.apis = apis;
+    this.transport = transport;
     this.context = new RequestContext(RequestContext.ANONYMOUS, connection, false);
-    this.frameBytesMax = frameBytesMax;
+    this.requestMemory = transport.requests().open(() -> evict("requests", "in-flight-bytes-max"));
+    this.responseMemory = transport.responses().open(() -> evict("responses", "fetch-bytes-max"));
+    this.idle = new IdleTimer(channel, () -> !inFlight.isEmpty() || admission == Admission.WAITING);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    idle.start();
   }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+    idle.reset();
     frames.add((ByteBuf) bytes);
     pump();
   }
@@ -88,23 +94,41 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    if (!(cause instanceof IOException)) {
-      LOG.warn("closing the Kafka connection from {}", context.connection().host(), cause);
-    }
-    close();
+    fail(cause);
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
+    idle.stop();
     frames.release();
+    requestMemory.close();
+    responseMemory.close();
     for (AutoCloseable state : states.values()) {
       try {
         state.close();
       } catch (Exception e) {
-        LOG.warn("failed to release the state of a Kafka connection", e);
+        fail(e);
       }
     }
     context.connection().close();
+  }
+
+  RequestContext context() {
+    return context;
+  }
+
+  <T extends AutoCloseable> T state(Class<T> type, Supplier<T> create) {
+    return type.cast(states.computeIfAbsent(type, _ -> create.get()));
+  }
+
+  /** Lets the request after this one start. Any thread may call. */
+  void proceed(Exchange exchange) {
+    update(() -> release(exchange));
+  }
+
+  /** Any thread may call. */
+  void close() {
+    var _ = channel.close();
   }
 
   private void pump() {
@@ -116,9 +140,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       do {
         sendCompleted();
       } while (channel.isActive() && startNext());
-      channel.config().setAutoRead(admission != Admission.WAITING && !frames.hasFrame());
-    } catch (RuntimeException e) {
-      channel.pipeline().fireExceptionCaught(e);
+      channel
+          .config()
+          .setAutoRead(frames.header() == null || !(isBusy() || admission == Admission.WAITING));
+      requestMemory.set(frames.capacityBytes() + inFlightBytes);
+    } catch (RuntimeException | Error e) { // Otherwise the client would wait for a lost response.
+      fail(e);
     } finally {
       pumping = false;
     }
@@ -126,221 +153,213 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   private void sendCompleted() {
     boolean sent = false;
-    while (!inFlight.isEmpty() && inFlight.element().done) {
+    while (!inFlight.isEmpty() && inFlight.element().isDone()) {
       Exchange exchange = inFlight.remove();
-      if (exchange.response != null && !exchange.omitted) {
-        write(exchange, exchange.response);
-        sent = true;
-      } else {
-        exchange.afterResponse.run();
-      }
+      inFlightBytes -= exchange.heapBytes;
+      sent |= send(exchange);
     }
     if (sent) {
       channel.flush();
     }
   }
 
-  private void write(Exchange exchange, ApiMessage response) {
-    ByteBuf frame;
-    try {
-      frame = Responses.encode(channel.alloc(), exchange.correlationId, exchange.version, response);
-    } catch (RuntimeException | Error e) {
-      exchange.afterResponse.run();
-      throw e;
+  private boolean send(Exchange exchange) {
+    idle.reset();
+    ByteBuf frame = encode(exchange);
+    if (frame == null) {
+      exchange.finish();
+      return false;
     }
-    var _ = channel.write(frame).addListener(_ -> exchange.afterResponse.run());
+    long bytes = (long) frame.readableBytes() + OVERHEAD_BYTES;
+    responseMemory.add(bytes);
+    var _ =
+        channel
+            .write(frame)
+            .addListener(
+                _ -> {
+                  idle.reset();
+                  responseMemory.add(-bytes);
+                  exchange.finish();
+                });
+    return true;
+  }
+
+  private @Nullable ByteBuf encode(Exchange exchange) {
+    ApiMessage response = exchange.response();
+    try {
+      return response == null || !channel.isActive()
+          ? null
+          : Responses.encode(channel.alloc(), exchange.correlationId, exchange.version(), response);
+    } catch (RuntimeException | Error e) {
+      fail(e);
+      return null;
+    }
   }
 
   private boolean startNext() {
-    long length = frames.nextLength();
-    if (length < 0) {
+    FrameHeader header = frames.header();
+    if (header == null || isBusy()) {
       return false;
     }
-    if (length < FRAME_BYTES_MIN || length > frameBytesMax) {
-      return reject(
-          "its frame has %d bytes; the limit is %d to %d"
-              .formatted(length, FRAME_BYTES_MIN, frameBytesMax));
+    String problem = header.problem(transport.apis());
+    if (problem != null) {
+      return reject(problem);
     }
-    if (!isAdmitted(length)
-        || current != null
-        || inFlight.size() >= IN_FLIGHT_MAX
-        || !channel.isWritable()) {
-      return false;
-    }
-    ByteBuffer frame = frames.next();
-    if (frame == null) {
+    if (!isAdmitted(header) || !frames.hasFrame()) {
       return false;
     }
     admission = Admission.NOT_REQUESTED;
-    return start(frame);
+    return start(header, frames.take(header));
   }
 
-  private boolean isAdmitted(long length) {
-    if (admission == Admission.NOT_REQUESTED && length > UNMETERED_BYTES_MAX) {
+  private boolean isBusy() {
+    return current != null
+        || inFlight.size() >= IN_FLIGHT_MAX
+        || inFlightBytes >= transport.limits().connectionBytesMax()
+        || !channel.isWritable();
+  }
+
+  /** A produce request is read only when the node has capacity for more appends. */
+  private boolean isAdmitted(FrameHeader header) {
+    if (admission == Admission.NOT_REQUESTED && header.apiKey() == ApiKeys.PRODUCE.id) {
       admission = Admission.WAITING;
       context
           .connection()
           .quota()
-          .whenCapacity(length, () -> update(() -> admission = Admission.GRANTED));
+          .whenCapacity(header.length(), () -> update(() -> admission = Admission.GRANTED));
     }
     return admission != Admission.WAITING;
   }
 
-  private boolean start(ByteBuffer frame) {
-    short key = frame.getShort(0);
-    short version = frame.getShort(2);
-    int correlationId = frame.getInt(4);
-    KafkaApi api = apis.find(key);
-    if (api == null || !api.supports(version)) {
-      if (key != ApiKeys.API_VERSIONS.id) {
-        return reject("version %d of API %d is not supported".formatted(version, key));
-      }
-      // Every client can read version 0, and then retries with a supported version.
-      begin(correlationId, (short) 0, "").complete(apis.versions(Errors.UNSUPPORTED_VERSION));
+  private boolean start(FrameHeader header, ByteBuffer frame) {
+    int correlationId = frame.getInt(2 * Short.BYTES);
+    short version = header.version();
+    KafkaApi api = transport.apis().find(header.apiKey(), version);
+    if (api == null) {
+      // ApiVersions: every client can read version 0, and then retries with a supported version.
+      complete(
+          begin(correlationId, (short) 0, 0),
+          transport.apis().versions(Errors.UNSUPPORTED_VERSION));
       return true;
     }
-    RequestHeader header;
+    RequestReader reader = new RequestReader(frame);
     AbstractRequest request;
     try {
-      header = RequestHeader.parse(frame);
-      request =
-          AbstractRequest.parseRequest(api.key(), version, new ByteBufferAccessor(frame)).request;
+      String id = new RequestHeaderData(reader, api.key().requestHeaderVersion(version)).clientId();
+      if (!clientId.equals(id)) {
+        clientId = PrintableText.of(Objects.requireNonNullElse(id, ""), CLIENT_ID_LENGTH_MAX);
+      }
+      // Trailing bytes are ignored, as in Kafka, because some clients send them.
+      request = AbstractRequest.parseRequest(api.key(), version, reader).request;
+    } catch (RequestReader.TooManyEntriesException e) {
+      return reject(
+          "its %s request has more than %d array entries"
+              .formatted(api.key().name, RequestReader.ENTRIES_MAX));
     } catch (RuntimeException e) {
       return reject("its %s request is malformed".formatted(api.key().name));
     }
-    Exchange exchange =
-        begin(correlationId, version, Objects.requireNonNullElse(header.clientId(), ""));
-    var _ =
-        handle(api, exchange, request)
-            .whenComplete(
-                (response, failure) ->
-                    update(
-                        () ->
-                            exchange.complete(
-                                failure == null ? response : errorResponse(request, failure))));
+    handle(api, begin(correlationId, version, reader.heapBytes()), request);
     return true;
   }
 
-  private Exchange begin(int correlationId, short version, String clientId) {
-    Exchange exchange = new Exchange(correlationId, version, clientId);
+  private Exchange begin(int correlationId, short version, long heapBytes) {
+    Exchange exchange =
+        new Exchange(this, correlationId, version, clientId, heapBytes + OVERHEAD_BYTES);
     inFlight.add(exchange);
+    inFlightBytes += exchange.heapBytes;
     current = exchange;
     return exchange;
   }
 
-  private static CompletableFuture<? extends ApiMessage> handle(
-      KafkaApi api, Exchange exchange, AbstractRequest request) {
+  private void handle(KafkaApi api, Exchange exchange, AbstractRequest request) {
+    CompletableFuture<? extends ApiMessage> result;
     try {
-      return api.handler().handle(exchange, request.data());
+      result = api.handler().handle(exchange, request.data());
     } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
+      result = CompletableFuture.failedFuture(e);
     }
+    var _ =
+        result.whenComplete(
+            (response, failure) ->
+                update(
+                    () ->
+                        complete(
+                            exchange,
+                            failure == null ? response : errorResponse(request, failure))));
   }
 
   /** Closes the connection if the request has no error response, as with {@code acks=0}. */
   private @Nullable ApiMessage errorResponse(AbstractRequest request, Throwable failure) {
-    AbstractResponse response = request.getErrorResponse(0, KafkaErrors.exception(failure));
-    if (response == null) {
+    try {
+      AbstractResponse response = request.getErrorResponse(0, KafkaErrors.exception(failure));
+      if (response != null) {
+        return response.data();
+      }
       close();
-      return null;
+    } catch (RuntimeException | Error e) {
+      fail(e);
     }
-    return response.data();
+    return null;
+  }
+
+  private void complete(Exchange exchange, @Nullable ApiMessage response) {
+    exchange.complete(response);
+    release(exchange);
+  }
+
+  private void release(Exchange exchange) {
+    if (exchange.equals(current)) {
+      current = null;
+    }
+  }
+
+  /**
+   * Frees the memory at once if it can, because the event loop may read much more before a task.
+   */
+  private void evict(String what, String setting) {
+    if (!channel.eventLoop().inEventLoop()) {
+      update(() -> evict(what, setting));
+      return;
+    }
+    var _ =
+        reject(
+            "the %s of all connections exceed their memory limit, which follows from %s"
+                .formatted(what, setting));
+    frames.release();
   }
 
   private boolean reject(String reason) {
-    LOG.info("closing the Kafka connection from {}: {}", context.connection().host(), reason);
+    transport.log().closed(context.connection().host(), clientId, reason, null);
     close();
     return false;
   }
 
-  private void close() {
-    var _ = channel.close();
+  private void fail(Throwable cause) {
+    if (!(cause instanceof IOException)) {
+      transport.log().closed(context.connection().host(), clientId, "internal error", cause);
+    }
+    close();
   }
 
-  /** Makes a change on the event loop, and then continues with requests and responses. */
+  /**
+   * Makes a change on the event loop, and then continues with requests and responses. A change from
+   * outside this connection's pump becomes a task, so that connections never run inside each other.
+   */
   private void update(Runnable change) {
-    if (!channel.eventLoop().inEventLoop()) {
-      try {
-        channel.eventLoop().execute(() -> update(change));
-      } catch (RejectedExecutionException e) {
-        // The listener has stopped and closed this connection.
-      }
+    if (channel.eventLoop().inEventLoop() && pumping) {
+      change.run();
       return;
     }
     try {
-      change.run();
-    } catch (RuntimeException e) {
-      channel.pipeline().fireExceptionCaught(e);
-    }
-    pump();
-  }
-
-  /** One request and its response. */
-  private final class Exchange implements KafkaRequest {
-    private final int correlationId;
-    private final short version;
-    private final String clientId;
-    private volatile boolean omitted;
-    private @Nullable ApiMessage response;
-    private boolean done;
-    private Runnable afterResponse = () -> {};
-
-    Exchange(int correlationId, short version, String clientId) {
-      this.correlationId = correlationId;
-      this.version = version;
-      this.clientId = clientId;
-    }
-
-    @Override
-    public short version() {
-      return version;
-    }
-
-    @Override
-    public String clientId() {
-      return clientId;
-    }
-
-    @Override
-    public RequestContext context() {
-      return context;
-    }
-
-    @Override
-    public void proceed() {
-      update(this::release);
-    }
-
-    @Override
-    public void omitResponse() {
-      omitted = true;
-    }
-
-    @Override
-    public void afterResponse(Runnable action) {
-      afterResponse = action;
-    }
-
-    @Override
-    public void disconnect() {
-      close();
-    }
-
-    @Override
-    public <T extends AutoCloseable> T state(Class<T> type, Supplier<T> create) {
-      return type.cast(states.computeIfAbsent(type, _ -> create.get()));
-    }
-
-    private void complete(@Nullable ApiMessage message) {
-      response = message;
-      done = true;
-      release();
-    }
-
-    private void release() {
-      if (equals(current)) {
-        current = null;
-      }
+      channel
+          .eventLoop()
+          .execute(
+              () -> {
+                change.run();
+                pump();
+              });
+    } catch (RejectedExecutionException e) {
+      // The listener has stopped and closed this connection.
     }
   }
 }

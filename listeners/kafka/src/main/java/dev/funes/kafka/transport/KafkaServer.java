@@ -4,9 +4,11 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.Connection;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.ListenerContext;
 import dev.funes.cluster.HostPort;
 import dev.funes.kafka.api.KafkaApi;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -19,15 +21,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Accepts Kafka connections on one port. */
 public final class KafkaServer implements Listener.Running {
-  private static final Logger LOG = LoggerFactory.getLogger(KafkaServer.class);
+  /** The lower bound keeps the overhead of a buffer small compared with its bytes. */
+  private static final int READ_BYTES_MIN = 2 << 10;
 
-  /** What a request may carry besides its batches: names, ids and framing. */
-  private static final int FRAME_SLACK_BYTES = 64 << 10;
+  private static final int READ_BYTES_MAX = 64 << 10;
 
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
@@ -44,9 +44,10 @@ public final class KafkaServer implements Listener.Running {
    *
    * @throws IOException if one of them cannot be bound
    */
-  public static KafkaServer start(Broker broker, ListenerAddress address, List<KafkaApi> apis)
-      throws IOException {
-    ApiTable table = new ApiTable(apis);
+  public static KafkaServer start(
+      ListenerContext node, ListenerAddress address, List<KafkaApi> apis) throws IOException {
+    Broker broker = node.broker();
+    Transport transport = Transport.of(new ApiTable(apis), broker.limits(), node.clock());
     KafkaServer server = new KafkaServer();
     ServerBootstrap bootstrap =
         new ServerBootstrap()
@@ -54,11 +55,14 @@ public final class KafkaServer implements Listener.Running {
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX))
             .childHandler(
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    accept(broker, address.listener(), table, channel);
+                    accept(broker, address.listener(), transport, channel);
                   }
                 });
     for (String host : address.bindHosts()) {
@@ -74,21 +78,18 @@ public final class KafkaServer implements Listener.Running {
     return server;
   }
 
-  private static void accept(Broker broker, String listener, ApiTable apis, SocketChannel channel) {
+  private static void accept(
+      Broker broker, String listener, Transport transport, SocketChannel channel) {
     Connection connection =
         broker.connect(listener, channel.remoteAddress().getAddress().getHostAddress());
     if (!connection.quota().admit(false)) {
-      LOG.warn(
-          "rejected a Kafka connection from {}: connections-max ({}) is reached",
-          connection.host(),
-          broker.limits().connectionsMax());
+      String reason = "connections-max (%d) is reached".formatted(broker.limits().connectionsMax());
+      transport.log().closed(connection.host(), "", reason, null);
       connection.close();
       var _ = channel.close();
       return;
     }
-    // A batch of up to twice the limit gets an error response; a larger one closes the connection.
-    int frameBytesMax = 2 * broker.limits().batchBytesMax() + FRAME_SLACK_BYTES;
-    channel.pipeline().addLast(new KafkaConnection(channel, apis, connection, frameBytesMax));
+    channel.pipeline().addLast(new KafkaConnection(channel, transport, connection));
   }
 
   /** The Kafka protocol has no way to announce a shutdown. */

@@ -1,0 +1,81 @@
+package dev.funes.kafka.transport;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Feeds one frame to Kafka's generated parsers, and limits the heap that they take. They check
+ * every length and count against the remaining bytes, but an array entry of one byte can become an
+ * object of a hundred.
+ */
+final class RequestReader extends ByteBufferAccessor {
+  /** The entries of all arrays in a request, including its unknown tagged fields. */
+  static final int ENTRIES_MAX = 100_000;
+
+  /** An estimate for the parsed entry, and for what a handler derives from it. */
+  private static final int ENTRY_HEAP_BYTES = 256;
+
+  /** The request has more than {@link #ENTRIES_MAX} entries. */
+  static final class TooManyEntriesException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private long lastCount;
+  private long entries;
+  private long copiedBytes;
+
+  RequestReader(ByteBuffer frame) {
+    super(frame);
+  }
+
+  /** Estimates the heap that the frame and the parsed request hold. */
+  long heapBytes() {
+    return buffer().capacity() + copiedBytes + entries * ENTRY_HEAP_BYTES;
+  }
+
+  @Override
+  public int readInt() {
+    int value = super.readInt();
+    lastCount = value;
+    return value;
+  }
+
+  @Override
+  public int readUnsignedVarint() {
+    int value = super.readUnsignedVarint();
+    lastCount = value - 1L; // A compact array stores its count plus one.
+    return value;
+  }
+
+  /** A parser calls this only between reading the count of an array and allocating the array. */
+  @Override
+  public int remaining() {
+    count(Math.max(0, lastCount));
+    lastCount = 0;
+    return super.remaining();
+  }
+
+  @Override
+  public byte[] readArray(int size) {
+    byte[] bytes = super.readArray(size);
+    copiedBytes += size;
+    return bytes;
+  }
+
+  @Override
+  public List<RawTaggedField> readUnknownTaggedField(
+      @Nullable List<RawTaggedField> known, int tag, int size) {
+    count(1);
+    return super.readUnknownTaggedField(known, tag, size);
+  }
+
+  private void count(long more) {
+    entries += more;
+    if (entries > ENTRIES_MAX) {
+      throw new TooManyEntriesException();
+    }
+  }
+}
