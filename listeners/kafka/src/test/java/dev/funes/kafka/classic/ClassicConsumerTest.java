@@ -132,7 +132,9 @@ final class ClassicConsumerTest {
 
       assertThat(successor.consumer.assignment()).isEqualTo(assignment);
       assertThat(admin.describeGroup("static").generation()).isEqualTo(generation);
-      assertThatThrownBy(() -> leader.commit(0, 1)).isInstanceOf(FencedInstanceIdException.class);
+      // The client picks the exception by whether its heartbeat thread was fenced first.
+      assertThatThrownBy(() -> leader.commit(1, 1))
+          .isInstanceOfAny(FencedInstanceIdException.class, CommitFailedException.class);
       successor.commit(0, 2);
       assertThat(offsets("static")).containsExactly(2L);
     }

@@ -37,7 +37,8 @@ final class ClassicFailoverTest {
           List<PollingMember> members = List.of(fixed, dynamic);
           members.forEach(member -> member.revoked.clear());
 
-          CLUSTER.kill(requireNonNull(before.coordinator()).nodeId());
+          int coordinator = requireNonNull(before.coordinator()).nodeId();
+          CLUSTER.kill(coordinator);
           fixed.commit(0, 5);
           dynamic.commit(1, 6);
 
@@ -49,6 +50,13 @@ final class ClassicFailoverTest {
           assertThat(after.partitions())
               .extracting(GroupPartition::storedOffset)
               .containsExactly(5L, 6L);
+
+          // Every node now has to load the record from its disk.
+          List.of(1, 2, 3).stream().filter(id -> id != coordinator).forEach(CLUSTER::stop);
+          List.of(1, 2, 3).forEach(CLUSTER::restart);
+          fixed.commit(0, 0);
+          dynamic.commit(1, 0);
+          assertThat(admin.describeGroup(GROUP).generation()).isEqualTo(before.generation());
           members.forEach(PollingMember::poll);
           assertThat(members).allMatch(member -> member.revoked.isEmpty() && member.lost.isEmpty());
         }

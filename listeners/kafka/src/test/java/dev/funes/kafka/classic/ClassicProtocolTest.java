@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.TopicSettings;
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -22,6 +23,10 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData.SyncGroupRequestAssignment;
 import org.apache.kafka.common.message.SyncGroupResponseData;
@@ -78,6 +83,22 @@ final class ClassicProtocolTest {
       assertThat(heartbeat(group, id, version)).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
       assertThat(describe(group, version).groupState()).isEqualTo("Empty");
     }
+  }
+
+  @Test
+  void aCommitIsValidatedByInstanceIdGenerationAndPhase() {
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build())) {
+      admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
+    }
+    String former = join(request("commits").setGroupInstanceId("a"), 5).memberId();
+    assertThat(commit(former, 1)).isEqualTo(Errors.REBALANCE_IN_PROGRESS);
+    assertThat(sync("commits", former, 1, 5).errorCode()).isZero();
+    assertThat(commit(former, 0)).isEqualTo(Errors.ILLEGAL_GENERATION);
+    assertThat(commit(former, 1)).isEqualTo(Errors.NONE);
+
+    String successor = join(request("commits").setGroupInstanceId("a"), 5).memberId();
+    assertThat(commit(former, 1)).isEqualTo(Errors.FENCED_INSTANCE_ID);
+    assertThat(commit(successor, 1)).isEqualTo(Errors.NONE);
   }
 
   @Test
@@ -157,6 +178,22 @@ final class ClassicProtocolTest {
             .setAssignments(
                 List.of(new SyncGroupRequestAssignment().setMemberId(id).setAssignment(OPAQUE)));
     return socket.call(request, Math.min(version, 5), new SyncGroupResponseData());
+  }
+
+  private Errors commit(String id, int generation) {
+    var topic =
+        new OffsetCommitRequestTopic()
+            .setName("orders")
+            .setPartitions(List.of(new OffsetCommitRequestPartition()));
+    var request =
+        new OffsetCommitRequestData()
+            .setGroupId("commits")
+            .setMemberId(id)
+            .setGroupInstanceId("a")
+            .setGenerationIdOrMemberEpoch(generation)
+            .setTopics(List.of(topic));
+    var response = socket.call(request, 7, new OffsetCommitResponseData());
+    return Errors.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
   }
 
   private Errors heartbeat(String group, String id, int version) {
