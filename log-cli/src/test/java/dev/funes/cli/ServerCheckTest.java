@@ -38,6 +38,24 @@ class ServerCheckTest {
   }
 
   @Test
+  void listsAdvertisedKafkaAddresses() throws IOException {
+    String file =
+        write(
+            """
+            cluster: c
+            data: /d
+            nodes:
+              - {id: 1, host: a, port: 7070, raft-port: 7080, kafka-port: 9092, advertised-host: out}
+              - {id: 2, host: b, port: 7070, raft-port: 7080}
+            """);
+
+    assertThat(
+            Cli.runExactly(new byte[0], "server", "--config", file, "--check").succeeded().lines())
+        .map(line -> line.strip().replaceAll(".* ", ""))
+        .containsExactly("KAFKA", "out:9092", "-");
+  }
+
+  @Test
   void reportsAMistakeAndNeedsANodeWithoutCheck() throws IOException {
     String file = write("nodes:\n\t- id: 1\n");
 

@@ -1,9 +1,12 @@
 package dev.funes.cli.node;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.ListenerColumns;
 import dev.funes.cli.console.Table;
+import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalErrors;
 import dev.funes.raft.FatalHandler;
@@ -13,7 +16,9 @@ import dev.funes.server.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,10 +98,14 @@ public final class ServerCommand implements Callable<Integer> {
 
   /** The script deploy/cluster/cluster reads the first two columns. */
   private void print(List<NodeConfig> nodes) {
-    Table table = new Table("NODE", "ADDRESS", "ADVERTISED", "RAFT", "BIND", "ZONE", "DATA");
+    ListenerColumns listeners =
+        new ListenerColumns(nodes.stream().map(ServerCommand::listeners).toList());
+    Table table = listeners.table("NODE", "ADDRESS", "ADVERTISED", "RAFT", "BIND", "ZONE", "DATA");
     for (NodeConfig each : nodes) {
       NodeEndpoint endpoint = each.endpoint();
-      table.row(
+      listeners.row(
+          table,
+          listeners(each),
           each.self(),
           endpoint.clientAddress(),
           each.apiAddresses().clientAddress(endpoint),
@@ -106,6 +115,11 @@ public final class ServerCommand implements Callable<Integer> {
           each.data());
     }
     table.print(spec.commandLine().getOut());
+  }
+
+  private static Map<String, HostPort> listeners(NodeConfig node) {
+    return node.listeners().stream()
+        .collect(Collectors.toMap(ListenerAddress::listener, ListenerAddress::advertised));
   }
 
   private static void run(NodeConfig config) throws InterruptedException {
