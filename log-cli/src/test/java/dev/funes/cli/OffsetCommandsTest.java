@@ -52,6 +52,21 @@ class OffsetCommandsTest {
   }
 
   @Test
+  void aGroupNameMayBeAnyPrintableText() {
+    group = "billing's team: eu/west %s $(id)";
+    cli.run("offsets", "commit", group, "orders/0=4").succeeded();
+    assertThat(cli.run("group", "list").succeeded().lines())
+        .anyMatch(line -> line.startsWith(group));
+    assertThat(cli.run("group", "describe", group).succeeded().lines())
+        .anyMatch(line -> line.contains(group));
+    cli.run("offsets", "reset", group, "--to", "start", "--yes").succeeded();
+    assertThat(shown()).singleElement().asString().contains(group, "\"offset\":0");
+
+    cli.run("group", "delete", group, "--yes").succeeded();
+    cli.run("group", "describe", group).failedWith(ExitCode.NOT_FOUND, "does not exist");
+  }
+
+  @Test
   void aResetShowsWhatIsReadAgainAndIsUndone() {
     List<String> before = shown();
 

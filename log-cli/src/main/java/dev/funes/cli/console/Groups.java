@@ -17,7 +17,7 @@ public final class Groups {
       return new CommandFailure(
           ExitCode.CONFLICT,
           String.valueOf(failure.getMessage()),
-          "'funes group describe " + group + "' lists the members",
+          "'funes group describe " + Hints.quoted(group) + "' lists the members",
           failure);
     }
     if (failure.code() != ErrorCode.UNKNOWN_GROUP) {
@@ -47,7 +47,7 @@ public final class Groups {
         ExitCode.NOT_FOUND,
         "group '%s' has no member '%s'%s"
             .formatted(group, member, closest == null ? "" : "; did you mean '" + closest + "'?"),
-        "funes group describe " + group,
+        "funes group describe " + Hints.quoted(group),
         failure);
   }
 }

@@ -4,6 +4,7 @@ import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
+import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.Progress;
@@ -201,7 +202,8 @@ public final class ConsumeCommand implements Callable<Integer> {
         reading.run(interruption);
         consumer.unsubscribe(); // Before the process may end: a member leaves.
         if (interruption.isRequested()) {
-          reading.printSummary(chosen.command() + " -g " + group, group != null, err);
+          reading.printSummary(
+              chosen.command() + " -g " + Hints.quoted(String.valueOf(group)), group != null, err);
           return Interruption.EXIT_CODE;
         }
       }

@@ -82,13 +82,17 @@ final class DescribeCommand implements Callable<Integer> {
   private static String hint(GroupDescription description) {
     String name = description.name();
     if (description.partitions().stream().anyMatch(GroupPartition::isOffsetOutOfRange)) {
-      return "funes offsets reset " + name + " --to start --dry-run";
+      return "funes offsets reset " + Hints.quoted(name) + " --to start --dry-run";
     }
     return switch (description.state()) {
-      case PAUSED -> "funes group resume " + name;
-      case EMPTY -> "funes consume TOPIC -g " + name + ", or funes offsets history " + name;
-      case REBALANCING, RESETTING -> "funes group describe " + name + " --watch=1s";
-      case STABLE -> "funes offsets history " + name;
+      case PAUSED -> "funes group resume " + Hints.quoted(name);
+      case EMPTY ->
+          "funes consume TOPIC -g "
+              + Hints.quoted(name)
+              + ", or funes offsets history "
+              + Hints.quoted(name);
+      case REBALANCING, RESETTING -> "funes group describe " + Hints.quoted(name) + " --watch=1s";
+      case STABLE -> "funes offsets history " + Hints.quoted(name);
     };
   }
 }

@@ -49,7 +49,7 @@ final class KickCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println("evicted member " + member + " from group " + group);
     out.flush();
-    Hints.say(spec, "funes group describe " + group);
+    Hints.say(spec, "funes group describe " + Hints.quoted(group));
     return ExitCode.OK;
   }
 }

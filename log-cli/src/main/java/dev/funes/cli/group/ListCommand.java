@@ -63,7 +63,7 @@ final class ListCommand implements Callable<Integer> {
               spec,
               groups.isEmpty()
                   ? "funes consume TOPIC -g GROUP"
-                  : "funes group describe " + groups.getFirst().name());
+                  : "funes group describe " + Hints.quoted(groups.getFirst().name()));
         }
       }
     }

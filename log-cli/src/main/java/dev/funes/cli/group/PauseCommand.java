@@ -42,7 +42,7 @@ final class PauseCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println("paused group " + group);
     out.flush();
-    Hints.say(spec, "funes group resume " + group);
+    Hints.say(spec, "funes group resume " + Hints.quoted(group));
     return ExitCode.OK;
   }
 }

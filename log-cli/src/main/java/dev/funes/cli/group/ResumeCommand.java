@@ -38,7 +38,7 @@ final class ResumeCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println("resumed group " + group);
     out.flush();
-    Hints.say(spec, "funes group describe " + group);
+    Hints.say(spec, "funes group describe " + Hints.quoted(group));
     return ExitCode.OK;
   }
 }

@@ -49,7 +49,7 @@ final class BookmarkCommand implements Callable<Integer> {
       made = new GroupCalls(admin, group).ask(() -> admin.putBookmark(group, name, replace));
     }
     BookmarksCommand.print(group, List.of(made), format.value(), spec.commandLine().getOut());
-    Hints.say(spec, "funes offsets reset %s --to bookmark:%s".formatted(group, name));
+    Hints.say(spec, "funes offsets reset %s --to bookmark:%s".formatted(Hints.quoted(group), name));
     return ExitCode.OK;
   }
 }

@@ -60,7 +60,9 @@ final class BookmarksCommand implements Callable<Integer> {
         List<OffsetBookmark> bookmarks = calls.ask(() -> admin.bookmarks(group));
         print(group, bookmarks, format.value(), spec.commandLine().getOut());
         if (bookmarks.isEmpty()) {
-          Hints.say(spec, "create a bookmark with: funes offsets bookmark " + group + " NAME");
+          Hints.say(
+              spec,
+              "create a bookmark with: funes offsets bookmark " + Hints.quoted(group) + " NAME");
         }
       }
     }

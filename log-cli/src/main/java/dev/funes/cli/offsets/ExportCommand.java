@@ -76,7 +76,7 @@ final class ExportCommand implements Callable<Integer> {
       StringWriter text = new StringWriter();
       print(offsets, new PrintWriter(text));
       CheckedOutput.writeFile(target, text.toString());
-      Hints.say(spec, "funes offsets import " + group + " " + target);
+      Hints.say(spec, "funes offsets import " + Hints.quoted(group) + " " + target);
     }
     return ExitCode.OK;
   }

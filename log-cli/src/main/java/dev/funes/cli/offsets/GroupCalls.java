@@ -2,6 +2,7 @@ package dev.funes.cli.offsets;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Suggestions;
 import dev.funes.cli.console.Topics;
 import dev.funes.client.Admin;
@@ -39,20 +40,27 @@ record GroupCalls(Admin admin, String group) {
       case UNKNOWN_TOPIC -> topic == null ? failure : Topics.explain(admin, topic, failure);
       case UNKNOWN_BOOKMARK -> bookmark == null ? failure : unknownBookmark(bookmark, failure);
       case GROUP_RESETTING ->
-          withHint(ExitCode.CONFLICT, failure, "funes offsets history " + group + " --resets");
+          withHint(
+              ExitCode.CONFLICT,
+              failure,
+              "funes offsets history " + Hints.quoted(group) + " --resets");
       case UNKNOWN_OUTCOME ->
-          withHint(ExitCode.UNREACHABLE, failure, "funes offsets history " + group + " --resets");
+          withHint(
+              ExitCode.UNREACHABLE,
+              failure,
+              "funes offsets history " + Hints.quoted(group) + " --resets");
       case NOT_OWNER ->
           withHint(
               ExitCode.CONFLICT,
               failure,
               "use 'funes offsets reset' while the group has members; to list them: funes group describe "
-                  + group);
+                  + Hints.quoted(group));
       case BOOKMARK_EXISTS ->
           withHint(ExitCode.CONFLICT, failure, "use --replace to overwrite the bookmark");
       case INVALID_ARGUMENT ->
           MOMENT_FIELDS.contains(failure.field())
-              ? withHint(ExitCode.NOT_FOUND, failure, "funes offsets history " + group)
+              ? withHint(
+                  ExitCode.NOT_FOUND, failure, "funes offsets history " + Hints.quoted(group))
               : failure;
       default -> failure;
     };
@@ -76,7 +84,7 @@ record GroupCalls(Admin admin, String group) {
     return new CommandFailure(
         ExitCode.NOT_FOUND,
         "group '%s' has no bookmark '%s'%s".formatted(group, bookmark, didYouMean(bookmark, names)),
-        "funes offsets bookmarks " + group,
+        "funes offsets bookmarks " + Hints.quoted(group),
         failure);
   }
 

@@ -27,9 +27,10 @@ public record Moves(CommandSpec spec, String group, ResetResult result, boolean 
     if (dryRun) {
       Hints.say(spec, "this was a dry run; to apply it: " + TypedAgain.withYes(spec, replaced));
     } else if (result.undoneId() == 0) {
-      Hints.say(spec, "to undo this: funes offsets undo " + group + " " + ApplyOptions.YES);
+      Hints.say(
+          spec, "to undo this: funes offsets undo " + Hints.quoted(group) + " " + ApplyOptions.YES);
     } else {
-      Hints.say(spec, "funes offsets history " + group + " --resets");
+      Hints.say(spec, "funes offsets history " + Hints.quoted(group) + " --resets");
     }
   }
 

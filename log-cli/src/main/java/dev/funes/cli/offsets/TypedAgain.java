@@ -1,5 +1,6 @@
 package dev.funes.cli.offsets;
 
+import dev.funes.cli.console.Hints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The command that was typed, to be typed again for real. */
-public final class TypedAgain {
+final class TypedAgain {
   private TypedAgain() {}
 
   /**
@@ -20,7 +21,7 @@ public final class TypedAgain {
     List<String> words = new ArrayList<>(List.of("funes"));
     for (String word : typed.originalArgs()) {
       if (!word.equals(ApplyOptions.DRY_RUN)) {
-        words.add(quoted(replace(word, replaced)));
+        words.add(Hints.quoted(replace(word, replaced)));
       }
     }
     words.add(ApplyOptions.YES);
@@ -35,10 +36,5 @@ public final class TypedAgain {
           + replace(word.substring(equals + 1), replaced);
     }
     return replaced.getOrDefault(word, word);
-  }
-
-  /** A word for a POSIX shell. */
-  public static String quoted(String word) {
-    return word.matches("[a-zA-Z0-9@%+=:,./_-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

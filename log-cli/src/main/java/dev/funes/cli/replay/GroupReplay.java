@@ -2,6 +2,7 @@ package dev.funes.cli.replay;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.Terminal;
@@ -81,7 +82,7 @@ record GroupReplay(
                 ExitCode.FAILED,
                 "%s records of the range are left, but no member of '%s' is assigned their partitions"
                     .formatted(Sizes.count(left), group),
-                "funes group describe " + group,
+                "funes group describe " + Hints.quoted(group),
                 null);
           }
         }

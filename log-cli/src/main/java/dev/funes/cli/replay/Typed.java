@@ -1,6 +1,6 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.offsets.TypedAgain;
+import dev.funes.cli.console.Hints;
 import dev.funes.client.Cut;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -18,7 +18,7 @@ record Typed(CommandSpec spec) {
       if (word.equals("--from")) {
         typed.next();
       } else if (!word.startsWith("--from=")) {
-        words.add(TypedAgain.quoted(word));
+        words.add(Hints.quoted(word));
       }
     }
     words.add("--from");

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
+import dev.funes.client.Consumer;
+import dev.funes.client.GroupOptions;
+import dev.funes.client.Subscription;
 import dev.funes.client.TopicSettings;
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -124,6 +128,24 @@ final class OffsetProtocolTest {
       assertThat(commit(request, 9)).containsExactly(Errors.UNKNOWN_MEMBER_ID);
     }
     assertThat(admin.committedOffsets("strangers")).isEmpty();
+  }
+
+  @Test
+  void aCommitOfAReplacedStaticMemberIsFenced() {
+    ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+    try (Consumer successor =
+        Consumer.open(config, "static", GroupOptions.builder().instanceId("a").build())) {
+      successor.subscribe(Subscription.to(TOPIC));
+      successor.awaitJoined(Duration.ofSeconds(60));
+
+      var request =
+          request("static", offset(0, 1))
+              .setMemberId("replaced")
+              .setGroupInstanceId("a")
+              .setGenerationIdOrMemberEpoch(1);
+      assertThat(commit(request, 9)).containsExactly(Errors.FENCED_INSTANCE_ID);
+      assertThat(admin.committedOffsets("static")).isEmpty();
+    }
   }
 
   @Test
