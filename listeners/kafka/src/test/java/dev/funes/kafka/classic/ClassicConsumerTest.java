@@ -243,11 +243,12 @@ final class ClassicConsumerTest {
 
   @Test
   void aGroupChangesKindOnlyWhileItIsEmpty() {
-    try (PollingMember classic = member("kinds", Map.of());
-        Consumer rejected = nativeMember("kinds")) {
+    try (PollingMember classic = member("kinds", Map.of())) {
       pollUntilEachHas(4, classic);
       classic.commit(0, 2);
-      assertRejected(() -> rejected.poll(PollingMember.TIMEOUT), "classic protocol");
+      try (Consumer rejected = nativeMember("kinds")) {
+        assertRejected(() -> rejected.poll(PollingMember.TIMEOUT), "classic protocol");
+      }
     }
     try (Consumer member = nativeMember("kinds");
         PollingMember rejected = member("kinds", Map.of())) {
