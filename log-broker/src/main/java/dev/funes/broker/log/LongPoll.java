@@ -177,10 +177,11 @@ final class LongPoll implements Poll {
   private List<FetchResult> read() {
     List<FetchResult> read = new ArrayList<>(partitions.size());
     int bytesMax = context.bytes().chunkBytesMax(spec.bytesMax());
+    boolean exhausted = context.bytes().isExhausted();
     int bytes = 0;
     for (PolledPartition partition : partitions) {
       FetchResult result =
-          closed
+          closed || exhausted
               ? partition.withoutBatches()
               : partition.read(bytesMax - bytes, bytes == 0, spec.buffers());
       if (result.content() instanceof FetchResult.Batches(var batches)) {

@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class FetchBytes {
   static final int SMALL_CHUNK_BYTES = 64 << 10;
 
+  private static final long EXHAUSTED_BYTES_MIN = 96 << 20;
+
   private final long bytesMax;
   private final AtomicLong waiting = new AtomicLong();
 
@@ -20,6 +22,14 @@ public final class FetchBytes {
   /** Returns the maximum size of the next response, which is at most {@code wanted}. */
   public int chunkBytesMax(int wanted) {
     return waiting.get() < bytesMax ? wanted : Math.min(wanted, SMALL_CHUNK_BYTES);
+  }
+
+  /**
+   * True if not even one batch for each consumer fits, as when one append wakes hundreds of polls. A
+   * listener disconnects stalled consumers at a lower total, so this does not last.
+   */
+  public boolean isExhausted() {
+    return waiting.get() >= Math.max(EXHAUSTED_BYTES_MIN, 3 * bytesMax);
   }
 
   /** Records that a stream has stalled with {@code count} bytes buffered. */

@@ -22,10 +22,9 @@ public final class GroupCalls {
       KafkaRequest request,
       Function<RequestContext, CompletableFuture<T>> operation,
       Function<BrokerError, T> onError) {
-    RequestContext client = request.context();
     try {
       return operation
-          .apply(new RequestContext(client.principal(), client.connection(), true))
+          .apply(request.context().withoutForwarding())
           .exceptionally(failure -> onError.apply(Errors.from(failure)));
     } catch (BrokerException e) {
       return CompletableFuture.completedFuture(onError.apply(e.error()));
