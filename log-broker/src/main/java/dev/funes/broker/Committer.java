@@ -8,6 +8,9 @@ package dev.funes.broker;
  *     that is not a member
  */
 public record Committer(String memberId, String instanceId, long generation) {
+  /** The field of a NOT_OWNER error if the member owns the partition since a later generation. */
+  public static final String STALE_FIELD = "generation";
+
   public boolean isMember() {
     return generation >= 0;
   }

@@ -1,5 +1,8 @@
 package dev.funes.broker;
 
+import dev.funes.broker.coordinator.GroupSnapshot;
+import dev.funes.broker.coordinator.Heartbeat;
+import dev.funes.broker.coordinator.HeartbeatResult;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import dev.funes.proto.v1.DeleteGroupResponse;
@@ -20,6 +23,16 @@ import org.jspecify.annotations.Nullable;
 public interface GroupApi {
   /** Opens the stream of a member. Joining fails unless this node coordinates the group. */
   MemberSession openMember(RequestContext context, MemberSession.Sink sink);
+
+  /**
+   * Handles the heartbeat of a member without a stream. Fails unless this node coordinates the
+   * group.
+   */
+  CompletableFuture<HeartbeatResult> heartbeat(
+      RequestContext context, String group, Heartbeat heartbeat);
+
+  /** Returns the members and their assignments. Fails unless this node coordinates the group. */
+  CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group);
 
   /** The node that probably coordinates a group; null if it is this node or unknown. */
   @Nullable NodeId remoteCoordinator(RequestContext context, String group);

@@ -105,6 +105,11 @@ public final class Coordinator implements AutoCloseable {
     ifLive(group, live -> live.heartbeat(memberId, sink));
   }
 
+  /** Handles the heartbeat of a polling member, with which it also joins and leaves. */
+  public CompletableFuture<HeartbeatResult> heartbeat(String group, Heartbeat heartbeat) {
+    return with(group, live -> live.polling().heartbeat(heartbeat), false);
+  }
+
   /** Renews the member's session without sending a response. */
   public void keepAlive(String group, String memberId, MemberSink sink) {
     ifLive(group, live -> live.keepAlive(memberId, sink));

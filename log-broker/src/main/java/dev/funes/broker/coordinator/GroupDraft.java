@@ -33,6 +33,7 @@ final class GroupDraft {
   private List<Member> members;
 
   private boolean paused;
+  private boolean entered;
   private @Nullable PendingReset reset;
 
   /**
@@ -52,6 +53,7 @@ final class GroupDraft {
     return switch (event) {
       case GroupEvent.Join(Member member, boolean returning) ->
           returning ? comeBack(member) : join(member);
+      case GroupEvent.Enter(Member member) -> enter(member);
       case GroupEvent.Leave(String memberId, _) -> remove(index(memberId));
       case GroupEvent.Release release -> release(release);
       case GroupEvent.Kick(String id) -> kick(id);
@@ -77,6 +79,12 @@ final class GroupDraft {
     }
     members.add(member);
     return new Joined(member.id(), "");
+  }
+
+  private EventResult enter(Member member) {
+    EventResult result = index(member.id()) < 0 ? join(member) : comeBack(member);
+    entered |= result instanceof Joined;
+    return result;
   }
 
   private EventResult comeBack(Member member) {
@@ -199,7 +207,8 @@ final class GroupDraft {
   /** The record that replaces the one before; that one itself when nothing is different. */
   GroupRecord next(boolean storesOffsets) {
     Map<String, SortedMap<PartitionId, Held>> held = held(members);
-    boolean moved = !held.equals(held(before.members()));
+    // The generation is also the epoch of polling members, whose assignment a pause withdraws.
+    boolean moved = entered || paused != before.paused() || !held.equals(held(before.members()));
     long emptySince =
         !members.isEmpty() ? 0 : before.members().isEmpty() ? before.emptySinceMillis() : nowMillis;
     GroupRecord next =
@@ -208,7 +217,7 @@ final class GroupDraft {
     boolean same =
         !storesOffsets
             && next.members().equals(before.members())
-            && next.paused() == before.paused()
+            && !moved
             && java.util.Objects.equals(next.reset(), before.reset());
     return same ? before : next;
   }

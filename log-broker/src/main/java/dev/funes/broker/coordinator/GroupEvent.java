@@ -7,6 +7,10 @@ import java.util.Set;
 
 /** What may happen to a consumer group. */
 sealed interface GroupEvent {
+  /** True if the event can make the record larger by adding or changing a member. */
+  default boolean isJoin() {
+    return this instanceof Join || this instanceof Enter;
+  }
 
   /**
    * Somebody joins, comes back, or changes what it reads.
@@ -16,6 +20,9 @@ sealed interface GroupEvent {
    * @param returning it says that it was a member
    */
   record Join(Member member, boolean returning) implements GroupEvent {}
+
+  /** A polling member joins or rejoins under an id of its choice, which starts a generation. */
+  record Enter(Member member) implements GroupEvent {}
 
   /** A member goes. */
   record Leave(String memberId, Why why) implements GroupEvent {}

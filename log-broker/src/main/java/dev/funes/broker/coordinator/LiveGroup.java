@@ -34,6 +34,7 @@ final class LiveGroup {
   private final GroupStore store;
   private final CoordinatorContext coordinator;
   private final Sessions sessions;
+  private final PollingMembers polling;
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
   private final List<CompletableFuture<Void>> deletions = new ArrayList<>();
   private final List<CompletableFuture<OffsetsUpdated>> resets = new ArrayList<>();
@@ -54,6 +55,7 @@ final class LiveGroup {
     this.coordinator = coordinator;
     this.sessions =
         new Sessions(name, record, store, coordinator::elapsedMillis, coordinator::subscriptions);
+    this.polling = new PollingMembers(this, sessions, coordinator);
   }
 
   String name() {
@@ -64,10 +66,24 @@ final class LiveGroup {
     return record;
   }
 
+  Map<PartitionId, String> target() {
+    return target;
+  }
+
+  PollingMembers polling() {
+    return polling;
+  }
+
+  boolean wasKicked(String memberId) {
+    return sentAway.containsKey(memberId);
+  }
+
   GroupSnapshot snapshot() {
     Set<PartitionId> subscribed = new HashSet<>(target.keySet());
     record.members().forEach(member -> subscribed.addAll(member.held().keySet()));
-    return new GroupSnapshot(record, sessions.connected(), subscribed);
+    Set<String> connected = new HashSet<>(sessions.connected());
+    connected.addAll(polling.connected());
+    return new GroupSnapshot(record, connected, subscribed, target);
   }
 
   void join(Joining joining, MemberSink sink) {
@@ -91,7 +107,7 @@ final class LiveGroup {
           sink.ended(GroupProblem.membersFull(name, membersMax));
       default ->
           sink.ended(
-              sentAway.containsKey(joining.memberId())
+              wasKicked(joining.memberId())
                   ? GroupProblem.kicked()
                   : GroupProblem.unknownMember(name, joining.memberId()));
     }
@@ -217,8 +233,7 @@ final class LiveGroup {
         _ -> session.staying());
   }
 
-  private void happened(
-      GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
+  void happened(GroupEvent event, Consumer<EventResult> then, Consumer<GroupProblem> failed) {
     queue.add(new Queued(event, then, failed));
     advanceSoon();
   }
@@ -296,11 +311,11 @@ final class LiveGroup {
   /** The record would not fit into a command; those who are members go on with what they have. */
   private void rejectJoins(List<Queued> taken, String why) {
     GroupProblem problem = GroupProblem.tooLarge(name, why);
-    boolean joins = taken.stream().anyMatch(each -> each.event instanceof GroupEvent.Join);
+    boolean joins = taken.stream().anyMatch(each -> each.event.isJoin());
     List<Queued> since = List.copyOf(queue);
     queue.clear();
     for (Queued each : taken) {
-      if (!joins || each.event instanceof GroupEvent.Join) {
+      if (!joins || each.event.isJoin()) {
         each.failed.accept(problem);
       } else {
         queue.add(each);
@@ -339,10 +354,12 @@ final class LiveGroup {
     GroupRecord before = record;
     record = step.next();
     target = step.target();
+    polling.recordChanged();
     for (int i = 0; i < taken.size(); i++) {
       taken.get(i).then.accept(step.results().get(i));
     }
     sessions.notifyMembers(before, record);
+    polling.releaseUnused();
     if (step.offsets() != null) {
       HistoryEntry entry = historyId == 0 ? null : store.history(name, historyId);
       OffsetsUpdated updated =

@@ -102,6 +102,16 @@ final class Sessions {
     return true;
   }
 
+  /** Renews the session of a polling member. */
+  void renew(String memberId) {
+    session(memberId).keepAlive(now());
+  }
+
+  /** Restarts the rebalance timeout of a polling member that has released a partition. */
+  void released(String memberId) {
+    session(memberId).revoking(false, now());
+  }
+
   void disconnected(MemberSink sink) {
     for (Session session : byId.values()) {
       if (sink.equals(session.sink())) {

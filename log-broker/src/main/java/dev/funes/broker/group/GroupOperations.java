@@ -2,10 +2,14 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.GroupApi;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.GroupSnapshot;
+import dev.funes.broker.coordinator.Heartbeat;
+import dev.funes.broker.coordinator.HeartbeatResult;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.NodeId;
@@ -57,6 +61,20 @@ public final class GroupOperations implements GroupApi {
   public MemberSession openMember(RequestContext context, MemberSession.Sink sink) {
     return new CoordinatedMember(
         coordinator, commits, routing, replica::placement, context.connection(), sink);
+  }
+
+  @Override
+  public CompletableFuture<HeartbeatResult> heartbeat(
+      RequestContext context, String group, Heartbeat heartbeat) {
+    GroupName.require(group);
+    return GroupProblems.mapped(
+        replica.placement(), coordinator.heartbeat(group, JoinRequests.checked(heartbeat)));
+  }
+
+  @Override
+  public CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group) {
+    GroupName.require(group);
+    return GroupProblems.mapped(replica.placement(), coordinator.describe(group));
   }
 
   @Override

@@ -3,11 +3,13 @@ package dev.funes.broker.group;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.Heartbeat;
 import dev.funes.broker.coordinator.Joining;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.proto.v1.JoinGroup;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +43,7 @@ final class JoinRequests {
         host,
         join.getZone(),
         topics(join),
-        pattern(join),
+        pattern(join.getTopicPattern()),
         assignor(join),
         millis(
             "session_timeout_millis",
@@ -57,33 +59,79 @@ final class JoinRequests {
             REBALANCE_MILLIS_MAX));
   }
 
+  /** Returns the heartbeat with a printable client id, or throws {@link BrokerException}. */
+  static Heartbeat checked(Heartbeat heartbeat) {
+    Heartbeat.Settings settings = heartbeat.settings();
+    requireText("member_id", heartbeat.memberId(), MEMBER_ID_LENGTH_MAX);
+    requireText("instance_id", heartbeat.instanceId(), NAME_LENGTH_MAX);
+    if (heartbeat.epoch() < Heartbeat.SUSPEND) {
+      throw invalid("epoch", "epoch must be -2 or more, was " + heartbeat.epoch());
+    }
+    if (settings.zone() != null) {
+      requireText("zone", settings.zone(), NAME_LENGTH_MAX);
+    }
+    Integer rebalanceMillis = settings.rebalanceTimeoutMillis();
+    if (rebalanceMillis != null && rebalanceMillis < 1) {
+      throw invalid(
+          "rebalance_timeout_millis",
+          "rebalance_timeout_millis must be 1 or more, was " + rebalanceMillis);
+    }
+    return new Heartbeat(
+        heartbeat.memberId(),
+        heartbeat.instanceId(),
+        heartbeat.epoch(),
+        new Heartbeat.Settings(
+            label(settings.clientId()),
+            settings.host(),
+            settings.sessionTimeoutMillis(),
+            rebalanceMillis,
+            settings.zone(),
+            settings.topics() == null ? null : topics(List.copyOf(settings.topics())),
+            settings.topicPattern() == null ? null : pattern(settings.topicPattern()),
+            settings.assignor()),
+        heartbeat.owned());
+  }
+
+  /** Clients derive their default id from the group name, so a long one is cut, not rejected. */
+  private static String label(String clientId) {
+    StringBuilder label = new StringBuilder();
+    clientId
+        .codePoints()
+        .limit(NAME_LENGTH_MAX)
+        .forEach(c -> label.appendCodePoint(isUnprintable(c) ? '?' : c));
+    return label.toString();
+  }
+
   private static SortedSet<String> topics(JoinGroup join) {
     if (join.getTopicsCount() == 0 && join.getTopicPattern().isEmpty()) {
       throw invalid("topics", "topics or topic_pattern must be given");
     }
-    if (join.getTopicsCount() > TOPICS_MAX) {
+    return topics(join.getTopicsList());
+  }
+
+  private static SortedSet<String> topics(List<String> names) {
+    if (names.size() > TOPICS_MAX) {
       throw invalid(
           "topics",
-          "topics must have at most %d entries, has %d"
-              .formatted(TOPICS_MAX, join.getTopicsCount()));
+          "topics must have at most %d entries, has %d".formatted(TOPICS_MAX, names.size()));
     }
     SortedSet<String> topics = new TreeSet<>();
-    for (int i = 0; i < join.getTopicsCount(); i++) {
-      String problem = TopicName.problem(join.getTopics(i));
+    for (int i = 0; i < names.size(); i++) {
+      String problem = TopicName.problem(names.get(i));
       if (problem != null) {
         throw invalid("topics[" + i + "]", "topics[" + i + "]: " + problem);
       }
-      topics.add(join.getTopics(i));
+      topics.add(names.get(i));
     }
     return topics;
   }
 
-  private static String pattern(JoinGroup join) {
-    @Nullable String problem = Coordinator.patternProblem(join.getTopicPattern());
+  private static String pattern(String pattern) {
+    @Nullable String problem = Coordinator.patternProblem(pattern);
     if (problem != null) {
       throw invalid("topic_pattern", problem);
     }
-    return join.getTopicPattern();
+    return pattern;
   }
 
   private static Assignor assignor(JoinGroup join) {
@@ -113,9 +161,13 @@ final class JoinRequests {
           field,
           "%s must have at most %d characters, has %d".formatted(field, lengthMax, text.length()));
     }
-    if (text.codePoints().anyMatch(c -> Character.isISOControl(c) || (c >= 0xd800 && c < 0xe000))) {
+    if (text.codePoints().anyMatch(JoinRequests::isUnprintable)) {
       throw invalid(field, field + " must not contain control characters");
     }
+  }
+
+  private static boolean isUnprintable(int c) {
+    return Character.isISOControl(c) || (c >= 0xd800 && c < 0xe000);
   }
 
   private static BrokerException invalid(String field, String message) {

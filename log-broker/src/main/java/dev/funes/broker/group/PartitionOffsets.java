@@ -17,6 +17,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.node.Replica;
@@ -149,11 +150,46 @@ final class PartitionOffsets {
             member ? committer.instanceId() : "",
             member ? committer.generation() : 0,
             accepted)
-        .thenApply(
+        .thenCompose(
             outcome -> {
+              if (member && outcome instanceof Outcome.NotOwner(PartitionId lost)) {
+                return commitOwned(view, group, committer, offsets, rejected, lost);
+              }
               if (!(outcome instanceof Outcome.Done)) {
                 throw new BrokerException(failure(group, committer, outcome));
               }
+              return CompletableFuture.completedFuture(rejected);
+            });
+  }
+
+  /** Apply has named a partition that the member lost. Rejects all such, and retries the rest. */
+  private CompletableFuture<Map<NamedPartition, BrokerError>> commitOwned(
+      ClusterView view,
+      String group,
+      Committer committer,
+      Map<NamedPartition, OffsetCommit> offsets,
+      Map<NamedPartition, BrokerError> rejected,
+      PartitionId lost) {
+    Map<PartitionId, Held> owned = new HashMap<>();
+    members(group).stream()
+        .filter(member -> member.id().equals(committer.memberId()))
+        .forEach(member -> owned.putAll(member.held()));
+    Map<NamedPartition, OffsetCommit> rest = new LinkedHashMap<>(offsets);
+    rest.keySet().removeAll(rejected.keySet());
+    for (NamedPartition partition : rest.keySet()) {
+      PartitionId id = id(view, partition);
+      Held held = owned.get(id);
+      if (held == null || id.equals(lost) || held.grantedGeneration() > committer.generation()) {
+        BrokerError error =
+            OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id));
+        rejected.put(partition, held == null ? error : error.withField(Committer.STALE_FIELD));
+      }
+    }
+    rest.keySet().removeAll(rejected.keySet());
+    return commit(view, group, committer, rest)
+        .thenApply(
+            more -> {
+              rejected.putAll(more);
               return rejected;
             });
   }

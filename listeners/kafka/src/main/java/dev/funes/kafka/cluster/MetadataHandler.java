@@ -8,6 +8,7 @@ import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,12 +43,12 @@ final class MetadataHandler {
   CompletableFuture<MetadataResponseData> handle(KafkaRequest request, MetadataRequestData data) {
     boolean all = data.topics() == null || (request.version() == 0 && data.topics().isEmpty());
     Set<String> names = new LinkedHashSet<>();
-    Set<Uuid> ids = new LinkedHashSet<>();
+    Map<Uuid, MetadataRequestTopic> ids = new LinkedHashMap<>();
     for (MetadataRequestTopic topic : all ? List.<MetadataRequestTopic>of() : data.topics()) {
       if (topic.name() != null && topic.topicId().equals(Uuid.ZERO_UUID)) {
         names.add(topic.name());
       } else if (request.version() >= 12) {
-        ids.add(topic.topicId());
+        ids.put(topic.topicId(), topic);
       } else {
         throw new InvalidRequestException("topic ids require Metadata version 12 or later");
       }
@@ -71,7 +72,7 @@ final class MetadataHandler {
                   latest.view().topics().forEach(response::add);
                 }
                 names.forEach(name -> response.add(name, missing.get(name)));
-                ids.forEach(response::add);
+                ids.forEach((id, topic) -> response.add(id, topic.name()));
                 return response.data();
               });
         });

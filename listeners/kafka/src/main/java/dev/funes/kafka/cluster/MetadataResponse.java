@@ -65,7 +65,11 @@ final class MetadataResponse {
     data.topics().add(new MetadataResponseTopic().setName(name).setErrorCode(error.code()));
   }
 
-  void add(Uuid uuid) {
+  /**
+   * Adds a topic by id. If it is missing, the response repeats the request's name: the Java
+   * consumer sends an empty one, and stops refreshing its metadata for good if it gets null back.
+   */
+  void add(Uuid uuid, @Nullable String requestedName) {
     OptionalLong id = uuids.topicId(uuid);
     Topic topic = id.isPresent() ? topology.view().topic(id.getAsLong()) : null;
     if (topic != null) {
@@ -74,7 +78,7 @@ final class MetadataResponse {
       data.topics()
           .add(
               new MetadataResponseTopic()
-                  .setName(null)
+                  .setName(requestedName)
                   .setTopicId(uuid)
                   .setErrorCode(unknown(Errors.UNKNOWN_TOPIC_ID).code()));
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.Committer;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
@@ -58,6 +59,13 @@ final class OffsetCommits {
   private static Errors partitionError(@Nullable BrokerError error) {
     if (error == null) {
       return Errors.NONE;
+    }
+    if (error.code() == ErrorCode.NOT_OWNER) {
+      // Before a revocation, the Java consumer retries STALE_MEMBER_EPOCH until its rebalance
+      // timeout, so that error is only for commits that a newer epoch would make valid.
+      return error.field().equals(Committer.STALE_FIELD)
+          ? Errors.STALE_MEMBER_EPOCH
+          : Errors.UNKNOWN_MEMBER_ID;
     }
     return error.field().equals("metadata")
         ? Errors.OFFSET_METADATA_TOO_LARGE

@@ -1,0 +1,52 @@
+package dev.funes.kafka.consumer;
+
+import static dev.funes.kafka.consumer.GroupFixture.records;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.GroupMember;
+import dev.funes.kafka.consumer.GroupFixture.Member;
+import dev.funes.server.testing.FunesCluster;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("slow")
+final class CoordinatorFailoverTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("kafka");
+
+  @Test
+  void membersKeepTheirPartitionsWhenTheCoordinatorIsKilled() {
+    try (GroupFixture group = new GroupFixture(CLUSTER, "failover")) {
+      Member first = group.join();
+      Member second = group.join();
+      group.pollUntil(() -> first.owned.size() == 2 && second.owned.size() == 2);
+      group.produce(1);
+      group.pollUntil(() -> first.read.size() >= 2 && second.read.size() >= 2);
+      first.revoked.clear();
+      second.revoked.clear();
+
+      CLUSTER.kill(requireNonNull(group.admin.describeGroup(group.name).coordinator()).nodeId());
+      group.produce(1);
+      group.pollUntil(() -> first.read.size() >= 4 && second.read.size() >= 4);
+      first.consumer.commitSync();
+      second.consumer.commitSync();
+      assertThat(group.committed()).containsExactly(2L, 2L, 2L, 2L);
+      group.pollUntil(
+          () ->
+              group.admin.describeGroup(group.name).members().stream()
+                  .allMatch(GroupMember::connected));
+      assertThat(Stream.of(first.revoked, first.lost, second.revoked, second.lost))
+          .allMatch(each -> each.isEmpty());
+
+      Member third = group.join();
+      group.pollUntil(() -> !third.owned.isEmpty());
+      group.produce(1);
+      group.pollUntil(() -> first.read.size() + second.read.size() + third.read.size() >= 12);
+      assertThat(Stream.of(first, second, third).flatMap(member -> member.read.stream()))
+          .containsExactlyInAnyOrderElementsOf(records(0, 3));
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package dev.funes.kafka.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.TopicSettings;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** A group and a topic of the same name, with Java consumers that the test's thread polls. */
+final class GroupFixture implements AutoCloseable {
+  static final int PARTITIONS = 4;
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  final String name;
+  final Admin admin;
+  private final FunesCluster cluster;
+  private final List<Member> members = new ArrayList<>();
+
+  /** A consumer, and what has happened to it. */
+  final class Member implements ConsumerRebalanceListener {
+    final KafkaConsumer<String, String> consumer;
+
+    /** Each record as {@code partition@offset}. */
+    final List<String> read = new ArrayList<>();
+
+    final List<TopicPartition> revoked = new ArrayList<>();
+    final List<TopicPartition> lost = new ArrayList<>();
+    final Set<TopicPartition> owned = new HashSet<>();
+
+    private Member(Map<String, Object> config) {
+      consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+    }
+
+    void poll() {
+      consumer
+          .poll(Duration.ofMillis(20))
+          .forEach(record -> read.add(record.partition() + "@" + record.offset()));
+    }
+
+    void close() {
+      consumer.close();
+      members.remove(this);
+    }
+
+    @Override
+    public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+      members.forEach(each -> assertThat(each.owned).noneMatch(partitions::contains));
+      owned.addAll(partitions);
+    }
+
+    @Override
+    public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+      revoked.addAll(partitions);
+      owned.removeAll(partitions);
+    }
+
+    @Override
+    public void onPartitionsLost(Collection<TopicPartition> partitions) {
+      lost.addAll(partitions);
+      owned.removeAll(partitions);
+    }
+  }
+
+  GroupFixture(FunesCluster cluster, String name) {
+    this.cluster = cluster;
+    this.name = name;
+    this.admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build());
+    admin.createTopic(name, PARTITIONS, TopicSettings.DEFAULTS);
+  }
+
+  /**
+   * A consumer without a subscription. It commits automatically only in rebalances and on close.
+   */
+  Member consumer(Map<String, Object> settings) {
+    Map<String, Object> config = new HashMap<>();
+    config.put("bootstrap.servers", cluster.addresses("kafka"));
+    config.put("group.id", name);
+    config.put("group.protocol", "consumer");
+    config.put("auto.offset.reset", "earliest");
+    config.put("auto.commit.interval.ms", 3_600_000);
+    config.put("fetch.max.wait.ms", 50);
+    config.putAll(settings);
+    Member member = new Member(config);
+    members.add(member);
+    return member;
+  }
+
+  Member join(Map<String, Object> settings) {
+    Member member = consumer(settings);
+    member.consumer.subscribe(List.of(name), member);
+    return member;
+  }
+
+  Member join() {
+    return join(Map.of());
+  }
+
+  /** Appends this many records to each partition. */
+  void produce(int count) {
+    Map<String, Object> config = Map.of("bootstrap.servers", cluster.addresses("kafka"));
+    try (var producer =
+        new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+      var sent =
+          IntStream.range(0, count * PARTITIONS)
+              .mapToObj(i -> producer.send(new ProducerRecord<>(name, i % PARTITIONS, null, "v")))
+              .toList();
+      assertThat(sent).allSatisfy(each -> assertThat(each).succeedsWithin(PATIENCE));
+    }
+  }
+
+  void pollUntil(Callable<Boolean> condition) {
+    await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .until(
+            () -> {
+              members.forEach(Member::poll);
+              return condition.call();
+            });
+  }
+
+  /** Runs an operation that needs the members to poll. */
+  void pollDuring(Runnable operation) {
+    var done = CompletableFuture.runAsync(operation, task -> Thread.ofPlatform().start(task));
+    pollUntil(done::isDone);
+    done.join();
+  }
+
+  List<Long> committed() {
+    return admin.committedOffsets(name).stream().map(CommittedOffset::offset).toList();
+  }
+
+  /** The records of every partition in a range of offsets, as in {@link Member#read}. */
+  static List<String> records(int from, int to) {
+    return IntStream.range(from * PARTITIONS, to * PARTITIONS)
+        .mapToObj(i -> i % PARTITIONS + "@" + i / PARTITIONS)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    members.forEach(member -> member.consumer.close(CloseOptions.timeout(Duration.ofSeconds(5))));
+    admin.close();
+  }
+}
