@@ -80,7 +80,7 @@ class ClusterCommandsTest {
       {"4", "h", "0", "8", "port of node 4 must be 1 to 65535"},
       {"4", "h", "7", "70000", "raft-port of node 4 must be 1 to 65535"},
       {"4", "h", "7", "7", "must differ"},
-      {"3", "elsewhere", "7", "8", "node 3 is there"},
+      {"3", "elsewhere", "7", "8", "node 3 already exists"},
     };
     for (String[] each : wrong) {
       cli.run(
@@ -148,5 +148,18 @@ class ClusterCommandsTest {
     cli.run("cluster", "transfer-leader", "0", "1").failedWith(ExitCode.USAGE, "raft_group");
     cli.run("cluster", "transfer-leader", "7", "1").failedWith(ExitCode.USAGE, "must be 1 to 3");
     cli.run("cluster", "transfer-leader", "1", "4").failedWith(ExitCode.USAGE, "nodes [");
+  }
+
+  @Test
+  void aNewClusterNeedsNoUpgrade() {
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 1");
+    assertThat(cli.run("cluster", "upgrade").succeeded().text())
+        .contains("SUPPORTED LEVEL", CLUSTER.address(3))
+        .endsWith("the cluster is already at feature level 1\n");
+    assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":1,\"featureLevel\":1,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":1");
+    cli.run("cluster", "upgrade", "--dry-run", "--yes")
+        .failedWith(ExitCode.USAGE, "mutually exclusive");
   }
 }

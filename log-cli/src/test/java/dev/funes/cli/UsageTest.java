@@ -102,6 +102,7 @@ class UsageTest {
             "cluster balance",
             "cluster scrub",
             "cluster transfer-leader",
+            "cluster upgrade",
             "perf",
             "perf produce",
             "perf consume",

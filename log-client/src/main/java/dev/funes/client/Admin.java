@@ -391,6 +391,17 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
+   * Raises the cluster's feature level to the highest that the responding node supports. This
+   * cannot be undone: older versions no longer start in the cluster. Fails with {@link
+   * ErrorCode#INVALID_ARGUMENT} while another node is unreachable or does not support the level.
+   *
+   * @param dryRun if true, checks the nodes without raising the level
+   */
+  public ClusterUpgrade upgradeCluster(boolean dryRun) {
+    return cluster.upgrade(dryRun);
+  }
+
+  /**
    * Makes a replica the preferred leader of its Raft group. The cluster then transfers leadership
    * to it.
    *

@@ -13,6 +13,8 @@ import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.proto.v1.UpgradeClusterResponse;
 import java.util.List;
 
 /** What is asked about the nodes and where raft groups are; all of it may be asked twice. */
@@ -81,6 +83,14 @@ final class ClusterCalls {
     calls.call(
         ClusterServiceGrpc.getTransferLeaderMethod(),
         TransferLeaderRequest.newBuilder().setRaftGroup(raftGroup).setNodeId(nodeId).build());
+  }
+
+  ClusterUpgrade upgrade(boolean dryRun) {
+    UpgradeClusterResponse response =
+        calls.call(
+            ClusterServiceGrpc.getUpgradeClusterMethod(),
+            UpgradeClusterRequest.newBuilder().setDryRun(dryRun).build());
+    return new ClusterUpgrade(response.getPreviousFeatureLevel(), response.getFeatureLevel());
   }
 
   ScrubStart startScrub(int node) {

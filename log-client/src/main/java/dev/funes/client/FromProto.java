@@ -85,7 +85,8 @@ final class FromProto {
         ClusterCalls.members(response),
         response.getReplicationFactor(),
         response.getBalancing(),
-        response.getMovesLeft());
+        response.getMovesLeft(),
+        response.getFeatureLevel());
   }
 
   private static NodeDescription node(Node node) {
@@ -100,7 +101,8 @@ final class FromProto {
         node.getDataBytesFree(),
         node.getDiskReserveBytes(),
         node.getDiskShort(),
-        scrub(node.getScrub()));
+        scrub(node.getScrub()),
+        node.getSupportedFeatureLevel());
   }
 
   private static NodeScrub scrub(dev.funes.proto.v1.NodeScrub scrub) {

@@ -16,6 +16,7 @@ package dev.funes.client;
  * @param diskShort true if free space is below the reserve, in which case writes and new topics are
  *     rejected wherever the node has a replica
  * @param scrub the progress and findings of its scrubber
+ * @param supportedFeatureLevel the highest feature level that it supports
  */
 public record NodeDescription(
     NodeAddress address,
@@ -28,4 +29,33 @@ public record NodeDescription(
     long dataFreeBytes,
     long diskReserveBytes,
     boolean diskShort,
-    NodeScrub scrub) {}
+    NodeScrub scrub,
+    int supportedFeatureLevel) {
+  /** Describes a node that supports only feature level 0. */
+  public NodeDescription(
+      NodeAddress address,
+      boolean reachable,
+      String version,
+      long uptimeMillis,
+      long heapUsedBytes,
+      long heapMaxBytes,
+      long directUsedBytes,
+      long dataFreeBytes,
+      long diskReserveBytes,
+      boolean diskShort,
+      NodeScrub scrub) {
+    this(
+        address,
+        reachable,
+        version,
+        uptimeMillis,
+        heapUsedBytes,
+        heapMaxBytes,
+        directUsedBytes,
+        dataFreeBytes,
+        diskReserveBytes,
+        diskShort,
+        scrub,
+        0);
+  }
+}

@@ -16,8 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Data directories that released builds left behind after kill -9 open with the same content, and
- * accept new writes. The script {@code write-data} makes such a fixture.
+ * Data directories that released builds left behind after kill -9 open with the same content,
+ * before and after the feature level is raised, and accept new writes. The script {@code
+ * write-data} makes such a fixture.
  */
 @Tag("slow")
 class StoredDataTest {
@@ -39,24 +40,43 @@ class StoredDataTest {
 
     try (Distribution funes = new Distribution(directory)) {
       funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173");
-      List<Process> nodes = new ArrayList<>();
-      for (int node = 1; node <= 3; node++) {
-        nodes.add(funes.start("server --config cluster.yaml --node " + node));
-      }
-      funes.run("cluster status --wait-healthy --timeout 2m");
+      List<Process> nodes = startNodes(funes);
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
 
+      assertThat(funes.start("cluster upgrade").waitFor())
+          .as("exit code without --yes")
+          .isEqualTo(2);
+      assertThat(funes.run("cluster upgrade --dry-run").getLast()).startsWith("would raise");
+      assertThat(funes.run("cluster upgrade --yes").getLast())
+          .startsWith("raised the feature level");
+      stop(nodes);
+      nodes = startNodes(funes);
+      assertThat(funes.run("cluster upgrade").getLast()).startsWith("the cluster is already at");
       assertPrintsWhatTheReleasedBuildPrinted(funes);
 
       funes.run("produce bulk appended");
       assertThat(funes.run("consume bulk -o 8 -e")).containsExactly("appended");
       funes.run("cluster status --wait-healthy --timeout 2m");
-      nodes.forEach(Process::destroy);
-      nodes.forEach(node -> node.onExit().join());
+      stop(nodes);
       assertReplicasAreEqual(funes);
     }
     try (Stream<Path> files = Files.walk(directory)) {
       assertThat(files).as("quarantined data").noneMatch(file -> file.endsWith("set-aside"));
     }
+  }
+
+  private static List<Process> startNodes(Distribution funes) throws Exception {
+    List<Process> nodes = new ArrayList<>();
+    for (int node = 1; node <= 3; node++) {
+      nodes.add(funes.start("server --config cluster.yaml --node " + node));
+    }
+    funes.run("cluster status --wait-healthy --timeout 2m");
+    return nodes;
+  }
+
+  private static void stop(List<Process> nodes) {
+    nodes.forEach(Process::destroy);
+    nodes.forEach(node -> node.onExit().join());
   }
 
   private void assertPrintsWhatTheReleasedBuildPrinted(Distribution funes) throws Exception {

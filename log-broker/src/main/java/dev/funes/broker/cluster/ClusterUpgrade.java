@@ -15,9 +15,12 @@ import dev.funes.replication.metadata.MetadataGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Raises the feature level, and rejects new nodes that do not support it. Thread-safe. */
 final class ClusterUpgrade {
+  private static final long RECONNECT_MILLIS = 1_000;
+
   private final MetadataGroup metadata;
   private final Barriers barriers;
   private final ClusterStatus status;
@@ -59,8 +62,7 @@ final class ClusterUpgrade {
     if (level == current) {
       return CompletableFuture.completedFuture(response);
     }
-    return status
-        .describe()
+    return describe()
         .thenCompose(
             cluster -> {
               // Also checked before forwarding, because a leader that is too old lacks this call.
@@ -76,6 +78,21 @@ final class ClusterUpgrade {
                           .build(),
                       UpgradeClusterResponse.class);
             });
+  }
+
+  /** Asks twice if necessary: the first call to a node that has just restarted only reconnects. */
+  private CompletableFuture<DescribeClusterResponse> describe() {
+    return status
+        .describe()
+        .thenCompose(
+            first ->
+                first.getNodesList().stream().allMatch(Node::getReachable)
+                    ? CompletableFuture.completedFuture(first)
+                    : CompletableFuture.supplyAsync(
+                            () -> status,
+                            CompletableFuture.delayedExecutor(
+                                RECONNECT_MILLIS, TimeUnit.MILLISECONDS))
+                        .thenCompose(ClusterStatus::describe));
   }
 
   /** Proposes a level. Throws {@link BrokerException} unless every described node supports it. */

@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
       DrainCommand.class,
       ReplaceNodeCommand.class,
       BalanceCommand.class,
-      TransferLeaderCommand.class
+      TransferLeaderCommand.class,
+      UpgradeCommand.class
     },
     footer = {
       "%nExamples:",

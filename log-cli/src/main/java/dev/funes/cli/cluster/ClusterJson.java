@@ -30,6 +30,7 @@ final class ClusterJson {
     json.writeNumberField("replicationFactor", cluster.replicationFactor());
     json.writeBooleanField("balancing", cluster.balancing());
     json.writeNumberField("movesLeft", cluster.movesLeft());
+    json.writeNumberField("featureLevel", cluster.featureLevel());
     json.writeArrayFieldStart("problems");
     for (String problem : cluster.problems()) {
       json.writeString(problem);
@@ -49,6 +50,7 @@ final class ClusterJson {
       json.writeStringField("address", node.address().server().toString());
       json.writeBooleanField("reachable", node.reachable());
       json.writeStringField("version", node.version());
+      json.writeNumberField("supportedFeatureLevel", node.supportedFeatureLevel());
       json.writeNumberField("uptimeMillis", node.uptimeMillis());
       json.writeNumberField("heapUsedBytes", node.heapUsedBytes());
       json.writeNumberField("heapMaxBytes", node.heapMaxBytes());

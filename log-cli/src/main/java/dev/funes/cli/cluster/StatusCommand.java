@@ -40,14 +40,15 @@ final class StatusCommand implements Callable<Integer> {
   static void print(ClusterDescription cluster, PrintWriter out) {
     long leaders = cluster.raftGroups().stream().filter(group -> group.leader() != null).count();
     out.println(
-        "%s: cluster %s, %d of %d nodes reachable, %d of %d raft groups have a leader"
+        "%s: cluster %s, %d of %d nodes reachable, %d of %d raft groups have a leader, feature level %d"
             .formatted(
                 health(cluster),
                 cluster.clusterId(),
                 ClusterJson.reachable(cluster),
                 cluster.nodes().size(),
                 leaders,
-                cluster.raftGroups().size()));
+                cluster.raftGroups().size(),
+                cluster.featureLevel()));
     cluster.problems().forEach(problem -> out.println("  " + problem));
     out.flush();
   }

@@ -1,11 +1,6 @@
 package dev.funes.cli.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Asks before something is deleted for good. */
@@ -21,16 +16,7 @@ public final class Deletion {
    */
   public static void confirm(CommandSpec spec, String what, String name, String consequence)
       throws IOException {
-    if (!Terminal.onStandardInput()) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "deleting " + what + " requires --yes when standard input is not a terminal");
-    }
-    PrintWriter err = spec.commandLine().getErr();
-    err.print(consequence + " Type the name to confirm: ");
-    err.flush();
-    String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-    if (!name.equals(typed)) {
+    if (!Confirmation.ask(spec, "deleting " + what, name, consequence)) {
       throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was deleted");
     }
   }

@@ -1,0 +1,216 @@
+package dev.funes.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.broker.routing.Routing;
+import dev.funes.client.Admin;
+import dev.funes.client.ClusterNode;
+import dev.funes.client.ClusterUpgrade;
+import dev.funes.client.NodeDescription;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.ForgetReplicaRequest;
+import dev.funes.proto.v1.ForgetReplicaResponse;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.transport.Peers;
+import dev.funes.testing.FreePorts;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FeatureLevelTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  @TempDir Path data;
+  private final List<NodeEndpoint> nodes = new ArrayList<>();
+
+  @Test
+  void aNewClusterRaisesItsLevelAndRejectsOldNodes() throws Exception {
+    try (DevCluster cluster = start(1, 0);
+        Admin admin = admin()) {
+      assertThat(admin.describeCluster().featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
+      assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 1));
+
+      NodeEndpoint old = endpoint(2);
+      Server oldNode = startOldNode(old);
+      try {
+        ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
+        String message = "node 2 supports only feature level 0, but the cluster is at level 1";
+        assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
+        assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
+        assertThat(admin.describeCluster().members()).hasSize(1);
+      } finally {
+        oldNode.shutdownNow();
+      }
+
+      ManagedChannel channel = Peers.channelTo(nodes.getFirst()).build();
+      try {
+        ForgetReplicaResponse join =
+            RaftGroupServiceGrpc.newBlockingStub(channel)
+                .forgetReplica(ForgetReplicaRequest.newBuilder().setNodeId(2).build());
+        assertThat(join.getForgotten()).isFalse();
+        assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
+        assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 1");
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aClusterWithAnOldDirectoryIsRaisedOnlyOnRequestAndWithEveryNode() throws Exception {
+    try (DevCluster cluster = start(3, 3);
+        Admin admin = admin()) {
+      assertThat(admin.describeCluster().featureLevel()).isZero();
+      assertThat(gateError(cluster, 1, FeatureLevel.BASE))
+          .returns(ErrorCode.INVALID_ARGUMENT, BrokerError::code)
+          .extracting(BrokerError::message)
+          .asString()
+          .contains("testing requires feature level 1", "funes cluster upgrade");
+      assertThat(gateError(cluster, 1, FeatureLevel.KAFKA))
+          .returns(ErrorCode.RETRY, BrokerError::code);
+
+      cluster.stop(3);
+      assertThatThrownBy(() -> admin.upgradeCluster(false))
+          .hasMessageContaining("node 3 is unreachable");
+      Server oldNode = startOldNode(nodes.getLast());
+      try {
+        awaitAllNodes(admin);
+        assertThatThrownBy(() -> admin.upgradeCluster(false))
+            .hasMessageContaining("node 3 supports only level 0");
+      } finally {
+        oldNode.shutdownNow().awaitTermination();
+      }
+
+      cluster.start(3);
+      awaitAllNodes(admin);
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 1));
+      assertThat(admin.describeCluster().featureLevel()).isZero();
+      assertThat(identityFile(1)).content().contains("\"format\" : 3");
+
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(1);
+      for (int id = 1; id <= 3; id++) {
+        Path file = identityFile(id);
+        await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));
+        assertThat(gateError(cluster, id, FeatureLevel.BASE)).isNull();
+      }
+    }
+  }
+
+  /** Starts a cluster in which the directory of one node, if any, was created by an old build. */
+  private DevCluster start(int count, int oldNode) throws IOException {
+    for (int id = 1; id <= count; id++) {
+      nodes.add(endpoint(id));
+    }
+    if (oldNode > 0) {
+      List<Integer> ids = nodes.stream().map(node -> node.id().value()).toList();
+      Path directory = Files.createDirectories(data.resolve("node-" + oldNode));
+      int raftGroups = Placement.of("test", nodes).dataRaftGroupCount();
+      String dataId = UUID.randomUUID().toString();
+      new NodeIdentity("test", oldNode, ids, count, raftGroups, dataId, false, false, 0, 0)
+          .write(directory);
+    }
+    DevCluster cluster =
+        DevCluster.start(
+            Placement.of("test", nodes),
+            data,
+            ApiLimits.DEFAULTS,
+            ReplicaLimits.DEFAULTS,
+            (why, cause) -> {
+              throw new AssertionError(why, cause);
+            });
+    assertThat(cluster.awaitReady(PATIENCE.toMillis())).isTrue();
+    return cluster;
+  }
+
+  private Admin admin() {
+    return Admin.open(TestClients.config(nodes.getFirst().clientAddress()));
+  }
+
+  private Path identityFile(int id) {
+    return data.resolve("node-" + id).resolve("node.json");
+  }
+
+  private static NodeEndpoint endpoint(int id) throws IOException {
+    List<Integer> ports = FreePorts.pick(2);
+    return new NodeEndpoint(new NodeId(id), "127.0.0.1", ports.get(0), ports.get(1));
+  }
+
+  private static void awaitAllNodes(Admin admin) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> admin.describeCluster().nodes().stream().allMatch(NodeDescription::reachable));
+  }
+
+  private static void upgradeTo(ManagedChannel channel, int level) {
+    var _ =
+        ClusterServiceGrpc.newBlockingStub(channel)
+            .upgradeCluster(UpgradeClusterRequest.newBuilder().setFeatureLevel(level).build());
+  }
+
+  /** Returns how a node rejects an operation of the level KAFKA, or null if it does not. */
+  private static @Nullable BrokerError gateError(DevCluster cluster, int id, int initialLevel) {
+    FunesNode node = Objects.requireNonNull(cluster.node(id));
+    return await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                Routing.of(node.replica(), Runnable::run, initialLevel)
+                    .features()
+                    .require(FeatureLevel.KAFKA, "testing")
+                    .handle((_, failure) -> Optional.ofNullable(failure).map(Errors::from))
+                    .join(),
+            error -> error.isEmpty() || error.get().code() != ErrorCode.UNAVAILABLE)
+        .orElse(null);
+  }
+
+  /** Describes itself as builds without feature levels do. */
+  private static Server startOldNode(NodeEndpoint node) throws IOException {
+    Node self = Node.newBuilder().setAddress(NodeAddresses.of(node)).setReachable(true).build();
+    return NettyServerBuilder.forAddress(new InetSocketAddress(node.host(), node.clientPort()))
+        .addService(
+            new ClusterServiceGrpc.ClusterServiceImplBase() {
+              @Override
+              public void describeCluster(
+                  DescribeClusterRequest request, StreamObserver<DescribeClusterResponse> out) {
+                out.onNext(DescribeClusterResponse.newBuilder().addNodes(self).build());
+                out.onCompleted();
+              }
+            })
+        .build()
+        .start();
+  }
+}
