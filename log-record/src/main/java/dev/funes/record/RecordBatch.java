@@ -287,6 +287,14 @@ public final class RecordBatch {
     return copy;
   }
 
+  /** Returns a copy in which every record has this timestamp, marked as the time of the append. */
+  public ByteBuffer copyWithAppendTime(long timestampMillis) {
+    ByteBuffer copy = ByteBuffer.allocate(bytes.capacity()).put(0, bytes, 0, bytes.capacity());
+    copy.putShort(BatchLayout.ATTRIBUTES, (short) (attributes() | BatchLayout.APPEND_TIME_BIT));
+    at(copy, 0).overwriteMaxTimestamp(timestampMillis);
+    return copy;
+  }
+
   /** Changes the maximum timestamp and the checksum in the underlying buffer. */
   void overwriteMaxTimestamp(long timestampMillis) {
     bytes.putLong(BatchLayout.MAX_TIMESTAMP, timestampMillis);

@@ -68,8 +68,7 @@ record GroupStep(
     holdings.revokeIf(
         (member, partition) ->
             resetting.contains(partition)
-                || (subscriptions.knows(partition.topicId())
-                    && !member.id().equals(target.get(partition))));
+                || (subscriptions.knows(partition) && !member.id().equals(target.get(partition))));
     PendingReset reset = draft.pendingReset();
     OffsetUpdate offsets = null;
     Set<PartitionId> kept = resetting; // by nobody

@@ -195,7 +195,7 @@ final class Sessions {
   /** A view that is too old for what a member holds will be followed by one that is not. */
   private boolean knowsTopics(Member member) {
     return member.held().keySet().stream()
-        .allMatch(partition -> subscriptions.get().knows(partition.topicId()));
+        .allMatch(partition -> subscriptions.get().knows(partition));
   }
 
   private Assigned assigned(GroupRecord record, Member member) {

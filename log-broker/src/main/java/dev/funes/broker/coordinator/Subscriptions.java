@@ -27,11 +27,11 @@ final class Subscriptions {
     this.view = view;
   }
 
-  /** Names of topics that are in one of the views only. */
+  /** Names of the topics that were created, deleted or given more partitions. */
   static Set<String> changedNames(ClusterView former, ClusterView view) {
     Set<String> names = new HashSet<>();
     view.topics().stream()
-        .filter(topic -> former.topic(topic.topicId()) == null)
+        .filter(topic -> !has(former, topic.partition(topic.partitionCount() - 1)))
         .forEach(topic -> names.add(topic.name()));
     former.topics().stream()
         .filter(topic -> view.topic(topic.topicId()) == null)
@@ -81,9 +81,14 @@ final class Subscriptions {
     return topicId > view.lastTopicId() || view.topic(topicId) != null;
   }
 
-  /** Whether this view knows the topic. */
-  boolean knows(long topicId) {
-    return view.topic(topicId) != null;
+  /** False for a partition that was deleted, or that is too new for this view. */
+  boolean knows(PartitionId partition) {
+    return has(view, partition);
+  }
+
+  private static boolean has(ClusterView view, PartitionId partition) {
+    Topic topic = view.topic(partition.topicId());
+    return topic != null && topic.hasPartition(partition.partition());
   }
 
   /** Zones of the nodes that have a replica. */

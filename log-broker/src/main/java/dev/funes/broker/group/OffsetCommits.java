@@ -87,7 +87,8 @@ final class OffsetCommits {
   private CompletableFuture<List<Topic>> findTopics(List<OffsetCommit> asked) {
     List<CompletableFuture<Topic>> found =
         asked.stream()
-            .map(offset -> topics.find(offset.topic(), offset.expectedTopicId()))
+            .map(
+                offset -> topics.find(offset.topic(), offset.expectedTopicId(), offset.partition()))
             .toList();
     return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> found.stream().map(CompletableFuture::join).toList());

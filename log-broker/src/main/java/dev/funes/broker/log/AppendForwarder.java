@@ -41,7 +41,11 @@ final class AppendForwarder {
                 log.leaders().learn(group, leader, failed.error());
                 yield failed;
               }
-              case Appended(long baseOffset, boolean duplicate, Optional<LeaderHint> named) -> {
+              case Appended(
+                      long baseOffset,
+                      boolean duplicate,
+                      Optional<LeaderHint> named,
+                      var _) -> {
                 log.leaders().confirmed(group, leader);
                 yield new Appended(baseOffset, duplicate, named.or(() -> hint(leader)));
               }

@@ -5,6 +5,7 @@ import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.Topics;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.node.Replica;
+import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /**
@@ -18,4 +19,5 @@ record LogContext(
     Leaders leaders,
     OffsetLookup offsets,
     BatchValidator validator,
+    InstantSource clock,
     Executor executor) {}

@@ -14,6 +14,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
 import dev.funes.record.BatchValidator;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -26,7 +27,11 @@ public final class LogOperations implements LogApi {
   private final ProducerIds producerIds;
 
   public LogOperations(
-      Routing routing, BrokerLimits limits, FetchContext fetches, Executor executor) {
+      Routing routing,
+      BrokerLimits limits,
+      FetchContext fetches,
+      InstantSource clock,
+      Executor executor) {
     this.log =
         new LogContext(
             routing.replica(),
@@ -34,6 +39,7 @@ public final class LogOperations implements LogApi {
             routing.leaders(),
             routing.offsets(),
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
+            clock,
             executor);
     this.fetches = fetches;
     this.polls = new Polls(log.replica(), routing.barriers(), fetches);

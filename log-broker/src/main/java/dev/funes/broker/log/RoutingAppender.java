@@ -7,6 +7,7 @@ import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Connection;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
@@ -16,10 +17,12 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.record.BatchValidator.Validation;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -84,7 +87,7 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<Topic> topic(AppendRequest request) {
     try {
-      return log.topics().find(request.topic());
+      return log.topics().find(request.topic(), 0, request.partition());
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -110,14 +113,25 @@ final class RoutingAppender implements Appender {
     if (!log.leaders().isSelf(leader)) {
       throw new BrokerException(Errors.notLeader(log.replica().placement(), leader));
     }
+    requireWithinTopicLimit(topic, batch);
     long expected = expectedOffset(request);
+    OptionalLong appendTime =
+        topic.usesLogAppendTime() ? OptionalLong.of(log.clock().millis()) : OptionalLong.empty();
+    if (appendTime.isPresent()) {
+      // A copy, because a listener may submit the same buffer again.
+      batch = RecordBatch.at(batch, batch.position()).copyWithAppendTime(appendTime.getAsLong());
+    }
     return log.replica()
         .append(topic, request.partition(), batch, expected, request.anotherFollows())
         .thenApply(
             outcome ->
                 switch (outcome) {
                   case Outcome.Appended(long baseOffset, boolean duplicate) ->
-                      new Appended(baseOffset, duplicate, Optional.empty());
+                      new Appended(
+                          baseOffset,
+                          duplicate,
+                          Optional.empty(),
+                          duplicate ? OptionalLong.empty() : appendTime);
                   case Outcome.Conflict(long endOffset) ->
                       new Failed(
                           Errors.offsetConflict(
@@ -138,6 +152,17 @@ final class RoutingAppender implements Appender {
       case Validation.Valid _ -> batch;
       case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
     };
+  }
+
+  private static void requireWithinTopicLimit(Topic topic, ByteBuffer batch) {
+    int limit = topic.batchBytesMax();
+    if (batch.remaining() > limit) {
+      String message =
+          "the batch has %d bytes; the limit of topic %s is %d (max.message.bytes)"
+              .formatted(batch.remaining(), topic.name(), limit);
+      throw new BrokerException(
+          Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
+    }
   }
 
   private static long expectedOffset(AppendRequest request) {

@@ -144,7 +144,7 @@ final class RoutingFetch implements FetchSession {
   /** Never fails: an error becomes the result of its partition. */
   private CompletableFuture<Source> find(FetchRange range) {
     return log.topics()
-        .find(range.topic(), range.topicId())
+        .find(range.topic(), range.topicId(), range.partition())
         .thenCompose(topic -> find(range, topic))
         .exceptionally(
             failure -> new Source.Known(FetchResult.failed(range, Errors.from(failure))));

@@ -85,6 +85,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
             routing,
             limits,
             new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+            clock,
             threads.requests());
     this.topics = new TopicAdmin(routing);
     this.classicGroups = new ClassicOperations(routing, clock);

@@ -63,7 +63,7 @@ public final class OffsetLookup {
   private CompletableFuture<NodeId> node(OffsetQuery query, boolean forwarded) {
     try {
       return topics
-          .find(query.topic())
+          .find(query.topic(), 0, query.partition())
           .thenApply(
               topic -> {
                 PartitionId partition = Topics.partition(topic, query.partition());

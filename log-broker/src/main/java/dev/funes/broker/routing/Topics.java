@@ -27,21 +27,24 @@ public final class Topics {
    * @throws BrokerException if the name is invalid
    */
   public CompletableFuture<Topic> find(String name) {
-    return find(name, 0);
+    return find(name, 0, 0);
   }
 
   /**
    * Finds a topic that the client knows by the given id, or by no id if it is 0. Topic ids only
    * increase, so a lower local id means that this node has not yet applied the topic's re-creation.
    * The result may have any id; see {@link #isRecreated}.
+   *
+   * @param partition the partition that the caller needs. If this node does not know it, the topic
+   *     is looked up again after a read barrier, because it may have just been added
    */
-  public CompletableFuture<Topic> find(String name, long expectedId) {
+  public CompletableFuture<Topic> find(String name, long expectedId, int partition) {
     String problem = TopicName.problem(name);
     if (problem != null) {
       throw new BrokerException(Errors.invalid("topic", problem));
     }
     Topic known = replica.view().topic(name);
-    if (known != null && known.topicId() >= expectedId) {
+    if (known != null && known.topicId() >= expectedId && partition < known.partitionCount()) {
       return CompletableFuture.completedFuture(known);
     }
     return barriers

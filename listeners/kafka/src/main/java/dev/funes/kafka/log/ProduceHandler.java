@@ -116,7 +116,10 @@ final class ProduceHandler {
     private void onResult(int index, AppendResult result) {
       PartitionProduceResponse partition = partitions.get(index);
       switch (result) {
-        case AppendResult.Appended appended -> partition.setBaseOffset(appended.baseOffset());
+        case AppendResult.Appended appended ->
+            partition
+                .setBaseOffset(appended.baseOffset())
+                .setLogAppendTimeMs(appended.appendTimeMillis().orElse(-1));
         case AppendResult.Failed(BrokerError error, var _) -> {
           partition
               .setErrorCode(PartitionErrors.ofProduce(error, request.version()).code())
