@@ -25,8 +25,8 @@ public final class FetchBytes {
   }
 
   /**
-   * True if not even one batch for each consumer fits, as when one append wakes hundreds of polls. A
-   * listener disconnects stalled consumers at a lower total, so this does not last.
+   * True if not even one batch for each consumer fits, as when one append wakes hundreds of polls.
+   * A listener disconnects stalled consumers at a lower total, so this does not last.
    */
   public boolean isExhausted() {
     return waiting.get() >= Math.max(EXHAUSTED_BYTES_MIN, 3 * bytesMax);

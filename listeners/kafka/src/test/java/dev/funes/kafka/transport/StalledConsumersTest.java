@@ -28,8 +28,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Many consumers that fetch large batches and never read them. */
 final class StalledConsumersTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka")
-      .with(ApiLimits.DEFAULTS.withBytes(4 << 20, 4 << 20, 4 << 20));
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .withListener("kafka")
+          .with(ApiLimits.DEFAULTS.withBytes(4 << 20, 4 << 20, 4 << 20));
 
   private static final String TOPIC = "large";
   private static final int VALUE_BYTES = 1_000_000;
@@ -41,8 +43,14 @@ final class StalledConsumersTest {
   @Test
   void theyAreEvictedAndAConsumerThatReadsIsServed() throws Exception {
     produceOneLargeRecord();
-    FetchRequestData fetch = new FetchRequestData().setTopics(List.of(new FetchTopic().setTopic(TOPIC)
-        .setPartitions(List.of(new FetchPartition().setPartitionMaxBytes(VALUE_BYTES)))));
+    FetchRequestData fetch =
+        new FetchRequestData()
+            .setTopics(
+                List.of(
+                    new FetchTopic()
+                        .setTopic(TOPIC)
+                        .setPartitions(
+                            List.of(new FetchPartition().setPartitionMaxBytes(VALUE_BYTES)))));
     ByteArrayOutputStream requests = new ByteArrayOutputStream();
     for (int id = 0; id < 30; id++) { // More responses than socket buffers take.
       requests.writeBytes(KafkaSocket.frame(fetch, VERSION, id, "stalled"));
@@ -53,15 +61,27 @@ final class StalledConsumersTest {
         stalled.add(new KafkaSocket(CLUSTER.addresses("kafka")));
         stalled.getLast().write(requests.toByteArray());
       }
-      await().atMost(PATIENCE).until(() -> log.lines.stream().anyMatch(line -> line.contains("fetch-bytes-max")));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> log.lines.stream().anyMatch(line -> line.contains("fetch-bytes-max")));
 
       // While the others are still filling their sockets, the reader can be evicted too.
-      await().atMost(PATIENCE).ignoreException(UncheckedIOException.class).untilAsserted(() -> {
-        try (KafkaSocket reader = new KafkaSocket(CLUSTER.addresses("kafka"))) {
-          var partition = reader.call(fetch, VERSION, new FetchResponseData()).responses().getFirst().partitions().getFirst();
-          assertThat(partition.records().sizeInBytes()).isGreaterThan(VALUE_BYTES);
-        }
-      });
+      await()
+          .atMost(PATIENCE)
+          .ignoreException(UncheckedIOException.class)
+          .untilAsserted(
+              () -> {
+                try (KafkaSocket reader = new KafkaSocket(CLUSTER.addresses("kafka"))) {
+                  var partition =
+                      reader
+                          .call(fetch, VERSION, new FetchResponseData())
+                          .responses()
+                          .getFirst()
+                          .partitions()
+                          .getFirst();
+                  assertThat(partition.records().sizeInBytes()).isGreaterThan(VALUE_BYTES);
+                }
+              });
     } finally {
       for (KafkaSocket socket : stalled) {
         socket.close();
@@ -74,7 +94,8 @@ final class StalledConsumersTest {
       admin.createTopic(TOPIC, 1, TopicSettings.DEFAULTS);
     }
     Map<String, Object> settings = Map.of("bootstrap.servers", CLUSTER.addresses("kafka"));
-    try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       producer.send(new ProducerRecord<>(TOPIC, new byte[VALUE_BYTES])).get();
     }
   }
