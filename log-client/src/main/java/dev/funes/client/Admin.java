@@ -246,7 +246,7 @@ public final class Admin implements AutoCloseable {
    * @param dryRun if true, returns the result without changing anything
    * @throws FunesException UNKNOWN_GROUP, UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_BOOKMARK,
    *     NOTHING_TO_UNDO, INVALID_ARGUMENT or UNKNOWN_OUTCOME; GROUP_RESETTING if another reset is
-   *     in progress
+   *     in progress; GROUP_NOT_EMPTY if the group is a classic Kafka group with members
    */
   public ResetResult resetOffsets(
       String group, Collection<ResetTopic> topics, ResetTo to, boolean dryRun) {
@@ -291,7 +291,7 @@ public final class Admin implements AutoCloseable {
    * Pauses delivery to all members of a consumer group, including those that join later, until
    * {@link #resumeGroup} is called. Members keep their partitions.
    *
-   * @throws FunesException UNKNOWN_GROUP
+   * @throws FunesException UNKNOWN_GROUP; INVALID_ARGUMENT for a classic Kafka group
    */
   public void pauseGroup(String group) {
     groups.pause(group, true);
