@@ -163,7 +163,8 @@ class FetchProtocolTest {
 
   @Test
   void responsesAreLimitedAndShrinkWhileAClientDoesNotRead() throws IOException {
-    MemoryRecords large = batch("x".repeat(1_000_000));
+    // One unread batch exceeds fetch-bytes-max.
+    MemoryRecords large = batch("x".repeat(550_000), "y".repeat(550_000));
     for (int i = 0; i < 3; i++) {
       produce(socket, topic, large, large, large);
     }
@@ -257,8 +258,9 @@ class FetchProtocolTest {
     return fetch(socket, request).stream().map(each -> String.join("", valuesOf(each))).toList();
   }
 
+  /** Counts batches of two records. */
   private int batchCount(FetchRequestData request) {
-    return fetch(socket, request).stream().mapToInt(each -> valuesOf(each).size()).sum();
+    return fetch(socket, request).stream().mapToInt(each -> valuesOf(each).size() / 2).sum();
   }
 
   private static Errors error(PartitionData partition) {
