@@ -251,10 +251,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       }
       // Trailing bytes are ignored, as in Kafka, because some clients send them.
       request = AbstractRequest.parseRequest(api.key(), version, reader).request;
-    } catch (RequestReader.TooManyEntriesException e) {
-      return reject(
-          "its %s request has more than %d array entries"
-              .formatted(api.key().name, RequestReader.ENTRIES_MAX));
+    } catch (RequestReader.OverLimitException e) {
+      return reject("its %s request %s".formatted(api.key().name, e.getMessage()));
     } catch (RuntimeException e) {
       return reject("its %s request is malformed".formatted(api.key().name));
     }

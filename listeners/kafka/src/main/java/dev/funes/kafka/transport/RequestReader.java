@@ -1,5 +1,6 @@
 package dev.funes.kafka.transport;
 
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -18,11 +19,22 @@ final class RequestReader extends ByteBufferAccessor {
   /** An estimate for the parsed entry, and for what a handler derives from it. */
   private static final int ENTRY_HEAP_BYTES = 256;
 
-  /** The request has more than {@link #ENTRIES_MAX} entries. */
-  static final class TooManyEntriesException extends RuntimeException {
+  /** Arrays with keys are parsed into hash tables, where equal keys take quadratic time. */
+  private static final long CPU_NANOS_MAX = 1_000_000_000;
+
+  private static final int READS_PER_CPU_CHECK = 1_024;
+
+  /** The request exceeds a limit. The message continues "the request". */
+  static final class OverLimitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    OverLimitException(String message) {
+      super(message);
+    }
   }
 
+  private int reads;
+  private long firstCpuNanos;
   private long lastCount;
   private long entries;
   private long copiedBytes;
@@ -38,6 +50,7 @@ final class RequestReader extends ByteBufferAccessor {
 
   @Override
   public int readInt() {
+    checkCpuTime();
     int value = super.readInt();
     lastCount = value;
     return value;
@@ -45,6 +58,7 @@ final class RequestReader extends ByteBufferAccessor {
 
   @Override
   public int readUnsignedVarint() {
+    checkCpuTime();
     int value = super.readUnsignedVarint();
     lastCount = value - 1L; // A compact array stores its count plus one.
     return value;
@@ -60,6 +74,7 @@ final class RequestReader extends ByteBufferAccessor {
 
   @Override
   public byte[] readArray(int size) {
+    checkCpuTime();
     byte[] bytes = super.readArray(size);
     copiedBytes += size;
     return bytes;
@@ -72,10 +87,22 @@ final class RequestReader extends ByteBufferAccessor {
     return super.readUnknownTaggedField(known, tag, size);
   }
 
+  /** Measures CPU time, so that a busy node does not reject valid requests. */
+  private void checkCpuTime() {
+    if (++reads % READS_PER_CPU_CHECK == 0) {
+      long now = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      if (reads == READS_PER_CPU_CHECK) {
+        firstCpuNanos = now;
+      } else if (now - firstCpuNanos > CPU_NANOS_MAX) {
+        throw new OverLimitException("takes more than a second of CPU time to parse");
+      }
+    }
+  }
+
   private void count(long more) {
     entries += more;
     if (entries > ENTRIES_MAX) {
-      throw new TooManyEntriesException();
+      throw new OverLimitException("has more than " + ENTRIES_MAX + " array entries");
     }
   }
 }

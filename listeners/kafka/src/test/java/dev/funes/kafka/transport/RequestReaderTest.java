@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -55,6 +56,15 @@ final class RequestReaderTest {
     assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
   }
 
+  @Test
+  void equalKeysCannotOccupyTheEventLoop() {
+    // An empty group id, and then topics that all have an empty name and no partitions.
+    ByteBuffer frame = ByteBuffer.allocate(6 + 6 * MAX).putShort((short) 0).putInt(MAX).rewind();
+
+    assertThatThrownBy(() -> new OffsetDeleteRequestData(new RequestReader(frame), (short) 0))
+        .hasMessageContaining("CPU time");
+  }
+
   private static OffsetFetchRequestData topicsOfNinePartitions(int count) {
     var topic =
         new OffsetFetchRequestTopic()
@@ -68,8 +78,7 @@ final class RequestReaderTest {
   }
 
   private static void assertTooMany(ApiMessage request, int version) {
-    assertThatThrownBy(() -> reread(request, version))
-        .isInstanceOf(RequestReader.TooManyEntriesException.class);
+    assertThatThrownBy(() -> reread(request, version)).hasMessageContaining("array entries");
   }
 
   private static void assertMalformed(ByteBuffer frame, int version) {
