@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeTourTest {
   private static final Path REPOSITORY = Path.of("..");
   private static final Path README = REPOSITORY.resolve("README.md");
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. The
@@ -99,7 +97,7 @@ class ReadmeTourTest {
     void keysSelectPartitions() throws Exception {
       runNext("funes produce visits");
 
-      List<JsonNode> visits = json("funes consume visits -e");
+      List<JsonNode> visits = shell.json("funes consume visits -e");
       assertThat(visits.stream().map(visit -> visit.required("key")).distinct()).hasSize(2);
       assertThat(visits.stream().map(visit -> visit.required("partition")).distinct()).hasSize(2);
     }
@@ -120,7 +118,7 @@ class ReadmeTourTest {
 
       runNext("offsets undo");
       assertThat(shipping("offset")).isEqualTo(ends);
-      assertThat(json("funes offsets history shipping --resets"))
+      assertThat(shell.json("funes offsets history shipping --resets"))
           .map(entry -> entry.required("cause").asText())
           .containsExactly("undo", "reset");
     }
@@ -173,26 +171,18 @@ class ReadmeTourTest {
 
     /** Returns one field of the group's offsets, ordered by partition. */
     private List<Long> shipping(String field) throws Exception {
-      return json("funes offsets show shipping").stream()
+      return shell.json("funes offsets show shipping").stream()
           .map(partition -> partition.required(field).asLong())
           .toList();
     }
 
     private List<Long> partitionsPerMember() throws Exception {
-      JsonNode group = json("funes group describe shipping").getFirst();
+      JsonNode group = shell.json("funes group describe shipping").getFirst();
       assertThat(group.required("state").asText()).isEqualTo("stable");
       return List.copyOf(
           group.required("partitions").findValuesAsText("member").stream()
               .collect(Collectors.groupingBy(member -> member, Collectors.counting()))
               .values());
-    }
-
-    private List<JsonNode> json(String command) throws Exception {
-      List<JsonNode> objects = new ArrayList<>();
-      for (String line : shell.run(command + " -f json")) {
-        objects.add(JSON.readTree(line));
-      }
-      return objects;
     }
   }
 }

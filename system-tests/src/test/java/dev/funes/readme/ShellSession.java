@@ -3,11 +3,14 @@ package dev.funes.readme;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +24,9 @@ import java.util.concurrent.TimeoutException;
  * One {@code sh} process that runs commands in sequence, so variables, the working directory and
  * background jobs persist as they do in a terminal. Closing it kills everything that it started.
  */
-final class ShellSession implements AutoCloseable {
+public final class ShellSession implements AutoCloseable {
   private static final long COMMAND_MINUTES_MAX = 3;
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path scratch;
   private final Process shell;
@@ -37,7 +41,7 @@ final class ShellSession implements AutoCloseable {
    *
    * @param scratch receives the text and the output of each command
    */
-  ShellSession(Path workingDirectory, Path scratch, Map<String, String> environment)
+  public ShellSession(Path workingDirectory, Path scratch, Map<String, String> environment)
       throws IOException {
     this.scratch = scratch;
     ProcessBuilder builder = new ProcessBuilder("sh").directory(workingDirectory.toFile());
@@ -49,7 +53,7 @@ final class ShellSession implements AutoCloseable {
   }
 
   /** Runs a command line that must succeed, and returns the lines of its standard output. */
-  List<String> run(String command) throws IOException, InterruptedException {
+  public List<String> run(String command) throws IOException, InterruptedException {
     int number = ++commands;
     Files.writeString(scratch.resolve(number + ".sh"), command + "\n");
     input.write(
@@ -62,6 +66,15 @@ final class ShellSession implements AutoCloseable {
         .as("exit code of: %s%n%s", command, Files.readString(scratch.resolve(number + ".err")))
         .isEqualTo("0");
     return Files.readAllLines(scratch.resolve(number + ".out"));
+  }
+
+  /** Runs a {@code funes} command with {@code -f json}, and parses each line of its output. */
+  public List<JsonNode> json(String command) throws IOException, InterruptedException {
+    List<JsonNode> objects = new ArrayList<>();
+    for (String line : run(command + " -f json")) {
+      objects.add(JSON.readTree(line));
+    }
+    return objects;
   }
 
   private String awaitExitCode() throws InterruptedException {

@@ -1,0 +1,222 @@
+package dev.funes.kafkaclients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.compatibility.Distribution;
+import dev.funes.readme.ShellSession;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Unmodified Kafka clients and tools share topics, groups and offsets with the funes command. */
+@Tag("slow")
+final class KafkaClientsTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("kafka");
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String TOOLS = "org.apache.kafka.tools.";
+  private static final String TOPICS = TOOLS + "TopicCommand";
+  private static final String GROUPS = TOOLS + "consumer.group.ConsumerGroupCommand";
+  private static final String CONFIGS = "kafka.admin.ConfigCommand";
+
+  @TempDir Path scratch;
+  private ShellSession shell;
+
+  @BeforeEach
+  void openShell() throws IOException {
+    Map<String, String> environment =
+        Map.of(
+            "JAVA_HOME", System.getProperty("java.home"),
+            "PATH", Distribution.launcher().getParent() + ":" + System.getenv("PATH"),
+            "FUNES_SERVER", CLUSTER.addresses(),
+            "BROKERS", CLUSTER.addresses("kafka"),
+            "SCRATCH", scratch.toString());
+    shell = new ShellSession(Client.DIRECTORY, scratch, environment);
+  }
+
+  @AfterEach
+  void closeShell() {
+    shell.close();
+  }
+
+  @Test
+  void java2ProducesAndResumesInAGroup() throws Exception {
+    roundTrip(Client.jvm("java-2"), "JavaRoundTrip.java", "java-2");
+  }
+
+  @Test
+  void java3ProducesAndResumesInAGroup() throws Exception {
+    roundTrip(Client.jvm("java-3"), "JavaRoundTrip.java", "java-3");
+  }
+
+  @Test
+  void springProducesAndResumesInAGroup() throws Exception {
+    roundTrip(Client.jvm("spring"), "SpringRoundTrip.java", "spring");
+  }
+
+  @Test
+  void pythonProducesAndResumesInAGroup() throws Exception {
+    // This client is not idempotent, so a leadership transfer could make it write a record twice.
+    eventually(
+        () ->
+            assertThat(shell.json("funes cluster describe").getFirst().required("raftGroupList"))
+                .filteredOn(group -> group.required("raftGroup").asInt() > 0)
+                .isNotEmpty()
+                .allMatch(group -> group.required("leader").equals(group.at("/wished/0"))));
+
+    roundTrip(Client.PYTHON, "round_trip.py", "python");
+  }
+
+  @Test
+  void kafkajsProducesAndResumesInAGroup() throws Exception {
+    roundTrip(Client.KAFKAJS, "round-trip.js", "kafkajs");
+  }
+
+  @Test
+  void funesReplaysWhatKcatWritesWithEveryCodec() throws Exception {
+    String kcat = Client.KCAT.require() + " -b $BROKERS -m 60";
+    List<String> expected = new ArrayList<>();
+    for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
+      // librdkafka sends a batch uncompressed unless compression makes it smaller.
+      String value = codec.repeat(100);
+      shell.run(
+          "echo %1$s:%2$s | %3$s -P -t codecs -K : -H from=kcat -z %1$s -X enable.idempotence=true"
+              .formatted(codec, value, kcat));
+      expected.add(codec + " from=kcat " + value);
+    }
+
+    assertThat(shell.run("funes replay codecs -f '%k %h %v\\n'")).isEqualTo(expected);
+    assertThat(shell.run(kcat + " -C -t codecs -e -f '%k %h %s\\n'")).isEqualTo(expected);
+  }
+
+  @Test
+  void funesDescribesAndRewindsAGroupOfKcat() throws Exception {
+    String member =
+        Client.KCAT.require()
+            + " -b $BROKERS -G readers -u -X client.id=reader -X auto.offset.reset=earliest";
+    shell.run("funes topic create letters --partitions 2");
+    shell.run("printf 'a\\nb\\nc\\n' | funes produce letters");
+
+    shell.run(member + " letters >\"$SCRATCH/read\" & member=$!");
+    eventually(
+        () -> assertThat(shell.run("sort \"$SCRATCH/read\"")).containsExactly("a", "b", "c"));
+    JsonNode group = shell.json("funes group describe readers").getFirst();
+    assertThat(group.required("state").asText()).isEqualTo("stable");
+    assertThat(group.required("partitions").findValuesAsText("member"))
+        .hasSize(2)
+        .allSatisfy(id -> assertThat(id).startsWith("reader"));
+    shell.run("kill $member && wait $member");
+    assertThat(committed("readers")).isEqualTo(3);
+
+    shell.run("funes offsets reset readers --to start --yes");
+    assertThat(shell.run(member + " -c 3 letters")).containsExactlyInAnyOrder("a", "b", "c");
+  }
+
+  @Test
+  void kafkasToolsAdministerATopic() throws Exception {
+    tool(TOPICS, "--create --topic tools --partitions 1 --config retention.ms=7200000");
+    tool(TOPICS, "--alter --topic tools --partitions 2");
+    tool(CONFIGS, "--alter --topic tools --add-config segment.ms=3600000");
+    assertThat(String.join("\n", tool(TOPICS, "--describe --topic tools")))
+        .contains("PartitionCount: 2", "ReplicationFactor: 3", "Partition: 1")
+        .contains("retention.ms=7200000", "segment.ms=3600000");
+    assertThat(String.join("\n", tool(CONFIGS, "--describe --topic tools")))
+        .contains("retention.ms=7200000", "segment.ms=3600000");
+
+    shell.run("seq 10 | funes produce tools -p 0");
+    Files.writeString(
+        scratch.resolve("trim.json"),
+        "{\"version\":1,\"partitions\":[{\"topic\":\"tools\",\"partition\":0,\"offset\":4}]}");
+    assertThat(tool(TOOLS + "DeleteRecordsCommand", "--offset-json-file \"$SCRATCH/trim.json\""))
+        .anyMatch(line -> line.endsWith("low_watermark: 4"));
+    assertThat(tool(TOOLS + "GetOffsetShell", "--topic tools --time earliest"))
+        .containsExactly("tools:0:4", "tools:1:0");
+
+    JsonNode logDirs =
+        JSON.readTree(tool(TOOLS + "LogDirsCommand", "--describe --topic-list tools").getLast());
+    assertThat(logDirs.required("brokers"))
+        .hasSize(3)
+        .allSatisfy(broker -> assertThat(broker.findValuesAsText("partition")).contains("tools-0"));
+
+    tool(TOPICS, "--delete --topic tools");
+    assertThat(String.join("\n", shell.run("funes topic list"))).doesNotContain("tools");
+  }
+
+  @Test
+  void kafkasToolsProduceConsumeAndResetAGroup() throws Exception {
+    Files.writeString(scratch.resolve("input"), "a\nb\nc\n");
+    tool(
+        TOOLS + "ConsoleProducer",
+        "--topic console --request-timeout-ms 30000 --message-send-max-retries 100 <\"$SCRATCH/input\"");
+    assertThat(
+            tool(
+                TOOLS + "consumer.ConsoleConsumer",
+                "--topic console --group console --from-beginning --max-messages 3"))
+        .containsExactly("a", "b", "c");
+
+    assertThat(tool(GROUPS, "--list")).contains("console");
+    assertThat(tool(GROUPS, "--describe --group console"))
+        .anyMatch(line -> line.matches("console +console +0 +3 +3 +0 .*"));
+    tool(GROUPS, "--reset-offsets --group console --topic console --to-offset 1 --execute");
+    assertThat(committed("console")).isEqualTo(1);
+
+    shell.run("funes offsets reset console --to end --yes");
+    assertThat(committed("console")).isEqualTo(3);
+    shell.run("funes offsets undo console --yes");
+    assertThat(committed("console")).isEqualTo(1);
+  }
+
+  /**
+   * Runs a program that creates the topic {@code name} with three partitions, and then twice
+   * produces 50 records and consumes them with a new member of the group {@code name}. It prints
+   * each record as "partition offset key value".
+   */
+  private void roundTrip(Client client, String program, String name) throws Exception {
+    List<String> consumed =
+        shell.run("%s %s $BROKERS %s".formatted(client.require(), program, name));
+
+    assertThat(consumed)
+        .map(line -> line.split(" ", 3)[2])
+        .containsExactlyInAnyOrderElementsOf(
+            IntStream.range(0, 100).mapToObj(i -> "key-" + i + " value-" + i).toList());
+    assertThat(consumed.stream().map(line -> line.split(" ", 2)[0]).distinct()).hasSize(3);
+    assertThat(shell.run("funes consume " + name + " -e -f '%p %o %k %v\\n'"))
+        .containsExactlyInAnyOrderElementsOf(consumed);
+    assertThat(committed(name)).isEqualTo(100);
+  }
+
+  /** Runs the main class behind one of Kafka's scripts, such as {@code kafka-topics.sh}. */
+  private List<String> tool(String mainClass, String arguments) throws Exception {
+    return shell.run(
+        "%s %s --bootstrap-server $BROKERS %s"
+            .formatted(Client.jvm("tools").require(), mainClass, arguments));
+  }
+
+  /** Returns the sum of a group's committed offsets. */
+  private long committed(String group) throws Exception {
+    return shell.json("funes offsets show " + group).stream()
+        .mapToLong(partition -> partition.required("offset").asLong())
+        .sum();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(assertion);
+  }
+}

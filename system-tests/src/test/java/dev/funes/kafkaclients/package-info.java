@@ -1,0 +1,5 @@
+/**
+ * Runs unmodified Kafka clients and tools as separate processes. The programs and the script that
+ * installs the clients are in {@code src/test/kafka-clients}.
+ */
+package dev.funes.kafkaclients;
