@@ -342,7 +342,7 @@ class PartitionLogTest {
 
       Files.createDirectory(directory());
 
-      assertThatThrownBy(log::force).isInstanceOf(IOException.class).hasMessageContaining("before");
+      assertThatThrownBy(log::force).isInstanceOf(IOException.class).hasMessageContaining("an earlier fsync failed");
     }
   }
 
