@@ -3,6 +3,7 @@ package dev.funes.broker.cluster;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Errors;
+import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.FeatureGate;
@@ -33,6 +34,7 @@ import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.proto.v1.UpgradeClusterResponse;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -47,10 +49,11 @@ public final class ClusterAdmin implements ClusterApi {
   private final ScrubStarts scrubs;
   private final PeerClient nodePeers;
 
-  public ClusterAdmin(Routing routing, PeerClient peers, String version) {
+  public ClusterAdmin(
+      Routing routing, PeerClient peers, String version, List<ListenerAddress> listeners) {
     this.replica = routing.replica();
     this.features = routing.features();
-    this.node = new NodeStatus(replica, version, features::initialLevel);
+    this.node = new NodeStatus(replica, version, listeners, features::initialLevel);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(replica, routing.barriers());
     this.upgrade = new ClusterUpgrade(replica.metadata(), routing.barriers(), cluster, changes);

@@ -1,5 +1,6 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
@@ -21,17 +22,29 @@ import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.replication.stall.Stalls;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 
 /** Describes the health of this node and of its replicas. */
 final class NodeStatus {
   private final Replica replica;
   private final String version;
+  private final Map<String, String> listeners;
   private final IntSupplier initialFeatureLevel;
 
-  NodeStatus(Replica replica, String version, IntSupplier initialFeatureLevel) {
+  NodeStatus(
+      Replica replica,
+      String version,
+      List<ListenerAddress> listeners,
+      IntSupplier initialFeatureLevel) {
     this.replica = replica;
     this.version = version;
+    this.listeners =
+        listeners.stream()
+            .collect(
+                Collectors.toMap(ListenerAddress::listener, each -> each.advertised().toString()));
     this.initialFeatureLevel = initialFeatureLevel;
   }
 
@@ -77,6 +90,7 @@ final class NodeStatus {
         .setAddress(address())
         .setReachable(true)
         .setVersion(version)
+        .putAllListeners(listeners)
         .setSupportedFeatureLevel(FeatureLevel.SUPPORTED)
         .setInitialFeatureLevel(initialFeatureLevel.getAsInt())
         .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())

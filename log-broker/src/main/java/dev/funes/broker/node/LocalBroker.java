@@ -93,7 +93,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.offsets = new OffsetOperations(routing, coordinator);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
-    this.cluster = new ClusterAdmin(routing, peers, version());
+    this.cluster = new ClusterAdmin(routing, peers, version(), addresses);
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.funes.server.FunesNode;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ class ClusterStatusTest {
     Replica replica = CLUSTER.node(1).replica();
     try (PeerClient peers = new GrpcPeerNetwork(replica).newClient()) {
       ClusterStatus status =
-          new ClusterStatus(replica, new NodeStatus(replica, "test", () -> 0), peers);
+          new ClusterStatus(replica, new NodeStatus(replica, "test", List.of(), () -> 0), peers);
       await()
           .atMost(Duration.ofSeconds(60))
           .untilAsserted(() -> assertThat(status.merge(answers(0)).getProblemsList()).isEmpty());
@@ -49,7 +50,7 @@ class ClusterStatusTest {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
     for (FunesNode node : CLUSTER.nodes()) {
       DescribeClusterResponse.Builder said =
-          new NodeStatus(node.replica(), "test", () -> 0).describe().toBuilder();
+          new NodeStatus(node.replica(), "test", List.of(), () -> 0).describe().toBuilder();
       NodeId id = node.config().self();
       if (id.value() == without) {
         for (int i = said.getRaftGroupsCount() - 1; i >= 0; i--) {
