@@ -102,7 +102,8 @@ final class FromProto {
         node.getDiskReserveBytes(),
         node.getDiskShort(),
         scrub(node.getScrub()),
-        node.getSupportedFeatureLevel());
+        node.getSupportedFeatureLevel(),
+        node.getListenersMap());
   }
 
   private static NodeScrub scrub(dev.funes.proto.v1.NodeScrub scrub) {

@@ -1,5 +1,7 @@
 package dev.funes.client;
 
+import java.util.Map;
+
 /**
  * The runtime status of a node.
  *
@@ -17,6 +19,8 @@ package dev.funes.client;
  *     rejected wherever the node has a replica
  * @param scrub the progress and findings of its scrubber
  * @param supportedFeatureLevel the highest feature level that it supports
+ * @param listeners the advertised {@code host:port} of each optional listener, by name, such as
+ *     {@code kafka}
  */
 public record NodeDescription(
     NodeAddress address,
@@ -30,8 +34,15 @@ public record NodeDescription(
     long diskReserveBytes,
     boolean diskShort,
     NodeScrub scrub,
-    int supportedFeatureLevel) {
-  /** Describes a node that supports only feature level 0. */
+    int supportedFeatureLevel,
+    Map<String, String> listeners) {
+
+  /** Copies the map. */
+  public NodeDescription {
+    listeners = Map.copyOf(listeners);
+  }
+
+  /** Describes a node at feature level 0, without optional listeners. */
   public NodeDescription(
       NodeAddress address,
       boolean reachable,
@@ -56,6 +67,7 @@ public record NodeDescription(
         diskReserveBytes,
         diskShort,
         scrub,
-        0);
+        0,
+        Map.of());
   }
 }

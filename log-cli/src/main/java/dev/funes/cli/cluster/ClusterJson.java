@@ -13,6 +13,8 @@ import dev.funes.client.RaftReplicaDescription;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a cluster in JSON. The names are stable. */
@@ -59,6 +61,11 @@ final class ClusterJson {
       json.writeNumberField("diskReserveBytes", node.diskReserveBytes());
       json.writeBooleanField("diskShort", node.diskShort());
       writeScrub(node.scrub(), json);
+      json.writeObjectFieldStart("listeners");
+      for (Map.Entry<String, String> listener : new TreeMap<>(node.listeners()).entrySet()) {
+        json.writeStringField(listener.getKey(), listener.getValue());
+      }
+      json.writeEndObject();
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -2,6 +2,7 @@ package dev.funes.cli.cluster;
 
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.ListenerColumns;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
@@ -73,13 +74,17 @@ final class DescribeCommand implements Callable<Integer> {
   }
 
   private static Table nodes(ClusterDescription cluster) {
+    ListenerColumns listeners =
+        new ListenerColumns(cluster.nodes().stream().map(NodeDescription::listeners).toList());
     Table table =
-        new Table(
+        listeners.table(
             "NODE", "ADDRESS", "STATE", "VERSION", "UP", "HEAP", "DIRECT", "DISK FREE", "DAMAGED");
     for (NodeDescription node : cluster.nodes()) {
       NodeAddress address = node.address();
       if (node.reachable()) {
-        table.row(
+        listeners.row(
+            table,
+            node.listeners(),
             address.nodeId(),
             address.server(),
             state(cluster, node),
@@ -90,8 +95,18 @@ final class DescribeCommand implements Callable<Integer> {
             Sizes.print(node.dataFreeBytes()),
             damaged(node.scrub()));
       } else {
-        table.row(
-            address.nodeId(), address.server(), state(cluster, node), "-", "-", "-", "-", "-", "-");
+        listeners.row(
+            table,
+            node.listeners(),
+            address.nodeId(),
+            address.server(),
+            state(cluster, node),
+            "-",
+            "-",
+            "-",
+            "-",
+            "-",
+            "-");
       }
     }
     return table;
