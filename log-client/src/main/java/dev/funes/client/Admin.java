@@ -93,6 +93,30 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
+   * Changes a topic's configs atomically and returns the updated topic. Configs have Kafka's names.
+   *
+   * @param delete the configs that return to their defaults
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid name or value, or if the
+   *     cluster is below feature level 1
+   */
+  public TopicInfo alterTopicConfigs(
+      String name, Map<String, String> set, Collection<String> delete) {
+    return topics.alterConfigs(name, set, delete);
+  }
+
+  /**
+   * Increases a topic's partition count and returns the updated topic. Existing records stay where
+   * they are, but keys map to partitions differently afterwards.
+   *
+   * @param partitionCount the new total
+   * @throws FunesException UNKNOWN_TOPIC; LIMIT_EXCEEDED; INVALID_ARGUMENT if the count is not
+   *     greater than the current one, or if the cluster is below feature level 1
+   */
+  public TopicInfo addPartitions(String name, int partitionCount) {
+    return topics.addPartitions(name, partitionCount);
+  }
+
+  /**
    * Deletes a topic and all of its records.
    *
    * @throws FunesException UNKNOWN_TOPIC

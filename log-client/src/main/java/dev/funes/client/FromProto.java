@@ -37,7 +37,8 @@ final class FromProto {
         topic.getName(),
         topic.getTopicId(),
         topic.getPartitionCount(),
-        settings(topic.getSettings()));
+        settings(topic.getSettings()),
+        topic.getConfigsMap());
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {

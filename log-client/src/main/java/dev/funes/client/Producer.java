@@ -118,7 +118,7 @@ public final class Producer implements AutoCloseable {
   public void send(ProducerRecord record, SendCallback callback) {
     try {
       long recordBytes = checkedSize(record);
-      TopicRoutes.Route route = route(record.topic());
+      TopicRoutes.Route route = route(record.topic(), record.partition());
       TopicPartition partition =
           new TopicPartition(record.topic(), partition(record, recordBytes, route));
       boolean sealedBatch =
@@ -133,10 +133,11 @@ public final class Producer implements AutoCloseable {
                   record.value(),
                   record.headers(),
                   recordBytes,
+                  route.batchBytesMax(),
                   callback,
                   sender.isOwnThread() ? 0 : config.maxBlock().toMillis());
       if (sealedBatch) {
-        route.sealed(partition.partition(), sender.buffer().stickyBytesMax());
+        routes.sealed(partition, sender.buffer().stickyBytesMax());
       }
     } catch (FunesException e) {
       callback.done(null, e);
@@ -189,18 +190,21 @@ public final class Producer implements AutoCloseable {
       TopicPartition partition, long expectedOffset, List<ProducerRecord> records) {
     try {
       AtomicAppend append = AtomicAppend.of(config, partition, expectedOffset, records);
-      requirePartition(partition, route(partition.topic()));
+      requirePartition(partition, route(partition.topic(), partition.partition()));
       return appends.add(append);
     } catch (FunesException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private TopicRoutes.Route route(String topic) {
+  /** Looks the topic up again if it lacks the partition, which may have just been added. */
+  private TopicRoutes.Route route(String topic, @Nullable Integer partition) {
     // While the producer's own thread waits, nothing is sent.
-    return sender.isOwnThread()
-        ? routes.topic(topic, config.requestTimeout())
-        : routes.topic(topic);
+    Duration most = sender.isOwnThread() ? config.requestTimeout() : config.deliveryTimeout();
+    TopicRoutes.Route route = routes.topic(topic, most);
+    return partition == null || partition < route.partitionCount()
+        ? route
+        : routes.refresh(topic, most);
   }
 
   private long checkedSize(ProducerRecord record) {

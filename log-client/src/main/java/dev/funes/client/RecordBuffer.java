@@ -84,6 +84,7 @@ final class RecordBuffer {
    * Adds a record, waiting for room.
    *
    * @param recordBytes its {@link RecordSize}, within the limit
+   * @param topicBytesMax the topic's limit on the size of a batch
    * @return whether a batch was sealed: the next record without a key may go elsewhere
    * @throws FunesException TIMEOUT when there was no room in time, or CLOSED
    */
@@ -94,6 +95,7 @@ final class RecordBuffer {
       byte @Nullable [] value,
       List<Header> headers,
       long recordBytes,
+      int topicBytesMax,
       SendCallback callback,
       long blockMillisMax) {
     boolean wake = false;
@@ -105,6 +107,7 @@ final class RecordBuffer {
       ProducerBatch before = lane.open;
       if (before == null
           || isLarge(recordBytes)
+          || before.isFull(roomBefore(recordBytes, topicBytesMax))
           || !before.append(timestampMillis, key, value, headers, reserved, callback)) {
         lane.seal();
         ProducerBatch next = open(lane, recordBytes);
@@ -149,6 +152,12 @@ final class RecordBuffer {
   private int fullBytes() {
     boolean grows = isHalfFull() && config.linger().toNanos() <= SAME_NODE_LINGER_NANOS;
     return grows ? grownBatchBytes : batchBytes;
+  }
+
+  /** The size up to which a batch can take the record. */
+  private static int roomBefore(long recordBytes, int topicBytesMax) {
+    long next = recordBytes + RecordSize.LENGTH_BYTES_MAX + RecordSize.DELTA_BYTES_MAX;
+    return (int) Math.max(0, topicBytesMax - next);
   }
 
   private boolean isHalfFull() {

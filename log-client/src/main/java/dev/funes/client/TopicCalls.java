@@ -1,6 +1,9 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.proto.v1.AlterTopicResponse;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.CreateTopicResponse;
 import dev.funes.proto.v1.DeleteTopicRequest;
@@ -10,6 +13,7 @@ import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -78,6 +82,36 @@ final class TopicCalls {
                     .setSettings(ToProto.settings(settings))
                     .build())
             .getTopic());
+  }
+
+  TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
+    AlterTopicConfigsRequest.Builder request = AlterTopicConfigsRequest.newBuilder().setName(name);
+    set.forEach((key, value) -> request.addChangesBuilder().setName(key).setSet(value));
+    delete.forEach(key -> request.addChangesBuilder().setName(key));
+    return FromProto.topic(
+        calls.call(TopicServiceGrpc.getAlterTopicConfigsMethod(), request.build()).getTopic());
+  }
+
+  TopicInfo addPartitions(String name, int partitionCount) {
+    UnaryCalls.Result<AlterTopicResponse> result =
+        calls.ask(
+            TopicServiceGrpc.getAddPartitionsMethod(),
+            AddPartitionsRequest.newBuilder()
+                .setName(name)
+                .setPartitionCount(partitionCount)
+                .build(),
+            true);
+    if (result.value() != null) {
+      return FromProto.topic(result.value().getTopic());
+    }
+    if (result.failedWith(ErrorCode.INVALID_ARGUMENT) && result.maybeRepeated()) {
+      // An earlier attempt, whose response was lost, may have added them.
+      TopicInfo existing = find(name).topic();
+      if (existing.partitionCount() == partitionCount) {
+        return existing;
+      }
+    }
+    throw result.exception();
   }
 
   List<TrimmedPartition> trim(String name, LogPosition before, boolean dryRun) {

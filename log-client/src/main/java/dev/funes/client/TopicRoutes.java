@@ -1,34 +1,63 @@
 package dev.funes.client;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What a client knows of topics: how many partitions, and who leads them. Thread-safe. */
 final class TopicRoutes {
   /** Long enough for some batches, and too short for a consumer to be without work. */
   private static final long STICKY_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
+  /** How often a topic that is being written to is checked for new partitions and limits. */
+  private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final Logger LOG = LoggerFactory.getLogger(TopicRoutes.class);
+
   /** One topic. */
   static final class Route {
     private final long topicId;
-    private final AtomicReferenceArray<@Nullable ServerAddress> leaders;
+    private final Map<Integer, ServerAddress> leaders = new ConcurrentHashMap<>();
+    private volatile long refreshedNanos = System.nanoTime();
+    private final AtomicBoolean refreshing = new AtomicBoolean();
+    private volatile int partitionCount;
+    private volatile int batchBytesMax;
     private volatile int sticky;
     private volatile long stickySinceNanos = System.nanoTime();
     private final AtomicLong stickyBytes = new AtomicLong();
 
-    private Route(long topicId, int partitionCount) {
-      this.topicId = topicId;
-      this.leaders = new AtomicReferenceArray<>(partitionCount);
-      this.sticky = ThreadLocalRandom.current().nextInt(partitionCount);
+    private Route(TopicDescription description) {
+      this.topicId = description.topic().topicId();
+      this.sticky = ThreadLocalRandom.current().nextInt(description.topic().partitionCount());
+      update(description);
+    }
+
+    /** Takes the new partitions and the limit. Leaders learned from responses are kept. */
+    private synchronized void update(TopicDescription description) {
+      for (PartitionDescription partition : description.partitions()) {
+        if (partition.leader() != null && partition.partition() >= partitionCount) {
+          leaders.putIfAbsent(partition.partition(), partition.leader().server());
+        }
+      }
+      String limit = description.topic().configs().get("max.message.bytes");
+      batchBytesMax = limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
+      partitionCount = Math.max(partitionCount, description.topic().partitionCount());
     }
 
     int partitionCount() {
-      return leaders.length();
+      return partitionCount;
+    }
+
+    /** The topic's own limit on the size of a batch. */
+    int batchBytesMax() {
+      return batchBytesMax;
     }
 
     /**
@@ -41,7 +70,7 @@ final class TopicRoutes {
     }
 
     /** A batch of this partition was sealed: records without a key may go elsewhere now. */
-    void sealed(int partition, int stickyBytesMax) {
+    private void sealed(int partition, int stickyBytesMax) {
       int count = partitionCount();
       long now = System.nanoTime();
       if (partition == sticky
@@ -77,19 +106,36 @@ final class TopicRoutes {
     if (known != null) {
       return known;
     }
-    Route found = route(lookup.find(name, most));
+    Route found = new Route(lookup.find(name, most));
     Route other = routes.putIfAbsent(name, found);
     return other == null ? found : other;
   }
 
-  private static Route route(TopicDescription description) {
-    Route route = new Route(description.topic().topicId(), description.topic().partitionCount());
-    for (PartitionDescription partition : description.partitions()) {
-      if (partition.leader() != null && partition.partition() < route.partitionCount()) {
-        route.leaders.set(partition.partition(), partition.leader().server());
-      }
+  /** Looks a topic up again and blocks for it. Throws FunesException. */
+  Route refresh(String name, Duration most) {
+    TopicDescription found = lookup.find(name, most);
+    return routes.compute(
+        name,
+        (unused, known) -> {
+          if (known == null || known.topicId < found.topic().topicId()) {
+            return new Route(found);
+          }
+          if (known.topicId == found.topic().topicId()) {
+            known.update(found);
+          }
+          return known;
+        });
+  }
+
+  private void refreshInBackground(String name, Route route) {
+    try {
+      var unused = refresh(name, Duration.ofNanos(REFRESH_NANOS));
+    } catch (RuntimeException e) {
+      LOG.debug("cannot refresh topic {}; keeping its partitions", name, e);
+    } finally {
+      route.refreshedNanos = System.nanoTime();
+      route.refreshing.set(false);
     }
-    return route;
   }
 
   /** The id of the topic at the last lookup; 0 when it is unknown. */
@@ -100,23 +146,28 @@ final class TopicRoutes {
 
   @Nullable ServerAddress leader(TopicPartition partition) {
     Route route = routes.get(partition.topic());
-    return route == null || partition.partition() >= route.partitionCount()
-        ? null
-        : route.leaders.get(partition.partition());
+    return route == null ? null : route.leaders.get(partition.partition());
   }
 
   void learn(TopicPartition partition, @Nullable ServerAddress leader) {
     Route route = routes.get(partition.topic());
-    if (route != null && partition.partition() < route.partitionCount()) {
-      route.leaders.set(partition.partition(), leader);
+    if (route != null) {
+      route.leaders.compute(partition.partition(), (unused, former) -> leader);
     }
   }
 
-  /** See {@link Route#sealed}. */
+  /** See {@link Route#sealed}. Also starts a refresh of the topic if one is due. */
   void sealed(TopicPartition partition, int stickyBytesMax) {
     Route route = routes.get(partition.topic());
-    if (route != null) {
-      route.sealed(partition.partition(), stickyBytesMax);
+    if (route == null) {
+      return;
+    }
+    route.sealed(partition.partition(), stickyBytesMax);
+    if (System.nanoTime() - route.refreshedNanos >= REFRESH_NANOS
+        && route.refreshing.compareAndSet(false, true)) {
+      Thread.ofVirtual()
+          .name("funes-topic-refresh")
+          .start(() -> refreshInBackground(partition.topic(), route));
     }
   }
 

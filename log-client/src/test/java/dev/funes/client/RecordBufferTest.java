@@ -100,7 +100,8 @@ class RecordBufferTest {
     long bytes = RecordSize.bytes(null, value, List.of());
 
     int records = 1;
-    while (!buffer.append(PARTITION, 1, null, value, List.of(), bytes, IGNORED, 0)) {
+    while (!buffer.append(
+        PARTITION, 1, null, value, List.of(), bytes, Integer.MAX_VALUE, IGNORED, 0)) {
       records++;
     }
 
@@ -117,7 +118,10 @@ class RecordBufferTest {
     byte[] value = new byte[600 << 10];
     long bytes = RecordSize.bytes(null, value, List.of());
 
-    assertThat(buffer.append(PARTITION, 1, null, value, List.of(), bytes, IGNORED, 0)).isTrue();
+    assertThat(
+            buffer.append(
+                PARTITION, 1, null, value, List.of(), bytes, Integer.MAX_VALUE, IGNORED, 0))
+        .isTrue();
   }
 
   @Test
@@ -139,12 +143,24 @@ class RecordBufferTest {
 
   private static void fill(RecordBuffer buffer, TopicPartition partition, int bytes) {
     for (int filled = 0; filled < bytes; filled += 1 << 10) {
-      var _ = buffer.append(partition, 1, null, new byte[1 << 10], List.of(), 1 << 10, IGNORED, 0);
+      var _ =
+          buffer.append(
+              partition,
+              1,
+              null,
+              new byte[1 << 10],
+              List.of(),
+              1 << 10,
+              Integer.MAX_VALUE,
+              IGNORED,
+              0);
     }
   }
 
   private static Lane laneWithOneRecord(RecordBuffer buffer) {
-    var _ = buffer.append(PARTITION, 1, null, new byte[10], List.of(), 20, IGNORED, 0);
+    var _ =
+        buffer.append(
+            PARTITION, 1, null, new byte[10], List.of(), 20, Integer.MAX_VALUE, IGNORED, 0);
     return buffer.signalledLanes().getFirst();
   }
 }

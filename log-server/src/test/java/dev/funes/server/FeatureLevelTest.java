@@ -13,6 +13,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.TopicSettings;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -40,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -127,6 +129,26 @@ class FeatureLevelTest {
         await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));
         assertThat(gateError(cluster, id, FeatureLevel.BASE)).isNull();
       }
+    }
+  }
+
+  @Test
+  void topicsGrowAndTakeConfigsOnlyAfterTheUpgrade() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      admin.createTopic("orders", 1, TopicSettings.DEFAULTS.withRetentionMillis(1_000));
+      admin.alterTopic("orders", TopicSettings.DEFAULTS.withRetentionBytes(5));
+      Map<String, String> compact = Map.of("cleanup.policy", "compact");
+      assertThatThrownBy(() -> admin.addPartitions("orders", 2))
+          .hasMessageContaining("funes cluster upgrade");
+      assertThatThrownBy(() -> admin.alterTopicConfigs("orders", compact, List.of()))
+          .hasMessageContaining("funes cluster upgrade");
+
+      admin.upgradeCluster(false);
+
+      assertThat(admin.addPartitions("orders", 2).partitionCount()).isEqualTo(2);
+      assertThat(admin.alterTopicConfigs("orders", compact, List.of("retention.bytes")).configs())
+          .isEqualTo(Map.of("cleanup.policy", "compact", "retention.ms", "1000"));
     }
   }
 

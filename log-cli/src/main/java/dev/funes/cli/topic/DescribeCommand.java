@@ -69,9 +69,7 @@ final class DescribeCommand implements Callable<Integer> {
     out.println(
         "%s: id %d, %s"
             .formatted(
-                topic.topic().name(),
-                topic.topic().topicId(),
-                SettingOptions.describe(topic.topic().settings())));
+                topic.topic().name(), topic.topic().topicId(), TopicSummary.of(topic.topic())));
     Table table =
         new Table("PARTITION", "LEADER", "REPLICAS", "RAFT GROUP", "START", "END", "SIZE");
     for (PartitionDescription partition : topic.partitions()) {

@@ -41,11 +41,7 @@ final class ListCommand implements Callable<Integer> {
       case TABLE -> {
         Table table = new Table("TOPIC", "PARTITIONS", "SETTINGS");
         topics.forEach(
-            topic ->
-                table.row(
-                    topic.name(),
-                    topic.partitionCount(),
-                    SettingOptions.describe(topic.settings())));
+            topic -> table.row(topic.name(), topic.partitionCount(), TopicSummary.of(topic)));
         table.print(out);
       }
     }

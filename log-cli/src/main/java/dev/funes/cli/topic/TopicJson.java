@@ -19,5 +19,10 @@ final class TopicJson {
     JsonOut.number("retentionBytes", settings.retentionBytes(), json);
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
+    json.writeObjectFieldStart("configs");
+    for (var config : topic.configs().entrySet()) {
+      json.writeStringField(config.getKey(), config.getValue());
+    }
+    json.writeEndObject();
   }
 }

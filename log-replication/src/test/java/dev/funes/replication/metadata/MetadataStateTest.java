@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +95,51 @@ class MetadataStateTest {
 
     assertThat(views).extracting(ClusterView::version).containsExactly(1L, 2L);
     assertThat(views.getLast().topics()).containsExactly(new Topic("orders", 1, 1, altered));
+  }
+
+  @Test
+  void configsChangeKeyByKeyAndSurviveARestart() throws IOException {
+    state.apply(2, index++, new PlacementCommand.Found(PLACEMENT).encode());
+    state.apply(
+        2,
+        index++,
+        new PlacementCommand.SetLevel(FeatureLevel.KAFKA, List.of(new NodeId(1))).encode());
+    topic(create("plain", 1));
+    topic(
+        new TopicCommand.CreateConfiguredTopic(
+            new CreateTopic("orders", 1, SETTINGS, 10), Map.of("flush.ms", "5")));
+    topic(configure(Map.of("retention.ms", "9", "retention.bytes", "7"), List.of()));
+    topic(configure(Map.of("cleanup.policy", "compact"), List.of("retention.bytes")));
+    topic(new TopicCommand.GrowTopic("orders", 2, 9, 10));
+    state.close();
+
+    open();
+
+    Topic orders = state.view().topic("orders");
+    assertThat(orders.partitionCount()).isEqualTo(9);
+    assertThat(orders.configs())
+        .isEqualTo(Map.of("flush.ms", "5", "retention.ms", "9", "cleanup.policy", "compact"));
+    assertThat(orders.settings().retentionMillis()).isEqualTo(9);
+    assertThat(orders.settings().retentionBytes()).isEqualTo(-1);
+    assertThat(orders.partitionSettings().retentionMillis()).isEqualTo(-1);
+    assertThat(state.view().topic("plain").configs()).isEmpty();
+  }
+
+  @Test
+  void commandsForADeletedTopicLeaveItsSuccessorAlone() throws IOException {
+    topic(create("other", 1));
+    topic(create("orders", 1));
+    topic(new DeleteTopic("orders"));
+    topic(create("orders", 1));
+    TopicOutcome unknown = new TopicOutcome.UnknownTopic("orders");
+
+    assertThat(topic(new TopicCommand.GrowTopic("orders", 2, 2, 10))).isEqualTo(unknown);
+    assertThat(topic(configure(Map.of("retention.ms", "1"), List.of()))).isEqualTo(unknown);
+    assertThat(topic(new TopicCommand.DeleteTopicById("orders", 2))).isEqualTo(unknown);
+  }
+
+  private static TopicCommand configure(Map<String, String> set, List<String> remove) {
+    return new TopicCommand.ConfigureTopic("orders", 2, set, remove, SETTINGS);
   }
 
   @Test
