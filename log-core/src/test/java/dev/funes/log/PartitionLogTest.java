@@ -342,7 +342,9 @@ class PartitionLogTest {
 
       Files.createDirectory(directory());
 
-      assertThatThrownBy(log::force).isInstanceOf(IOException.class).hasMessageContaining("an earlier fsync failed");
+      assertThatThrownBy(log::force)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("an earlier fsync failed");
     }
   }
 
