@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * replaces the other by its version: what was computed from an older one changes nothing.
  *
  * @param version grows by one with each change; 0: there is no record yet
- * @param generation grows with each change of who holds what, pause, resume and polling member's join
+ * @param generation grows with each change of who holds what, pause, resume and polling member's
+ *     join
  * @param paused members read nothing for now
  * @param emptySinceMillis the coordinator's time when the last member went; 0 while there are any
  * @param members each id once, and each partition in the hands of one at most

@@ -73,7 +73,7 @@ final class Heartbeats {
                 .groups()
                 .heartbeat(context, data.groupId(), heartbeat)
                 .thenApply(result -> response(data, result, uuids)),
-        error -> error(code(error), error.message()));
+        error -> error(code(error, data.memberEpoch() == Heartbeat.JOIN), error.message()));
   }
 
   /** Checks the rules of the protocol. The broker checks the values. */
@@ -158,13 +158,13 @@ final class Heartbeats {
     return assignment;
   }
 
-  private static Errors code(BrokerError error) {
+  private static Errors code(BrokerError error, boolean joins) {
     if (error.field().equals("topic_pattern")) {
       return Errors.INVALID_REGULAR_EXPRESSION;
     }
     return switch (error.code()) {
-      // After UNKNOWN_MEMBER_ID, the client would rejoin at once.
-      case MEMBER_KICKED -> Errors.FENCED_INSTANCE_ID;
+      // Only UNKNOWN_MEMBER_ID makes every client drop its partitions. The client then rejoins.
+      case MEMBER_KICKED -> joins ? Errors.FENCED_INSTANCE_ID : Errors.UNKNOWN_MEMBER_ID;
       case LIMIT_EXCEEDED -> Errors.GROUP_MAX_SIZE_REACHED;
       // The group has classic members.
       case GROUP_NOT_EMPTY -> Errors.GROUP_ID_NOT_FOUND;

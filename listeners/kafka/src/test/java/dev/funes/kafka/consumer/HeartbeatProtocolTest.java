@@ -117,6 +117,16 @@ final class HeartbeatProtocolTest {
   }
 
   @Test
+  void aKickedMemberIsToldToDropItsPartitionsAndCannotRejoin() {
+    try (GroupFixture group = new GroupFixture(CLUSTER, "kicked")) {
+      int epoch = send(join(group.name, "a"), 1).memberEpoch();
+      group.admin.kickMember(group.name, "a");
+      rejected(beat(group.name, "a", epoch), Errors.UNKNOWN_MEMBER_ID, "operator");
+      rejected(join(group.name, "a"), Errors.FENCED_INSTANCE_ID, "operator");
+    }
+  }
+
+  @Test
   void aLateCommitCannotOverwriteAReset() {
     try (GroupFixture group = new GroupFixture(CLUSTER, "late")) {
       group.produce(2);
