@@ -290,6 +290,13 @@ public final class Admin implements AutoCloseable {
 
   /** Returns all consumer groups that have members, offsets or a history, sorted by name. */
   public List<GroupInfo> listGroups() {
+    return listGroupsWithDetails().stream().map(ListedGroup::info).toList();
+  }
+
+  /**
+   * Returns the same groups as {@link #listGroups}, with the protocol of each classic Kafka group.
+   */
+  public List<ListedGroup> listGroupsWithDetails() {
     return groups.list();
   }
 
@@ -299,6 +306,16 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_GROUP
    */
   public GroupDescription describeGroup(String group) {
+    return describeGroupWithDetails(group).description();
+  }
+
+  /**
+   * Returns the same description as {@link #describeGroup}, with the protocol of a classic Kafka
+   * group.
+   *
+   * @throws FunesException UNKNOWN_GROUP
+   */
+  public GroupDetails describeGroupWithDetails(String group) {
     return groups.describe(group);
   }
 

@@ -12,17 +12,17 @@ import java.util.List;
 
 /** What {@link Admin} asks about consumer groups. Thread-safe; the caller blocks. */
 record GroupCalls(UnaryCalls calls) {
-  List<GroupInfo> list() {
+  List<ListedGroup> list() {
     return calls
         .call(GroupServiceGrpc.getListGroupsMethod(), ListGroupsRequest.getDefaultInstance())
         .getGroupsList()
         .stream()
-        .map(FromGroupProto::info)
+        .map(FromGroupProto::listed)
         .toList();
   }
 
-  GroupDescription describe(String group) {
-    return FromGroupProto.description(
+  GroupDetails describe(String group) {
+    return FromGroupProto.details(
         calls.call(
             GroupServiceGrpc.getDescribeGroupMethod(),
             DescribeGroupRequest.newBuilder().setGroup(group).build()));

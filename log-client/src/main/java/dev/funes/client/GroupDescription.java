@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param members the members, in the order in which they joined
  * @param partitions every partition that is subscribed to or has a committed offset, sorted by
  *     topic and partition
- * @param classic the protocol of a classic Kafka group; null for a native group
  */
 public record GroupDescription(
     String name,
@@ -25,8 +24,7 @@ public record GroupDescription(
     @Nullable NodeAddress coordinator,
     Assignor assignor,
     List<GroupMember> members,
-    List<GroupPartition> partitions,
-    @Nullable ClassicProtocol classic) {
+    List<GroupPartition> partitions) {
   /** Copies the lists. */
   public GroupDescription(
       String name,
@@ -36,8 +34,7 @@ public record GroupDescription(
       @Nullable NodeAddress coordinator,
       Assignor assignor,
       List<GroupMember> members,
-      List<GroupPartition> partitions,
-      @Nullable ClassicProtocol classic) {
+      List<GroupPartition> partitions) {
     this.name = name;
     this.state = state;
     this.generation = generation;
@@ -46,19 +43,5 @@ public record GroupDescription(
     this.assignor = assignor;
     this.members = List.copyOf(members);
     this.partitions = List.copyOf(partitions);
-    this.classic = classic;
-  }
-
-  /** Describes a native group. */
-  public GroupDescription(
-      String name,
-      GroupState state,
-      long generation,
-      boolean paused,
-      @Nullable NodeAddress coordinator,
-      Assignor assignor,
-      List<GroupMember> members,
-      List<GroupPartition> partitions) {
-    this(name, state, generation, paused, coordinator, assignor, members, partitions, null);
   }
 }

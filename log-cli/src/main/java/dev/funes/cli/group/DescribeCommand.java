@@ -9,6 +9,7 @@ import dev.funes.cli.console.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupDescription;
+import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupPartition;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -51,15 +52,15 @@ final class DescribeCommand implements Callable<Integer> {
     }
   }
 
-  private GroupDescription describe(Admin admin) {
+  private GroupDetails describe(Admin admin) {
     try {
-      return admin.describeGroup(group);
+      return admin.describeGroupWithDetails(group);
     } catch (FunesException e) {
       throw Groups.explain(admin, group, e);
     }
   }
 
-  private void show(GroupDescription description) {
+  private void show(GroupDetails details) {
     switch (format.value()) {
       case JSON ->
           JsonOut.print(
@@ -68,12 +69,12 @@ final class DescribeCommand implements Callable<Integer> {
                 if (watch.isOn()) {
                   json.writeNumberField("timeMillis", System.currentTimeMillis());
                 }
-                GroupJson.write(description, json);
+                GroupJson.write(details, json);
               });
       case TABLE -> {
-        GroupTables.print(description, spec.commandLine().getOut());
+        GroupTables.print(details, spec.commandLine().getOut());
         if (!watch.isOn()) {
-          Hints.say(spec, hint(description));
+          Hints.say(spec, hint(details.description()));
         }
       }
     }

@@ -5,10 +5,12 @@ import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Lags;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
+import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
 import dev.funes.client.GroupState;
+import dev.funes.client.ListedGroup;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +27,11 @@ final class GroupJson {
     return classic == null ? "native" : "classic";
   }
 
-  static String assignor(GroupDescription group) {
+  static String assignor(GroupDetails group) {
     ClassicProtocol classic = group.classic();
-    return classic == null ? group.assignor().name().toLowerCase(Locale.ROOT) : classic.name();
+    return classic == null
+        ? group.description().assignor().name().toLowerCase(Locale.ROOT)
+        : classic.name();
   }
 
   private static void writeKind(@Nullable ClassicProtocol classic, JsonGenerator json)
@@ -38,21 +42,23 @@ final class GroupJson {
     }
   }
 
-  static void writeInfo(GroupInfo group, JsonGenerator json) throws IOException {
+  static void writeInfo(ListedGroup listed, JsonGenerator json) throws IOException {
+    GroupInfo group = listed.info();
     json.writeStringField("group", group.name());
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("members", group.memberCount());
     json.writeNumberField("offsets", group.offsetCount());
-    writeKind(group.classic(), json);
+    writeKind(listed.classic(), json);
   }
 
-  static void write(GroupDescription group, JsonGenerator json) throws IOException {
+  static void write(GroupDetails details, JsonGenerator json) throws IOException {
+    GroupDescription group = details.description();
     json.writeStringField("group", group.name());
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("generation", group.generation());
     json.writeBooleanField("paused", group.paused());
-    json.writeStringField("assignor", assignor(group));
-    writeKind(group.classic(), json);
+    json.writeStringField("assignor", assignor(details));
+    writeKind(details.classic(), json);
     if (group.coordinator() == null) {
       json.writeNullField("coordinator");
     } else {

@@ -6,6 +6,7 @@ import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
+import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
 import java.io.PrintWriter;
@@ -19,11 +20,12 @@ final class GroupTables {
 
   private GroupTables() {}
 
-  static void print(GroupDescription group, PrintWriter out) {
-    printSummary(group, out);
+  static void print(GroupDetails details, PrintWriter out) {
+    GroupDescription group = details.description();
+    printSummary(details, out);
     if (!group.members().isEmpty()) {
       out.println();
-      printMembers(group, out);
+      printMembers(details, out);
     }
     if (!group.partitions().isEmpty()) {
       out.println();
@@ -33,8 +35,9 @@ final class GroupTables {
     out.flush();
   }
 
-  private static void printSummary(GroupDescription group, PrintWriter out) {
-    ClassicProtocol classic = group.classic();
+  private static void printSummary(GroupDetails details, PrintWriter out) {
+    GroupDescription group = details.description();
+    ClassicProtocol classic = details.classic();
     out.println(
         "group %s: %s, %d member%s, generation %d, assignor %s, coordinator %s%s"
             .formatted(
@@ -43,7 +46,7 @@ final class GroupTables {
                 group.members().size(),
                 group.members().size() == 1 ? "" : "s",
                 group.generation(),
-                orDash(GroupJson.assignor(group)),
+                orDash(GroupJson.assignor(details)),
                 group.coordinator() == null ? "unknown" : group.coordinator(),
                 classic == null ? "" : "; classic Kafka group of type " + orDash(classic.type())));
     GroupLag lag = GroupLag.of(group.partitions());
@@ -58,7 +61,8 @@ final class GroupTables {
     }
   }
 
-  private static void printMembers(GroupDescription group, PrintWriter out) {
+  private static void printMembers(GroupDetails details, PrintWriter out) {
+    GroupDescription group = details.description();
     Map<String, Integer> held = new HashMap<>();
     group.partitions().forEach(partition -> held.merge(partition.memberId(), 1, Integer::sum));
     Table table =
@@ -71,7 +75,7 @@ final class GroupTables {
           orDash(member.host()),
           orDash(member.zone()),
           Times.printTimestamp(member.joinedMillis() / SECOND_MILLIS * SECOND_MILLIS),
-          group.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
+          details.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
           held.getOrDefault(member.id(), 0));
     }
     table.print(out);

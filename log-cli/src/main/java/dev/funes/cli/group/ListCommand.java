@@ -8,6 +8,7 @@ import dev.funes.cli.console.Table;
 import dev.funes.cli.console.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.GroupInfo;
+import dev.funes.client.ListedGroup;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,23 +40,24 @@ final class ListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (Admin admin = connection.admin()) {
-      return watch.run(spec, format, () -> show(admin.listGroups()));
+      return watch.run(spec, format, () -> show(admin.listGroupsWithDetails()));
     }
   }
 
-  private void show(List<GroupInfo> groups) {
+  private void show(List<ListedGroup> groups) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> printJson(groups, out);
       case TABLE -> {
         Table table = new Table("GROUP", "STATE", "MEMBERS", "OFFSETS", "KIND");
-        for (GroupInfo group : groups) {
+        for (ListedGroup listed : groups) {
+          GroupInfo group = listed.info();
           table.row(
               group.name(),
               GroupJson.state(group.state()),
               group.memberCount(),
               group.offsetCount(),
-              GroupJson.kind(group.classic()));
+              GroupJson.kind(listed.classic()));
         }
         table.print(out);
         if (!watch.isOn()) {
@@ -63,13 +65,13 @@ final class ListCommand implements Callable<Integer> {
               spec,
               groups.isEmpty()
                   ? "funes consume TOPIC -g GROUP"
-                  : "funes group describe " + Hints.quoted(groups.getFirst().name()));
+                  : "funes group describe " + Hints.quoted(groups.getFirst().info().name()));
         }
       }
     }
   }
 
-  private void printJson(List<GroupInfo> groups, PrintWriter out) {
+  private void printJson(List<ListedGroup> groups, PrintWriter out) {
     if (!watch.isOn()) {
       groups.forEach(group -> JsonOut.print(out, json -> GroupJson.writeInfo(group, json)));
       return;
@@ -79,7 +81,7 @@ final class ListCommand implements Callable<Integer> {
         json -> {
           json.writeNumberField("timeMillis", System.currentTimeMillis());
           json.writeArrayFieldStart("groups");
-          for (GroupInfo group : groups) {
+          for (ListedGroup group : groups) {
             json.writeStartObject();
             GroupJson.writeInfo(group, json);
             json.writeEndObject();

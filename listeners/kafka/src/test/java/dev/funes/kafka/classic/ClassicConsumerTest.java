@@ -169,7 +169,7 @@ final class ClassicConsumerTest {
 
       GroupDescription group = admin.describeGroup("described");
       ClassicProtocol protocol = new ClassicProtocol("consumer", "range");
-      assertThat(group.classic()).isEqualTo(protocol);
+      assertThat(admin.describeGroupWithDetails("described").classic()).isEqualTo(protocol);
       assertThat(group.members())
           .extracting(m -> m.clientId(), m -> m.topics())
           .containsExactly(tuple("shipper", List.of(TOPIC)));
@@ -177,8 +177,9 @@ final class ClassicConsumerTest {
           .allMatch(each -> each.memberId().equals(member.id()))
           .extracting(GroupPartition::lagRecords)
           .containsExactly(null, 1L, null, null);
-      assertThat(admin.listGroups())
-          .contains(new GroupInfo("described", GroupState.STABLE, 1, 1, protocol));
+      assertThat(admin.listGroupsWithDetails())
+          .extracting(listed -> listed.info(), listed -> listed.classic())
+          .contains(tuple(new GroupInfo("described", GroupState.STABLE, 1, 1), protocol));
 
       ConsumerGroupDescription described =
           kafkaAdmin.describeConsumerGroups(List.of("described")).all().get().get("described");
@@ -236,7 +237,8 @@ final class ClassicConsumerTest {
     admin.undoReset(group, false);
 
     assertThat(offsets(group)).containsExactly(2L, 2L, 2L, 2L);
-    assertThat(admin.describeGroup(group).classic()).isEqualTo(new ClassicProtocol("consumer", ""));
+    assertThat(admin.describeGroupWithDetails(group).classic())
+        .isEqualTo(new ClassicProtocol("consumer", ""));
     admin.deleteGroup(group);
     assertThat(admin.listGroups()).extracting(GroupInfo::name).doesNotContain(group);
   }
@@ -253,7 +255,7 @@ final class ClassicConsumerTest {
     try (Consumer member = nativeMember("kinds");
         PollingMember rejected = member("kinds", Map.of())) {
       pollUntil(() -> assertThat(member.poll(Duration.ofMillis(100))).isNotEmpty());
-      assertThat(admin.describeGroup("kinds").classic()).isNull();
+      assertThat(admin.describeGroupWithDetails("kinds").classic()).isNull();
       assertThatThrownBy(() -> rejected.consumer.poll(PollingMember.TIMEOUT))
           .isInstanceOf(InconsistentGroupProtocolException.class);
     }
