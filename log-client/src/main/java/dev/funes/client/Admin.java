@@ -360,6 +360,14 @@ public final class Admin implements AutoCloseable {
 
   /** Returns the cluster's nodes, Raft groups and health. */
   public ClusterDescription describeCluster() {
+    return describeClusterWithDetails().description();
+  }
+
+  /**
+   * Returns the same description as {@link #describeCluster}, with the feature levels and the
+   * addresses of the optional listeners.
+   */
+  public ClusterDetails describeClusterWithDetails() {
     return cluster.describe();
   }
 

@@ -25,8 +25,8 @@ final class ClusterCalls {
     this.calls = calls;
   }
 
-  ClusterDescription describe() {
-    return FromProto.cluster(
+  ClusterDetails describe() {
+    return FromProto.clusterDetails(
         calls.call(
             ClusterServiceGrpc.getDescribeClusterMethod(),
             DescribeClusterRequest.getDefaultInstance()));

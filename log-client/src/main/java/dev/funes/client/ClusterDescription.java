@@ -17,7 +17,6 @@ import java.util.List;
  * @param balancing true while {@link Admin#balance} is in progress
  * @param movesLeft the number of Raft group moves still to complete, including one in progress and
  *     Raft groups whose voters are currently unknown
- * @param featureLevel the cluster's feature level; see {@link Admin#upgradeCluster}
  */
 public record ClusterDescription(
     String clusterId,
@@ -29,8 +28,7 @@ public record ClusterDescription(
     List<ClusterMember> members,
     int replicationFactor,
     boolean balancing,
-    int movesLeft,
-    int featureLevel) {
+    int movesLeft) {
   /** Half a second of a raft group that takes a hundred entries a second. */
   private static final long CAUGHT_UP_ENTRIES_MAX = 50;
 
@@ -40,32 +38,6 @@ public record ClusterDescription(
     raftGroups = List.copyOf(raftGroups);
     problems = List.copyOf(problems);
     members = List.copyOf(members);
-  }
-
-  /** Describes a cluster at feature level 0. */
-  public ClusterDescription(
-      String clusterId,
-      int nodeId,
-      List<NodeDescription> nodes,
-      List<RaftGroupDescription> raftGroups,
-      boolean healthy,
-      List<String> problems,
-      List<ClusterMember> members,
-      int replicationFactor,
-      boolean balancing,
-      int movesLeft) {
-    this(
-        clusterId,
-        nodeId,
-        nodes,
-        raftGroups,
-        healthy,
-        problems,
-        members,
-        replicationFactor,
-        balancing,
-        movesLeft,
-        0);
   }
 
   /**

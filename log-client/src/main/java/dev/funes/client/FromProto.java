@@ -75,7 +75,18 @@ final class FromProto {
         stored.getCommitTimeMillis());
   }
 
-  static ClusterDescription cluster(DescribeClusterResponse response) {
+  static ClusterDetails clusterDetails(DescribeClusterResponse response) {
+    return new ClusterDetails(
+        cluster(response),
+        response.getFeatureLevel(),
+        response.getNodesList().stream().map(FromProto::nodeDetails).toList());
+  }
+
+  private static NodeDetails nodeDetails(Node node) {
+    return new NodeDetails(node(node), node.getSupportedFeatureLevel(), node.getListenersMap());
+  }
+
+  private static ClusterDescription cluster(DescribeClusterResponse response) {
     return new ClusterDescription(
         response.getClusterId(),
         response.getNodeId(),
@@ -86,8 +97,7 @@ final class FromProto {
         ClusterCalls.members(response),
         response.getReplicationFactor(),
         response.getBalancing(),
-        response.getMovesLeft(),
-        response.getFeatureLevel());
+        response.getMovesLeft());
   }
 
   private static NodeDescription node(Node node) {
@@ -102,9 +112,7 @@ final class FromProto {
         node.getDataBytesFree(),
         node.getDiskReserveBytes(),
         node.getDiskShort(),
-        scrub(node.getScrub()),
-        node.getSupportedFeatureLevel(),
-        node.getListenersMap());
+        scrub(node.getScrub()));
   }
 
   private static NodeScrub scrub(dev.funes.proto.v1.NodeScrub scrub) {

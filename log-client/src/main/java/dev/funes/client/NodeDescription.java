@@ -1,7 +1,5 @@
 package dev.funes.client;
 
-import java.util.Map;
-
 /**
  * The runtime status of a node.
  *
@@ -18,9 +16,6 @@ import java.util.Map;
  * @param diskShort true if free space is below the reserve, in which case writes and new topics are
  *     rejected wherever the node has a replica
  * @param scrub the progress and findings of its scrubber
- * @param supportedFeatureLevel the highest feature level that it supports
- * @param listeners the advertised {@code host:port} of each optional listener, by name, such as
- *     {@code kafka}
  */
 public record NodeDescription(
     NodeAddress address,
@@ -33,41 +28,4 @@ public record NodeDescription(
     long dataFreeBytes,
     long diskReserveBytes,
     boolean diskShort,
-    NodeScrub scrub,
-    int supportedFeatureLevel,
-    Map<String, String> listeners) {
-
-  /** Copies the map. */
-  public NodeDescription {
-    listeners = Map.copyOf(listeners);
-  }
-
-  /** Describes a node at feature level 0, without optional listeners. */
-  public NodeDescription(
-      NodeAddress address,
-      boolean reachable,
-      String version,
-      long uptimeMillis,
-      long heapUsedBytes,
-      long heapMaxBytes,
-      long directUsedBytes,
-      long dataFreeBytes,
-      long diskReserveBytes,
-      boolean diskShort,
-      NodeScrub scrub) {
-    this(
-        address,
-        reachable,
-        version,
-        uptimeMillis,
-        heapUsedBytes,
-        heapMaxBytes,
-        directUsedBytes,
-        dataFreeBytes,
-        diskReserveBytes,
-        diskShort,
-        scrub,
-        0,
-        Map.of());
-  }
-}
+    NodeScrub scrub) {}

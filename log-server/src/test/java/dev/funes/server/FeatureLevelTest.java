@@ -60,7 +60,8 @@ class FeatureLevelTest {
   void aNewClusterRaisesItsLevelAndRejectsOldNodes() throws Exception {
     try (DevCluster cluster = start(1, 0);
         Admin admin = admin()) {
-      assertThat(admin.describeCluster().featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
+      assertThat(admin.describeClusterWithDetails().featureLevel())
+          .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
       assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 1));
 
@@ -96,7 +97,7 @@ class FeatureLevelTest {
   void aClusterWithAnOldDirectoryIsRaisedOnlyOnRequestAndWithEveryNode() throws Exception {
     try (DevCluster cluster = start(3, 3);
         Admin admin = admin()) {
-      assertThat(admin.describeCluster().featureLevel()).isZero();
+      assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(gateError(cluster, 1, FeatureLevel.BASE))
           .returns(ErrorCode.INVALID_ARGUMENT, BrokerError::code)
           .extracting(BrokerError::message)
@@ -120,7 +121,7 @@ class FeatureLevelTest {
       cluster.start(3);
       awaitAllNodes(admin);
       assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 1));
-      assertThat(admin.describeCluster().featureLevel()).isZero();
+      assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
       assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(1);

@@ -3,10 +3,12 @@ package dev.funes.cli.cluster;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.RaftReplicaDescription;
@@ -22,7 +24,8 @@ final class ClusterJson {
   private ClusterJson() {}
 
   /** What both status and describe print. */
-  static void writeStatus(ClusterDescription cluster, JsonGenerator json) throws IOException {
+  static void writeStatus(ClusterDetails details, JsonGenerator json) throws IOException {
+    ClusterDescription cluster = details.description();
     json.writeStringField("cluster", cluster.clusterId());
     json.writeBooleanField("healthy", cluster.healthy());
     json.writeBooleanField("caughtUp", cluster.isCaughtUp());
@@ -32,7 +35,7 @@ final class ClusterJson {
     json.writeNumberField("replicationFactor", cluster.replicationFactor());
     json.writeBooleanField("balancing", cluster.balancing());
     json.writeNumberField("movesLeft", cluster.movesLeft());
-    json.writeNumberField("featureLevel", cluster.featureLevel());
+    json.writeNumberField("featureLevel", details.featureLevel());
     json.writeArrayFieldStart("problems");
     for (String problem : cluster.problems()) {
       json.writeString(problem);
@@ -44,15 +47,16 @@ final class ClusterJson {
     return cluster.nodes().stream().filter(NodeDescription::reachable).count();
   }
 
-  static void writeNodes(ClusterDescription cluster, JsonGenerator json) throws IOException {
+  static void writeNodes(ClusterDetails cluster, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("nodeList");
-    for (NodeDescription node : cluster.nodes()) {
+    for (NodeDetails details : cluster.nodes()) {
+      NodeDescription node = details.description();
       json.writeStartObject();
       json.writeNumberField("node", node.address().nodeId());
       json.writeStringField("address", node.address().server().toString());
       json.writeBooleanField("reachable", node.reachable());
       json.writeStringField("version", node.version());
-      json.writeNumberField("supportedFeatureLevel", node.supportedFeatureLevel());
+      json.writeNumberField("supportedFeatureLevel", details.supportedFeatureLevel());
       json.writeNumberField("uptimeMillis", node.uptimeMillis());
       json.writeNumberField("heapUsedBytes", node.heapUsedBytes());
       json.writeNumberField("heapMaxBytes", node.heapMaxBytes());
@@ -62,7 +66,7 @@ final class ClusterJson {
       json.writeBooleanField("diskShort", node.diskShort());
       writeScrub(node.scrub(), json);
       json.writeObjectFieldStart("listeners");
-      for (Map.Entry<String, String> listener : new TreeMap<>(node.listeners()).entrySet()) {
+      for (Map.Entry<String, String> listener : new TreeMap<>(details.listeners()).entrySet()) {
         json.writeStringField(listener.getKey(), listener.getValue());
       }
       json.writeEndObject();

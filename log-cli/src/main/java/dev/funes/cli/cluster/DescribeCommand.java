@@ -7,10 +7,12 @@ import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
 import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeDuty;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
@@ -50,7 +52,7 @@ final class DescribeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDescription cluster = health.ask();
+    ClusterDetails cluster = health.ask();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON ->
@@ -59,35 +61,36 @@ final class DescribeCommand implements Callable<Integer> {
               json -> {
                 ClusterJson.writeStatus(cluster, json);
                 ClusterJson.writeNodes(cluster, json);
-                ClusterJson.writeMembers(cluster, json);
-                ClusterJson.writeRaftGroups(cluster, json);
+                ClusterJson.writeMembers(cluster.description(), json);
+                ClusterJson.writeRaftGroups(cluster.description(), json);
               });
       case TABLE -> {
         StatusCommand.print(cluster, out);
         out.println();
         nodes(cluster).print(out);
         out.println();
-        raftGroups(cluster).print(out);
+        raftGroups(cluster.description()).print(out);
       }
     }
-    return health.exitCode(cluster);
+    return health.exitCode(cluster.description());
   }
 
-  private static Table nodes(ClusterDescription cluster) {
+  private static Table nodes(ClusterDetails cluster) {
     ListenerColumns listeners =
-        new ListenerColumns(cluster.nodes().stream().map(NodeDescription::listeners).toList());
+        new ListenerColumns(cluster.nodes().stream().map(NodeDetails::listeners).toList());
     Table table =
         listeners.table(
             "NODE", "ADDRESS", "STATE", "VERSION", "UP", "HEAP", "DIRECT", "DISK FREE", "DAMAGED");
-    for (NodeDescription node : cluster.nodes()) {
+    for (NodeDetails details : cluster.nodes()) {
+      NodeDescription node = details.description();
       NodeAddress address = node.address();
       if (node.reachable()) {
         listeners.row(
             table,
-            node.listeners(),
+            details.listeners(),
             address.nodeId(),
             address.server(),
-            state(cluster, node),
+            state(cluster.description(), node),
             node.version(),
             Times.printDuration(node.uptimeMillis() / 1_000 * 1_000),
             Sizes.print(node.heapUsedBytes()),
@@ -97,10 +100,10 @@ final class DescribeCommand implements Callable<Integer> {
       } else {
         listeners.row(
             table,
-            node.listeners(),
+            details.listeners(),
             address.nodeId(),
             address.server(),
-            state(cluster, node),
+            state(cluster.description(), node),
             "-",
             "-",
             "-",

@@ -7,6 +7,7 @@ import dev.funes.cli.console.Failures;
 import dev.funes.cli.console.Wait;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import dev.funes.client.FunesException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -39,29 +40,30 @@ final class HealthOptions {
   private List<String> pending = List.of();
 
   /** The last answer: healthy and caught up, unless the wait was too short or not asked for. */
-  ClusterDescription ask() throws InterruptedException {
+  ClusterDetails ask() throws InterruptedException {
     if (!waitHealthy) {
       try (Admin admin = connection.admin()) {
-        return admin.describeCluster();
+        return admin.describeClusterWithDetails();
       }
     }
     long deadlineNanos = System.nanoTime() + connection.timeout(DEFAULT_WAIT).toNanos();
-    ClusterDescription last = null;
+    ClusterDetails last = null;
     FunesException failure = null;
     CatchUpCheck catchUp = new CatchUpCheck();
     try (Admin admin = Admin.open(connection.config().requestTimeout(ASK_TIMEOUT).build());
         Wait wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
-          last = admin.describeCluster();
-          pending = catchUp.pending(last);
-          if (last.isCaughtUp() && pending.isEmpty()) {
+          last = admin.describeClusterWithDetails();
+          ClusterDescription cluster = last.description();
+          pending = catchUp.pending(cluster);
+          if (cluster.isCaughtUp() && pending.isEmpty()) {
             return last;
           }
           wait.on(
-              last.healthy()
+              cluster.healthy()
                   ? "all replicas to catch up"
-                  : HEALTH + ": " + String.join("; ", last.problems()));
+                  : HEALTH + ": " + String.join("; ", cluster.problems()));
         } catch (FunesException e) {
           failure = retryable(e);
           wait.on(HEALTH + ": " + e.getMessage());
@@ -79,8 +81,8 @@ final class HealthOptions {
     return failure;
   }
 
-  private static ClusterDescription lastAnswer(
-      @Nullable ClusterDescription last, @Nullable FunesException failure) {
+  private static ClusterDetails lastAnswer(
+      @Nullable ClusterDetails last, @Nullable FunesException failure) {
     if (last != null) {
       return last;
     }

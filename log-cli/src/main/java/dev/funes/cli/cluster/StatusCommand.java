@@ -3,6 +3,7 @@ package dev.funes.cli.cluster;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,17 +28,18 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDescription cluster = health.ask();
+    ClusterDetails cluster = health.ask();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> JsonOut.print(out, json -> ClusterJson.writeStatus(cluster, json));
       case TABLE -> print(cluster, out);
     }
-    return health.exitCode(cluster);
+    return health.exitCode(cluster.description());
   }
 
   /** One line of summary, and a line for each problem. */
-  static void print(ClusterDescription cluster, PrintWriter out) {
+  static void print(ClusterDetails details, PrintWriter out) {
+    ClusterDescription cluster = details.description();
     long leaders = cluster.raftGroups().stream().filter(group -> group.leader() != null).count();
     out.println(
         "%s: cluster %s, %d of %d nodes reachable, %d of %d raft groups have a leader, feature level %d"
@@ -48,7 +50,7 @@ final class StatusCommand implements Callable<Integer> {
                 cluster.nodes().size(),
                 leaders,
                 cluster.raftGroups().size(),
-                cluster.featureLevel()));
+                details.featureLevel()));
     cluster.problems().forEach(problem -> out.println("  " + problem));
     out.flush();
   }

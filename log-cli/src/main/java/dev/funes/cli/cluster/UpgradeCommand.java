@@ -10,9 +10,10 @@ import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.Table;
 import dev.funes.client.Admin;
-import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.NodeDetails;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -57,7 +58,7 @@ final class UpgradeCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = connection.admin()) {
-      ClusterDescription cluster = admin.describeCluster();
+      ClusterDetails cluster = admin.describeClusterWithDetails();
       if (format.value() == OutputFormat.TABLE) {
         nodes(cluster).print(out);
       }
@@ -78,11 +79,11 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   /** A node that predates feature levels cannot even reject the call. */
-  private static void requireFeatureLevels(ClusterDescription cluster) {
+  private static void requireFeatureLevels(ClusterDetails cluster) {
     List<Integer> old =
         cluster.nodes().stream()
-            .filter(node -> node.reachable() && node.supportedFeatureLevel() == 0)
-            .map(node -> node.address().nodeId())
+            .filter(node -> node.description().reachable() && node.supportedFeatureLevel() == 0)
+            .map(node -> node.description().address().nodeId())
             .toList();
     if (!old.isEmpty()) {
       throw new CommandFailure(
@@ -92,12 +93,13 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private void confirm(ClusterDescription cluster, ClusterUpgrade upgrade) throws IOException {
+  private void confirm(ClusterDetails cluster, ClusterUpgrade upgrade) throws IOException {
     String consequence =
         "This raises cluster '%s' to feature level %d. Its nodes cannot be downgraded afterwards."
-            .formatted(cluster.clusterId(), upgrade.featureLevel());
+            .formatted(cluster.description().clusterId(), upgrade.featureLevel());
     if (!yes
-        && !Confirmation.ask(spec, "raising the feature level", cluster.clusterId(), consequence)) {
+        && !Confirmation.ask(
+            spec, "raising the feature level", cluster.description().clusterId(), consequence)) {
       throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was changed");
     }
   }
@@ -112,19 +114,20 @@ final class UpgradeCommand implements Callable<Integer> {
         : "the cluster is already at feature level " + upgrade.featureLevel();
   }
 
-  private static Table nodes(ClusterDescription cluster) {
+  private static Table nodes(ClusterDetails cluster) {
     Table table = new Table("NODE", "ADDRESS", "VERSION", "SUPPORTED LEVEL");
-    for (NodeDescription node : cluster.nodes()) {
+    for (NodeDetails details : cluster.nodes()) {
+      NodeDescription node = details.description();
       table.row(
           node.address().nodeId(),
           node.address().server(),
           node.reachable() ? node.version() : "unreachable",
-          node.reachable() ? node.supportedFeatureLevel() : "-");
+          node.reachable() ? details.supportedFeatureLevel() : "-");
     }
     return table;
   }
 
-  private void write(ClusterDescription cluster, ClusterUpgrade upgrade, JsonGenerator json)
+  private void write(ClusterDetails cluster, ClusterUpgrade upgrade, JsonGenerator json)
       throws IOException {
     json.writeBooleanField("done", !dryRun);
     json.writeNumberField("previousFeatureLevel", upgrade.previousFeatureLevel());

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.ClusterDescription;
+import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeDuty;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
@@ -55,12 +57,15 @@ class ClusterJsonTest {
             3,
             false,
             0);
+    ClusterDetails details =
+        new ClusterDetails(
+            cluster, 0, List.of(new NodeDetails(cluster.nodes().getFirst(), 0, Map.of())));
     StringWriter text = new StringWriter();
     JsonOut.print(
         new PrintWriter(text),
         json -> {
-          ClusterJson.writeStatus(cluster, json);
-          ClusterJson.writeNodes(cluster, json);
+          ClusterJson.writeStatus(details, json);
+          ClusterJson.writeNodes(details, json);
           ClusterJson.writeMembers(cluster, json);
           ClusterJson.writeRaftGroups(cluster, json);
         });
