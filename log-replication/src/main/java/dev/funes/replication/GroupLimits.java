@@ -1,7 +1,7 @@
 package dev.funes.replication;
 
 /**
- * The limits that a node applies to consumer groups. All but the delay must be positive.
+ * The limits that a node applies to consumer groups. All must be positive.
  *
  * @param membersMax the maximum number of members in a consumer group
  * @param bookmarksMax the maximum number of bookmarks in a consumer group
@@ -9,30 +9,15 @@ package dev.funes.replication;
  * @param historyMillis how long entries stay in the offset history
  * @param offsetsMillis how long a consumer group without members may be unused before it is deleted
  *     with its offsets, history and bookmarks
- * @param initialDelayMillis how long the first rebalance of an empty classic group waits for
- *     another member; may be 0
  */
 public record GroupLimits(
-    int membersMax,
-    int bookmarksMax,
-    int historyMax,
-    long historyMillis,
-    long offsetsMillis,
-    long initialDelayMillis) {
-
-  private static final long INITIAL_DELAY_MILLIS = 1_000;
+    int membersMax, int bookmarksMax, int historyMax, long historyMillis, long offsetsMillis) {
 
   private static final long DAY_MILLIS = 24L * 60 * 60 * 1_000;
 
   /** The limits of a node whose configuration file sets none. */
   public static final GroupLimits DEFAULTS =
       new GroupLimits(5_000, 1_000, 10_000, 7 * DAY_MILLIS, 30 * DAY_MILLIS);
-
-  /** Limits with the default initial rebalance delay. */
-  public GroupLimits(
-      int membersMax, int bookmarksMax, int historyMax, long historyMillis, long offsetsMillis) {
-    this(membersMax, bookmarksMax, historyMax, historyMillis, offsetsMillis, INITIAL_DELAY_MILLIS);
-  }
 
   public GroupLimits {
     requirePositive("group-members-max", membersMax);

@@ -43,6 +43,7 @@ public final class DevCluster implements AutoCloseable {
   private final FatalHandler fatal;
   private final DevAddresses addresses;
   private final UnaryOperator<RaftSettings> raft;
+  private final long initialRebalanceDelayMillis;
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
@@ -53,7 +54,8 @@ public final class DevCluster implements AutoCloseable {
       ReplicaLimits replicaLimits,
       FatalHandler fatal,
       DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft) {
+      UnaryOperator<RaftSettings> raft,
+      long initialRebalanceDelayMillis) {
     this.placement = placement;
     this.data = data;
     this.limits = limits;
@@ -61,6 +63,7 @@ public final class DevCluster implements AutoCloseable {
     this.fatal = fatal;
     this.addresses = addresses;
     this.raft = raft;
+    this.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
   }
 
   /**
@@ -92,7 +95,8 @@ public final class DevCluster implements AutoCloseable {
             ReplicaLimits.DEFAULTS,
             FatalHandler.halt(),
             addresses,
-            UnaryOperator.identity())
+            UnaryOperator.identity(),
+            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS)
         .started();
   }
 
@@ -110,7 +114,8 @@ public final class DevCluster implements AutoCloseable {
         replicaLimits,
         fatal,
         DevAddresses.LOOPBACK,
-        UnaryOperator.identity());
+        UnaryOperator.identity(),
+        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS);
   }
 
   /**
@@ -118,6 +123,7 @@ public final class DevCluster implements AutoCloseable {
    * settings.
    *
    * @param raft adjusts the default Raft settings of each node, such as its timeouts
+   * @param initialRebalanceDelayMillis see {@link NodeConfig#initialRebalanceDelayMillis()}
    */
   public static DevCluster start(
       Placement placement,
@@ -126,8 +132,18 @@ public final class DevCluster implements AutoCloseable {
       ReplicaLimits replicaLimits,
       FatalHandler fatal,
       DevAddresses addresses,
-      UnaryOperator<RaftSettings> raft) {
-    return new DevCluster(placement, data, limits, replicaLimits, fatal, addresses, raft).started();
+      UnaryOperator<RaftSettings> raft,
+      long initialRebalanceDelayMillis) {
+    return new DevCluster(
+            placement,
+            data,
+            limits,
+            replicaLimits,
+            fatal,
+            addresses,
+            raft,
+            initialRebalanceDelayMillis)
+        .started();
   }
 
   /** Returns the client and Raft ports of a cluster that is started with these arguments. */
@@ -329,7 +345,8 @@ public final class DevCluster implements AutoCloseable {
         self.host(),
         addresses.of(self, known.nodes()),
         addresses.listenersOf(self),
-        TopicAutoCreation.DEFAULTS);
+        TopicAutoCreation.DEFAULTS,
+        initialRebalanceDelayMillis);
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

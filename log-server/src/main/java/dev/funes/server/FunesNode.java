@@ -109,7 +109,8 @@ public final class FunesNode implements AutoCloseable {
               config.listeners(),
               new GrpcPeerNetwork(replica),
               InstantSource.system(),
-              identity.initialFeatureLevel());
+              identity.initialFeatureLevel(),
+              config.initialRebalanceDelayMillis());
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
           List.of(replica, config.apiAddresses(), config.limits(), config.autoCreation()));

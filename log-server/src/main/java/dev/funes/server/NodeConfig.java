@@ -33,6 +33,8 @@ import java.util.List;
  *     clients
  * @param listeners the addresses of the optional listeners that the node runs
  * @param autoCreation whether those listeners create missing topics
+ * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
+ *     for another member
  */
 public record NodeConfig(
     NodeId self,
@@ -47,7 +49,11 @@ public record NodeConfig(
     String raftBindHost,
     ApiAddresses apiAddresses,
     List<ListenerAddress> listeners,
-    TopicAutoCreation autoCreation) {
+    TopicAutoCreation autoCreation,
+    long initialRebalanceDelayMillis) {
+
+  /** The default of {@link #initialRebalanceDelayMillis()}. */
+  public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
 
   /** The default directory for Raft logs, relative to the data directory. */
   static final String RAFT_DATA_DEFAULT = "raft";
@@ -91,7 +97,8 @@ public record NodeConfig(
         raftBindHost,
         apiAddresses,
         List.of(),
-        TopicAutoCreation.DEFAULTS);
+        TopicAutoCreation.DEFAULTS,
+        INITIAL_REBALANCE_DELAY_MILLIS);
   }
 
   /** Creates the configuration of a node that binds to and advertises its own host. */
@@ -190,6 +197,9 @@ public record NodeConfig(
     ApiLimits limits = apiLimits(limitSection);
     ReplicaLimits replicaLimits = replicaLimits(top, limitSection);
     TopicAutoCreation autoCreation = autoCreation(top);
+    long initialRebalanceDelayMillis =
+        top.millis(
+            "group-initial-rebalance-delay-millis", 0, 300_000, INITIAL_REBALANCE_DELAY_MILLIS);
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();
 
@@ -211,7 +221,8 @@ public record NodeConfig(
         self.bindHost(),
         new ApiAddresses(List.of(self.bindHost()), configured.advertised()),
         self.listeners(),
-        autoCreation);
+        autoCreation,
+        initialRebalanceDelayMillis);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */
@@ -292,8 +303,6 @@ public record NodeConfig(
         limits.integer("bookmarks-max", 1, 100_000, defaults.bookmarksMax()),
         limits.integer("offset-history-max", 1, 100_000_000, defaults.historyMax()),
         top.millis("offset-history-millis", 1_000, YEARS_MILLIS, defaults.historyMillis()),
-        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, defaults.offsetsMillis()),
-        top.millis(
-            "group-initial-rebalance-delay-millis", 0, 300_000, defaults.initialDelayMillis()));
+        top.millis("offsets-retention-millis", 1_000, YEARS_MILLIS, defaults.offsetsMillis()));
   }
 }

@@ -96,6 +96,7 @@ class NodeConfigTest {
                 read-check-millis: 0
                 offset-history-millis: 60000
                 offsets-retention-millis: 120000
+                group-initial-rebalance-delay-millis: 250
                 limits:
                   group-members-max: 7
                   offset-history-max: 8
@@ -115,6 +116,7 @@ class NodeConfigTest {
     assertThat(config.replicaLimits().partitionsMax()).isEqualTo(12);
     assertThat(config.replicaLimits().groups())
         .isEqualTo(new GroupLimits(7, 9, 8, 60_000, 120_000));
+    assertThat(config.initialRebalanceDelayMillis()).isEqualTo(250);
     assertThat(config.limits().recordBytesMax()).isEqualTo(2_048);
     assertThat(config.limits().batchBytesMax()).isEqualTo(4_096);
     assertThat(config.limits().connectionsMax()).isEqualTo(3);

@@ -70,7 +70,8 @@ class TunnelTest {
             ReplicaLimits.DEFAULTS,
             (message, _) -> FATAL.add(message),
             new DevAddresses(null, "127.0.3.1", 0),
-            raft -> raft.withBalanceMillis(0)); // Only the tests move leadership.
+            raft -> raft.withBalanceMillis(0),
+            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS); // Only the tests move leadership.
     assertThat(cluster.awaitLeaders(WAIT.toMillis())).isTrue();
     relay = new TcpRelay("127.0.0.1", ports.get(6), "127.0.0.1", ports.getFirst());
     tunnel = "127.0.0.1:" + ports.get(6);

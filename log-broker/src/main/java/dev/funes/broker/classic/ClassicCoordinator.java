@@ -47,10 +47,10 @@ final class ClassicCoordinator implements AutoCloseable {
   private final Map<RaftGroupId, Leadership> leaderships = new HashMap<>();
   private boolean closed;
 
-  ClassicCoordinator(Replica replica, InstantSource wallClock) {
+  ClassicCoordinator(Replica replica, InstantSource wallClock, long initialDelayMillis) {
     GroupLimits configured = replica.consumerGroups().limits();
     this.replica = replica;
-    this.limits = new ClassicLimits(configured.membersMax(), configured.initialDelayMillis());
+    this.limits = new ClassicLimits(configured.membersMax(), initialDelayMillis);
     this.clock = new Clocks(new ElapsedClock(), wallClock);
     thread.every(TICK_MILLIS, this::tick);
   }

@@ -23,10 +23,10 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
   private final ClassicCoordinator coordinator;
 
   /** Starts the coordinator. */
-  public ClassicOperations(Routing routing, InstantSource clock) {
+  public ClassicOperations(Routing routing, InstantSource clock, long initialDelayMillis) {
     this.routing = routing;
     this.replica = routing.replica();
-    this.coordinator = new ClassicCoordinator(replica, clock);
+    this.coordinator = new ClassicCoordinator(replica, clock, initialDelayMillis);
   }
 
   @Override

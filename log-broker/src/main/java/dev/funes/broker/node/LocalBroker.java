@@ -63,6 +63,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
    * The broker closes the network, but not the replica.
    *
    * @param initialFeatureLevel see {@link FeatureGate#initialLevel}
+   * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
    */
   public LocalBroker(
       Replica replica,
@@ -70,7 +71,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
       List<ListenerAddress> addresses,
       PeerNetwork network,
       InstantSource clock,
-      int initialFeatureLevel) {
+      int initialFeatureLevel,
+      long initialRebalanceDelayMillis) {
     this.replica = replica;
     this.limits = limits;
     this.network = network;
@@ -88,7 +90,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
             clock,
             threads.requests());
     this.topics = new TopicAdmin(routing);
-    this.classicGroups = new ClassicOperations(routing, clock);
+    this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
     this.groups =
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.offsets = new OffsetOperations(routing, coordinator);

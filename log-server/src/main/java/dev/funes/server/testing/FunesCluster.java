@@ -9,6 +9,7 @@ import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevListener;
 import dev.funes.server.FunesNode;
+import dev.funes.server.NodeConfig;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class FunesCluster
   private final ReplicaLimits limits;
   private final UnaryOperator<RaftSettings> raft;
   private final List<String> listeners;
+  private final long initialRebalanceDelayMillis;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
   private boolean isForClass;
@@ -67,13 +69,15 @@ public final class FunesCluster
       ApiLimits apiLimits,
       ReplicaLimits limits,
       UnaryOperator<RaftSettings> raft,
-      List<String> listeners) {
+      List<String> listeners,
+      long initialRebalanceDelayMillis) {
     this.nodeCount = nodeCount;
     this.replicationFactor = replicationFactor;
     this.apiLimits = apiLimits;
     this.limits = limits;
     this.raft = raft;
     this.listeners = listeners;
+    this.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
   }
 
   /**
@@ -90,22 +94,32 @@ public final class FunesCluster
         ApiLimits.DEFAULTS,
         ReplicaLimits.DEFAULTS,
         UnaryOperator.identity(),
-        List.of());
+        List.of(),
+        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS);
   }
 
   /** Returns a copy with different replica limits, for example to take checkpoints sooner. */
   public FunesCluster with(ReplicaLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, apiLimits, other, raft, listeners);
+    return new FunesCluster(
+        nodeCount,
+        replicationFactor,
+        apiLimits,
+        other,
+        raft,
+        listeners,
+        initialRebalanceDelayMillis);
   }
 
   /** Returns a copy with different limits for client requests. */
   public FunesCluster with(ApiLimits other) {
-    return new FunesCluster(nodeCount, replicationFactor, other, limits, raft, listeners);
+    return new FunesCluster(
+        nodeCount, replicationFactor, other, limits, raft, listeners, initialRebalanceDelayMillis);
   }
 
   /** Returns a copy that stores each partition on the given number of nodes. */
   public FunesCluster withReplicationFactor(int other) {
-    return new FunesCluster(nodeCount, other, apiLimits, limits, raft, listeners);
+    return new FunesCluster(
+        nodeCount, other, apiLimits, limits, raft, listeners, initialRebalanceDelayMillis);
   }
 
   /**
@@ -124,7 +138,17 @@ public final class FunesCluster
         apiLimits,
         limits,
         all -> all.withElectionMillis(min, max),
-        listeners);
+        listeners,
+        initialRebalanceDelayMillis);
+  }
+
+  /**
+   * Returns a copy in which the first rebalance of an empty classic Kafka group waits this long for
+   * another member. The default is 1,000 ms; 0 starts it at once.
+   */
+  public FunesCluster withInitialRebalanceDelayMillis(long millis) {
+    return new FunesCluster(
+        nodeCount, replicationFactor, apiLimits, limits, raft, listeners, millis);
   }
 
   /**
@@ -140,7 +164,8 @@ public final class FunesCluster
         apiLimits,
         limits,
         raft,
-        Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList());
+        Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList(),
+        initialRebalanceDelayMillis);
   }
 
   /**
@@ -276,7 +301,8 @@ public final class FunesCluster
               (message, cause) -> LOG.error("fatal error in a node: {}", message, cause),
               new DevAddresses(
                   null, null, 0, listeners.stream().map(FunesCluster::onFreePorts).toList()),
-              raft);
+              raft,
+              initialRebalanceDelayMillis);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

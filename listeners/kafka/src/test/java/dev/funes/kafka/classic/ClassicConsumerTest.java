@@ -20,8 +20,6 @@ import dev.funes.client.ResetTo;
 import dev.funes.client.ResetTopic;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicSettings;
-import dev.funes.replication.GroupLimits;
-import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
@@ -50,12 +48,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Classic groups of Java consumers, managed with Kafka's and with Funes's admin client. */
 final class ClassicConsumerTest {
-  static final ReplicaLimits NO_INITIAL_DELAY =
-      ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(100, 100, 1_000, 3_600_000, 3_600_000, 0));
-
   @RegisterExtension
   static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1).with(NO_INITIAL_DELAY).withListener("kafka");
+      FunesCluster.ofNodes(1).withInitialRebalanceDelayMillis(0).withListener("kafka");
 
   private static final String TOPIC = "orders";
   private static final List<ResetTopic> WHOLE_TOPIC = List.of(ResetTopic.all(TOPIC));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ClassicProtocolTest {
   @RegisterExtension
   static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(1).with(ClassicConsumerTest.NO_INITIAL_DELAY).withListener("kafka");
+      FunesCluster.ofNodes(1).withInitialRebalanceDelayMillis(0).withListener("kafka");
 
   /** Not a valid subscription or assignment: it announces far more topics than follow. */
   private static final byte[] OPAQUE = {0, 0, 127, -1, -1, -1, -1, -1, 7};
