@@ -56,11 +56,22 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException TOPIC_EXISTS, INVALID_ARGUMENT or LIMIT_EXCEEDED
    */
   public TopicInfo createTopic(String name, int partitionCount, TopicSettings settings) {
+    return createTopicWithDetails(name, partitionCount, settings).info();
+  }
+
+  /** Like {@link #createTopic}, and also returns the topic configs. */
+  public TopicDetails createTopicWithDetails(
+      String name, int partitionCount, TopicSettings settings) {
     return topics.create(name, partitionCount, settings);
   }
 
   /** Returns all topics, sorted by name. */
   public List<TopicInfo> listTopics() {
+    return listTopicsWithDetails().stream().map(TopicDetails::info).toList();
+  }
+
+  /** Like {@link #listTopics}, and also returns the topic configs. */
+  public List<TopicDetails> listTopicsWithDetails() {
     return topics.list();
   }
 
@@ -70,6 +81,11 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_TOPIC
    */
   public TopicInfo topic(String name) {
+    return topicWithDetails(name).info();
+  }
+
+  /** Like {@link #topic}, and also returns the topic configs. */
+  public TopicDetails topicWithDetails(String name) {
     return topics.find(name).topic();
   }
 
@@ -80,6 +96,11 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_TOPIC
    */
   public TopicDescription describeTopic(String name) {
+    return describeTopicWithDetails(name).description();
+  }
+
+  /** Like {@link #describeTopic}, and also returns the topic configs. */
+  public DescribedTopic describeTopicWithDetails(String name) {
     return topics.describe(name);
   }
 
@@ -89,6 +110,11 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_TOPIC or INVALID_ARGUMENT
    */
   public TopicInfo alterTopic(String name, TopicSettings settings) {
+    return alterTopicWithDetails(name, settings).info();
+  }
+
+  /** Like {@link #alterTopic}, and also returns the topic configs. */
+  public TopicDetails alterTopicWithDetails(String name, TopicSettings settings) {
     return topics.alter(name, settings);
   }
 
@@ -99,7 +125,7 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid name or value, or if the
    *     cluster is below feature level 1
    */
-  public TopicInfo alterTopicConfigs(
+  public TopicDetails alterTopicConfigs(
       String name, Map<String, String> set, Collection<String> delete) {
     return topics.alterConfigs(name, set, delete);
   }
@@ -112,7 +138,7 @@ public final class Admin implements AutoCloseable {
    * @throws FunesException UNKNOWN_TOPIC; LIMIT_EXCEEDED; INVALID_ARGUMENT if the count is not
    *     greater than the current one, or if the cluster is below feature level 1
    */
-  public TopicInfo addPartitions(String name, int partitionCount) {
+  public TopicDetails addPartitions(String name, int partitionCount) {
     return topics.addPartitions(name, partitionCount);
   }
 

@@ -32,13 +32,14 @@ final class FromProto {
     return new NodeAddress(address.getNodeId(), address.getHost(), address.getPort());
   }
 
-  static TopicInfo topic(Topic topic) {
-    return new TopicInfo(
-        topic.getName(),
-        topic.getTopicId(),
-        topic.getPartitionCount(),
-        settings(topic.getSettings()),
-        topic.getConfigsMap());
+  static TopicDetails topic(Topic topic) {
+    TopicInfo info =
+        new TopicInfo(
+            topic.getName(),
+            topic.getTopicId(),
+            topic.getPartitionCount(),
+            settings(topic.getSettings()));
+    return new TopicDetails(info, topic.getConfigsMap());
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {
@@ -49,8 +50,8 @@ final class FromProto {
         settings.hasSegmentMillis() ? settings.getSegmentMillis() : null);
   }
 
-  static TopicDescription description(DescribeTopicResponse response) {
-    return new TopicDescription(
+  static DescribedTopic description(DescribeTopicResponse response) {
+    return new DescribedTopic(
         topic(response.getTopic()),
         response.getPartitionsList().stream().map(FromProto::partition).toList());
   }

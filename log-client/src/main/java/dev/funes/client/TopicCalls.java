@@ -25,7 +25,7 @@ final class TopicCalls {
     this.calls = calls;
   }
 
-  TopicInfo create(String name, int partitionCount, TopicSettings settings) {
+  TopicDetails create(String name, int partitionCount, TopicSettings settings) {
     CreateTopicRequest request =
         CreateTopicRequest.newBuilder()
             .setName(name)
@@ -39,15 +39,15 @@ final class TopicCalls {
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
-      TopicInfo existing = find(name).topic();
-      if (existing.partitionCount() == partitionCount) {
+      TopicDetails existing = find(name).topic();
+      if (existing.info().partitionCount() == partitionCount) {
         return existing;
       }
     }
     throw result.exception();
   }
 
-  List<TopicInfo> list() {
+  List<TopicDetails> list() {
     return calls
         .call(TopicServiceGrpc.getListTopicsMethod(), ListTopicsRequest.getDefaultInstance())
         .getTopicsList()
@@ -56,23 +56,23 @@ final class TopicCalls {
         .toList();
   }
 
-  TopicDescription describe(String name) {
+  DescribedTopic describe(String name) {
     return describe(name, false);
   }
 
   /** Also where the partitions are; how far they go only by chance. */
-  TopicDescription find(String name) {
+  DescribedTopic find(String name) {
     return describe(name, true);
   }
 
-  private TopicDescription describe(String name, boolean local) {
+  private DescribedTopic describe(String name, boolean local) {
     return FromProto.description(
         calls.call(
             TopicServiceGrpc.getDescribeTopicMethod(),
             DescribeTopicRequest.newBuilder().setName(name).setLocal(local).build()));
   }
 
-  TopicInfo alter(String name, TopicSettings settings) {
+  TopicDetails alter(String name, TopicSettings settings) {
     return FromProto.topic(
         calls
             .call(
@@ -84,7 +84,7 @@ final class TopicCalls {
             .getTopic());
   }
 
-  TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
+  TopicDetails alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
     AlterTopicConfigsRequest.Builder request = AlterTopicConfigsRequest.newBuilder().setName(name);
     set.forEach((key, value) -> request.addChangesBuilder().setName(key).setSet(value));
     delete.forEach(key -> request.addChangesBuilder().setName(key));
@@ -92,7 +92,7 @@ final class TopicCalls {
         calls.call(TopicServiceGrpc.getAlterTopicConfigsMethod(), request.build()).getTopic());
   }
 
-  TopicInfo addPartitions(String name, int partitionCount) {
+  TopicDetails addPartitions(String name, int partitionCount) {
     UnaryCalls.Result<AlterTopicResponse> result =
         calls.ask(
             TopicServiceGrpc.getAddPartitionsMethod(),
@@ -106,8 +106,8 @@ final class TopicCalls {
     }
     if (result.failedWith(ErrorCode.INVALID_ARGUMENT) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, may have added them.
-      TopicInfo existing = find(name).topic();
-      if (existing.partitionCount() == partitionCount) {
+      TopicDetails existing = find(name).topic();
+      if (existing.info().partitionCount() == partitionCount) {
         return existing;
       }
     }

@@ -21,13 +21,13 @@ final class TopicLookup {
 
   /** One question to the cluster; throws FunesException. */
   interface Question {
-    TopicDescription ask(String topic, Duration timeout);
+    DescribedTopic ask(String topic, Duration timeout);
   }
 
   private final Question question;
   private final Duration timeout;
   private final Predicate<FunesException> passes;
-  private final ConcurrentHashMap<String, CompletableFuture<TopicDescription>> asked =
+  private final ConcurrentHashMap<String, CompletableFuture<DescribedTopic>> asked =
       new ConcurrentHashMap<>();
 
   /**
@@ -43,7 +43,7 @@ final class TopicLookup {
   static TopicLookup over(Connections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
-          TopicDescription found =
+          DescribedTopic found =
               new TopicCalls(new UnaryCalls(connections, timeout, config.waitListener()))
                   .find(topic);
           learnNodes(found, connections);
@@ -54,9 +54,9 @@ final class TopicLookup {
   }
 
   /** Whoever leads a partition may be gone when its records come: the others lead it then. */
-  private static void learnNodes(TopicDescription topic, Connections connections) {
+  private static void learnNodes(DescribedTopic topic, Connections connections) {
     Set<ServerAddress> replicas = new LinkedHashSet<>();
-    for (PartitionDescription partition : topic.partitions()) {
+    for (PartitionDescription partition : topic.description().partitions()) {
       partition.replicas().forEach(replica -> replicas.add(replica.server()));
     }
     replicas.forEach(connections::learn);
@@ -73,7 +73,7 @@ final class TopicLookup {
    * @param retryTimeout how long to retry a lookup after transient failures
    * @throws FunesException UNKNOWN_TOPIC; or why nobody could tell for so long
    */
-  TopicDescription find(String topic, Duration retryTimeout) {
+  DescribedTopic find(String topic, Duration retryTimeout) {
     long started = System.nanoTime();
     long leftMillis = retryTimeout.toMillis();
     // The rest of the time when no question gets an answer in it any more.
@@ -91,14 +91,14 @@ final class TopicLookup {
     }
   }
 
-  private TopicDescription share(String topic, Duration most) {
-    CompletableFuture<TopicDescription> own = new CompletableFuture<>();
-    CompletableFuture<TopicDescription> others = asked.putIfAbsent(topic, own);
+  private DescribedTopic share(String topic, Duration most) {
+    CompletableFuture<DescribedTopic> own = new CompletableFuture<>();
+    CompletableFuture<DescribedTopic> others = asked.putIfAbsent(topic, own);
     if (others != null) {
       return await(topic, others, most);
     }
     try {
-      TopicDescription found = question.ask(topic, most);
+      DescribedTopic found = question.ask(topic, most);
       own.complete(found);
       return found;
     } catch (RuntimeException | Error e) {
@@ -109,8 +109,8 @@ final class TopicLookup {
     }
   }
 
-  private static TopicDescription await(
-      String topic, CompletableFuture<TopicDescription> result, Duration most) {
+  private static DescribedTopic await(
+      String topic, CompletableFuture<DescribedTopic> result, Duration most) {
     try {
       return result.get(most.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {

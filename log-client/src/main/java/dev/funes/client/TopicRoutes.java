@@ -33,22 +33,22 @@ final class TopicRoutes {
     private volatile long stickySinceNanos = System.nanoTime();
     private final AtomicLong stickyBytes = new AtomicLong();
 
-    private Route(TopicDescription description) {
-      this.topicId = description.topic().topicId();
-      this.sticky = ThreadLocalRandom.current().nextInt(description.topic().partitionCount());
-      update(description);
+    private Route(DescribedTopic found) {
+      this.topicId = found.topic().info().topicId();
+      this.sticky = ThreadLocalRandom.current().nextInt(found.topic().info().partitionCount());
+      update(found);
     }
 
     /** Takes the new partitions and the limit. Leaders learned from responses are kept. */
-    private synchronized void update(TopicDescription description) {
-      for (PartitionDescription partition : description.partitions()) {
+    private synchronized void update(DescribedTopic found) {
+      for (PartitionDescription partition : found.description().partitions()) {
         if (partition.leader() != null && partition.partition() >= partitionCount) {
           leaders.putIfAbsent(partition.partition(), partition.leader().server());
         }
       }
-      String limit = description.topic().configs().get("max.message.bytes");
+      String limit = found.topic().configs().get("max.message.bytes");
       batchBytesMax = limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
-      partitionCount = Math.max(partitionCount, description.topic().partitionCount());
+      partitionCount = Math.max(partitionCount, found.topic().info().partitionCount());
     }
 
     int partitionCount() {
@@ -113,14 +113,14 @@ final class TopicRoutes {
 
   /** Looks a topic up again and blocks for it. Throws FunesException. */
   Route refresh(String name, Duration most) {
-    TopicDescription found = lookup.find(name, most);
+    DescribedTopic found = lookup.find(name, most);
     return routes.compute(
         name,
         (unused, known) -> {
-          if (known == null || known.topicId < found.topic().topicId()) {
+          if (known == null || known.topicId < found.topic().info().topicId()) {
             return new Route(found);
           }
-          if (known.topicId == found.topic().topicId()) {
+          if (known.topicId == found.topic().info().topicId()) {
             known.update(found);
           }
           return known;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,9 @@ class TopicLookupTest {
 
   private final AtomicInteger questions = new AtomicInteger();
 
-  private static TopicDescription topic(String name) {
-    return new TopicDescription(new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), List.of());
+  private static DescribedTopic topic(String name) {
+    return new DescribedTopic(
+        new TopicDetails(new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), Map.of()), List.of());
   }
 
   private static TopicLookup lookup(TopicLookup.Question question) {
@@ -28,8 +30,8 @@ class TopicLookupTest {
         question, Duration.ofSeconds(5), failure -> Failure.isTransient(failure.code()));
   }
 
-  private CompletableFuture<TopicDescription> start(TopicLookup lookup, String topic) {
-    CompletableFuture<TopicDescription> found = new CompletableFuture<>();
+  private CompletableFuture<DescribedTopic> start(TopicLookup lookup, String topic) {
+    CompletableFuture<DescribedTopic> found = new CompletableFuture<>();
     Thread.startVirtualThread(
         () -> {
           try {
@@ -52,7 +54,7 @@ class TopicLookupTest {
               return topic(name);
             });
 
-    assertThat(lookup.find("orders", LONG)).isEqualTo(topic("orders"));
+    assertThat(lookup.find("orders", LONG).description()).isEqualTo(topic("orders").description());
     assertThat(questions).hasValue(4);
   }
 
@@ -104,14 +106,14 @@ class TopicLookupTest {
               return topic(name);
             });
 
-    CompletableFuture<TopicDescription> first = start(lookup, "slow");
+    CompletableFuture<DescribedTopic> first = start(lookup, "slow");
     await().until(() -> questions.get() == 1);
-    CompletableFuture<TopicDescription> second = start(lookup, "slow");
-    assertThat(lookup.find("quick", LONG)).isEqualTo(topic("quick"));
+    CompletableFuture<DescribedTopic> second = start(lookup, "slow");
+    assertThat(lookup.find("quick", LONG).description()).isEqualTo(topic("quick").description());
     assertThat(first).isNotDone();
     answer.countDown();
 
-    assertThat(first.get()).isEqualTo(topic("slow"));
-    assertThat(second.get()).isEqualTo(topic("slow"));
+    assertThat(first.get().description()).isEqualTo(topic("slow").description());
+    assertThat(second.get().description()).isEqualTo(topic("slow").description());
   }
 }

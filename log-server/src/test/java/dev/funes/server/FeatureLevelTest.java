@@ -147,7 +147,7 @@ class FeatureLevelTest {
 
       admin.upgradeCluster(false);
 
-      assertThat(admin.addPartitions("orders", 2).partitionCount()).isEqualTo(2);
+      assertThat(admin.addPartitions("orders", 2).info().partitionCount()).isEqualTo(2);
       assertThat(admin.alterTopicConfigs("orders", compact, List.of("retention.bytes")).configs())
           .isEqualTo(Map.of("cleanup.policy", "compact", "retention.ms", "1000"));
     }

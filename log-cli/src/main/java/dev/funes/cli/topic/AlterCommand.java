@@ -7,7 +7,7 @@ import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Topics;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
-import dev.funes.client.TopicInfo;
+import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -84,11 +84,11 @@ final class AlterCommand implements Callable<Integer> {
           spec.commandLine(), "change settings, configs and --partitions in separate commands");
     }
     try (Admin admin = connection.admin()) {
-      TopicInfo topic = alter(admin, changes);
+      TopicDetails topic = alter(admin, changes);
       PrintWriter out = spec.commandLine().getOut();
       switch (format.value()) {
         case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
-        case TABLE -> out.println(topic.name() + ": " + summary(topic));
+        case TABLE -> out.println(topic.info().name() + ": " + summary(topic));
       }
       out.flush();
       if (partitions != null) {
@@ -105,18 +105,20 @@ final class AlterCommand implements Callable<Integer> {
     return !configs.isEmpty() || !deletedConfigs.isEmpty();
   }
 
-  private String summary(TopicInfo topic) {
-    return partitions == null ? TopicSummary.of(topic) : topic.partitionCount() + " partitions";
+  private String summary(TopicDetails topic) {
+    return partitions == null
+        ? TopicSummary.of(topic)
+        : topic.info().partitionCount() + " partitions";
   }
 
-  private TopicInfo alter(Admin admin, TopicSettings changes) {
+  private TopicDetails alter(Admin admin, TopicSettings changes) {
     try {
       if (partitions != null) {
         return admin.addPartitions(name, partitions);
       }
       return hasConfigs()
           ? admin.alterTopicConfigs(name, configs, deletedConfigs)
-          : admin.alterTopic(name, changes);
+          : admin.alterTopicWithDetails(name, changes);
     } catch (FunesException e) {
       throw Topics.explain(admin, name, e);
     }

@@ -8,7 +8,7 @@ import dev.funes.cli.console.JsonOut;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
-import dev.funes.client.TopicInfo;
+import dev.funes.client.TopicDetails;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -58,15 +58,15 @@ final class CreateCommand implements Callable<Integer> {
           spec.commandLine(), "--partitions must be at least 1, was " + partitions);
     }
     try (Admin admin = connection.admin()) {
-      TopicInfo topic;
+      TopicDetails topic;
       String done = "created";
       try {
-        topic = admin.createTopic(name, partitions, settings.settings());
+        topic = admin.createTopicWithDetails(name, partitions, settings.settings());
       } catch (FunesException e) {
         if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
           throw e;
         }
-        topic = admin.topic(name);
+        topic = admin.topicWithDetails(name);
         done = "found existing";
       }
       print(topic, done);
@@ -74,7 +74,7 @@ final class CreateCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void print(TopicInfo topic, String done) {
+  private void print(TopicDetails topic, String done) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
@@ -83,9 +83,9 @@ final class CreateCommand implements Callable<Integer> {
               "%s topic %s with %d partition%s"
                   .formatted(
                       done,
-                      topic.name(),
-                      topic.partitionCount(),
-                      topic.partitionCount() == 1 ? "" : "s"));
+                      topic.info().name(),
+                      topic.info().partitionCount(),
+                      topic.info().partitionCount() == 1 ? "" : "s"));
     }
     out.flush();
     Hints.say(spec, "echo hello | funes produce " + name + "; funes consume " + name + " -e");

@@ -9,10 +9,10 @@ import dev.funes.cli.console.Table;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.Sizes;
 import dev.funes.client.Admin;
+import dev.funes.client.DescribedTopic;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.PartitionDescription;
-import dev.funes.client.TopicDescription;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -45,7 +45,7 @@ final class DescribeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    TopicDescription topic;
+    DescribedTopic topic;
     try (Admin admin = connection.admin()) {
       topic = describe(admin);
     }
@@ -57,22 +57,24 @@ final class DescribeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private TopicDescription describe(Admin admin) {
+  private DescribedTopic describe(Admin admin) {
     try {
-      return admin.describeTopic(name);
+      return admin.describeTopicWithDetails(name);
     } catch (FunesException e) {
       throw Topics.explain(admin, name, e);
     }
   }
 
-  private static void printTable(TopicDescription topic, PrintWriter out) {
+  private static void printTable(DescribedTopic topic, PrintWriter out) {
     out.println(
         "%s: id %d, %s"
             .formatted(
-                topic.topic().name(), topic.topic().topicId(), TopicSummary.of(topic.topic())));
+                topic.topic().info().name(),
+                topic.topic().info().topicId(),
+                TopicSummary.of(topic.topic())));
     Table table =
         new Table("PARTITION", "LEADER", "REPLICAS", "RAFT GROUP", "START", "END", "SIZE");
-    for (PartitionDescription partition : topic.partitions()) {
+    for (PartitionDescription partition : topic.description().partitions()) {
       NodeAddress leader = partition.leader();
       Long size = partition.sizeBytes();
       table.row(
@@ -93,10 +95,10 @@ final class DescribeCommand implements Callable<Integer> {
     return value == null ? "-" : value;
   }
 
-  private static void writeJson(TopicDescription topic, JsonGenerator json) throws IOException {
+  private static void writeJson(DescribedTopic topic, JsonGenerator json) throws IOException {
     TopicJson.write(topic.topic(), json);
     json.writeArrayFieldStart("partitionList");
-    for (PartitionDescription partition : topic.partitions()) {
+    for (PartitionDescription partition : topic.description().partitions()) {
       json.writeStartObject();
       json.writeNumberField("partition", partition.partition());
       NodeAddress leader = partition.leader();

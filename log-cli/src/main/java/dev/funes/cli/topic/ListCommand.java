@@ -7,7 +7,7 @@ import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Table;
 import dev.funes.client.Admin;
-import dev.funes.client.TopicInfo;
+import dev.funes.client.TopicDetails;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,9 +30,9 @@ final class ListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<TopicInfo> topics;
+    List<TopicDetails> topics;
     try (Admin admin = connection.admin()) {
-      topics = admin.listTopics();
+      topics = admin.listTopicsWithDetails();
     }
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
@@ -41,7 +41,9 @@ final class ListCommand implements Callable<Integer> {
       case TABLE -> {
         Table table = new Table("TOPIC", "PARTITIONS", "SETTINGS");
         topics.forEach(
-            topic -> table.row(topic.name(), topic.partitionCount(), TopicSummary.of(topic)));
+            topic ->
+                table.row(
+                    topic.info().name(), topic.info().partitionCount(), TopicSummary.of(topic)));
         table.print(out);
       }
     }

@@ -2,6 +2,7 @@ package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
 import java.io.IOException;
@@ -10,7 +11,8 @@ import java.io.IOException;
 final class TopicJson {
   private TopicJson() {}
 
-  static void write(TopicInfo topic, JsonGenerator json) throws IOException {
+  static void write(TopicDetails details, JsonGenerator json) throws IOException {
+    TopicInfo topic = details.info();
     json.writeStringField("name", topic.name());
     json.writeNumberField("id", topic.topicId());
     json.writeNumberField("partitions", topic.partitionCount());
@@ -20,7 +22,7 @@ final class TopicJson {
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
     json.writeObjectFieldStart("configs");
-    for (var config : topic.configs().entrySet()) {
+    for (var config : details.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());
     }
     json.writeEndObject();

@@ -1,6 +1,6 @@
 package dev.funes.cli.topic;
 
-import dev.funes.client.TopicInfo;
+import dev.funes.client.TopicDetails;
 import java.util.Set;
 
 /** A topic's settings and configs as one line of text. */
@@ -10,8 +10,8 @@ final class TopicSummary {
 
   private TopicSummary() {}
 
-  static String of(TopicInfo topic) {
-    StringBuilder line = new StringBuilder(SettingOptions.describe(topic.settings()));
+  static String of(TopicDetails topic) {
+    StringBuilder line = new StringBuilder(SettingOptions.describe(topic.info().settings()));
     topic
         .configs()
         .forEach(

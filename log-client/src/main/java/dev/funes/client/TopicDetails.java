@@ -1,0 +1,26 @@
+package dev.funes.client;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The metadata of a topic with its configs. Immutable. */
+public final class TopicDetails {
+  private final TopicInfo info;
+  private final Map<String, String> configs;
+
+  TopicDetails(TopicInfo info, Map<String, String> configs) {
+    this.info = info;
+    this.configs = Collections.unmodifiableMap(new TreeMap<>(configs));
+  }
+
+  /** Returns the topic's name, id, partition count and settings. */
+  public TopicInfo info() {
+    return info;
+  }
+
+  /** Returns the configs that were set explicitly, by Kafka's names and ordered by name. */
+  public Map<String, String> configs() {
+    return configs;
+  }
+}
