@@ -28,7 +28,7 @@ public final class Admin implements AutoCloseable {
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
     this.connections = connections;
-    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout(), config.waitListener());
+    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.topics = new TopicCalls(calls);
     this.positions = new PositionCalls(calls, topics);
     this.groups = new GroupCalls(calls);
@@ -39,7 +39,12 @@ public final class Admin implements AutoCloseable {
 
   /** Creates an admin client. It connects on the first request. */
   public static Admin open(ClientConfig config) {
-    return new Admin(new Connections(config.servers(), System::nanoTime), config, true);
+    return open(config, WaitListener.NONE);
+  }
+
+  /** Like {@link #open(ClientConfig)}, and reports what the client is waiting for. */
+  public static Admin open(ClientConfig config, WaitListener waits) {
+    return new Admin(new Connections(config.servers(), System::nanoTime, waits), config, true);
   }
 
   /** An admin over the connections of a producer or consumer, which closes them. */

@@ -23,7 +23,6 @@ import java.util.List;
  * @param prefetchBytes how much a consumer fetches ahead of {@link Consumer#poll}
  * @param fetchResponseBytesMax the size limit of one fetch response
  * @param offsetReset what a consumer does when its position is out of range
- * @param waitListener receives reports of what the client is waiting for
  */
 public record ClientConfig(
     List<ServerAddress> servers,
@@ -39,8 +38,7 @@ public record ClientConfig(
     int inFlightPerPartition,
     long prefetchBytes,
     int fetchResponseBytesMax,
-    OffsetReset offsetReset,
-    WaitListener waitListener) {
+    OffsetReset offsetReset) {
   private static final int BATCH_BYTES_MIN = 1 << 10;
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int IN_FLIGHT_MAX = 5;
@@ -65,40 +63,6 @@ public record ClientConfig(
     within("inFlightPerPartition", inFlightPerPartition, 1, IN_FLIGHT_MAX);
     within("fetchResponseBytesMax", fetchResponseBytesMax, 1, 64 << 20);
     within("prefetchBytes", prefetchBytes, fetchResponseBytesMax, 1L << 30);
-  }
-
-  /** Creates a configuration without a wait listener. */
-  public ClientConfig(
-      List<ServerAddress> servers,
-      Duration requestTimeout,
-      Duration deliveryTimeout,
-      Duration maxBlock,
-      Duration linger,
-      boolean lingerAdapts,
-      int batchBytes,
-      int recordBytesMax,
-      Compression compression,
-      long bufferBytes,
-      int inFlightPerPartition,
-      long prefetchBytes,
-      int fetchResponseBytesMax,
-      OffsetReset offsetReset) {
-    this(
-        servers,
-        requestTimeout,
-        deliveryTimeout,
-        maxBlock,
-        linger,
-        lingerAdapts,
-        batchBytes,
-        recordBytesMax,
-        compression,
-        bufferBytes,
-        inFlightPerPartition,
-        prefetchBytes,
-        fetchResponseBytesMax,
-        offsetReset,
-        WaitListener.NONE);
   }
 
   /** The same with another policy. */
@@ -128,7 +92,6 @@ public record ClientConfig(
     builder.prefetchBytes = prefetchBytes;
     builder.fetchResponseBytesMax = fetchResponseBytesMax;
     builder.offsetReset = offsetReset;
-    builder.waitListener = waitListener;
     return builder;
   }
 
@@ -165,7 +128,6 @@ public record ClientConfig(
     private long prefetchBytes = 8L << 20;
     private int fetchResponseBytesMax = 1 << 20;
     private OffsetReset offsetReset = OffsetReset.ERROR;
-    private WaitListener waitListener = WaitListener.NONE;
 
     private Builder() {}
 
@@ -308,12 +270,6 @@ public record ClientConfig(
       return this;
     }
 
-    /** Sets a listener that is notified while the client is blocked. By default there is none. */
-    public Builder waitListener(WaitListener listener) {
-      waitListener = listener;
-      return this;
-    }
-
     /**
      * Returns the configuration.
      *
@@ -334,8 +290,7 @@ public record ClientConfig(
           inFlightPerPartition,
           prefetchBytes,
           fetchResponseBytesMax,
-          offsetReset,
-          waitListener);
+          offsetReset);
     }
   }
 }

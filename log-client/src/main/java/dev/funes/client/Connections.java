@@ -48,6 +48,7 @@ final class Connections implements AutoCloseable {
   }
 
   private final LongSupplier nanoClock;
+  private final WaitListener waitListener;
   private final Set<ServerAddress> configured;
   // In the order of preference: the configured ones, then those learned from the cluster; last
   // those that could not help the last time.
@@ -61,12 +62,22 @@ final class Connections implements AutoCloseable {
   private boolean closed;
 
   Connections(List<ServerAddress> servers, LongSupplier nanoClock) {
+    this(servers, nanoClock, WaitListener.NONE);
+  }
+
+  Connections(List<ServerAddress> servers, LongSupplier nanoClock, WaitListener waitListener) {
     this.nanoClock = nanoClock;
+    this.waitListener = waitListener;
     this.configured = Set.copyOf(servers);
     this.learnedNanos = nanoClock.getAsLong();
     List<ServerAddress> shuffled = new ArrayList<>(servers);
     Collections.shuffle(shuffled); // Many clients with one configuration spread over its nodes.
     shuffled.forEach(server -> nodes.put(server, new Node()));
+  }
+
+  /** Where the client that owns these connections reports its waits. */
+  WaitListener waitListener() {
+    return waitListener;
   }
 
   /** The channel to a node. Its callbacks run on the network thread and must be quick. */

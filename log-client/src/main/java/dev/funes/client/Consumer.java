@@ -35,15 +35,16 @@ public final class Consumer implements AutoCloseable {
   private final Polls polls;
   private @Nullable Membership membership;
 
-  private Consumer(ClientConfig config, @Nullable String group, GroupOptions options) {
+  private Consumer(
+      ClientConfig config, @Nullable String group, GroupOptions options, WaitListener waits) {
     this.config = config;
     this.options = options;
-    this.connections = new Connections(config.servers(), System::nanoTime);
+    this.connections = new Connections(config.servers(), System::nanoTime, waits);
     this.admin = Admin.over(connections, config);
     this.positions = new ReadPositions(admin, group);
     this.offsets = new GroupOffsets(admin, positions, group);
     this.fetcher = new Fetcher(config, connections, positions, admin);
-    this.polls = new Polls(fetcher, positions, config.waitListener());
+    this.polls = new Polls(fetcher, positions, waits);
   }
 
   /**
@@ -52,12 +53,23 @@ public final class Consumer implements AutoCloseable {
    * @param group the consumer group, or null for a consumer that neither subscribes nor commits
    */
   public static Consumer open(ClientConfig config, @Nullable String group) {
-    return new Consumer(config, group, GroupOptions.DEFAULTS);
+    return new Consumer(config, group, GroupOptions.DEFAULTS, WaitListener.NONE);
   }
 
   /** Creates a consumer with the given group membership settings. It connects on first use. */
   public static Consumer open(ClientConfig config, String group, GroupOptions options) {
-    return new Consumer(config, group, options);
+    return open(config, group, options, WaitListener.NONE);
+  }
+
+  /**
+   * Like {@link #open(ClientConfig, String, GroupOptions)}, and reports what the consumer is
+   * waiting for.
+   *
+   * @param group the consumer group, or null for a consumer that neither subscribes nor commits
+   */
+  public static Consumer open(
+      ClientConfig config, @Nullable String group, GroupOptions options, WaitListener waits) {
+    return new Consumer(config, group, options, waits);
   }
 
   /** Calls {@link #subscribe(Subscription, RebalanceListener)} without a listener. */

@@ -11,13 +11,15 @@ final class CopyTail {
   private static final int WINDOW_GROWTH = 4;
 
   private final ClientConfig config;
+  private final WaitListener waits;
   private final Admin admin;
   private final CopyTopics topics;
   private final String filter;
 
-  CopyTail(ClientConfig config, Admin admin, CopyTopics topics, String id) {
+  CopyTail(ClientConfig config, WaitListener waits, Admin admin, CopyTopics topics, String id) {
     this.topics = topics;
     this.config = config;
+    this.waits = waits;
     this.admin = admin;
     this.filter = CopyMark.filter(id);
   }
@@ -56,7 +58,7 @@ final class CopyTail {
         ReplayRange.between(Cut.of(Map.of(partition, from)), Cut.of(Map.of(partition, to)))
             .withFilter(filter);
     SortedMap<TopicPartition, Long> last = null;
-    try (Replay replay = Replay.open(config, range)) {
+    try (Replay replay = Replay.open(config, range, waits)) {
       while (replay.hasNext()) {
         LogRecord record = replay.next().record();
         topics.checkSources(CopyMark.topicIds(record));

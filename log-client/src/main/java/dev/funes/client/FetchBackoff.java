@@ -35,9 +35,9 @@ final class FetchBackoff {
   private final WaitListener listener;
   private final Map<TopicPartition, Retry> retries = new HashMap<>();
 
-  FetchBackoff(ClientConfig config) {
+  FetchBackoff(ClientConfig config, WaitListener listener) {
     this.giveUpNanos = config.deliveryTimeout().toNanos();
-    this.listener = config.waitListener();
+    this.listener = listener;
   }
 
   /**

@@ -56,7 +56,7 @@ final class Fetcher implements FetchStream.Events {
     this.connections = connections;
     this.positions = positions;
     this.admin = admin;
-    this.backoff = new FetchBackoff(config);
+    this.backoff = new FetchBackoff(config, connections.waitListener());
     TopicLookup lookup = TopicLookup.over(connections, config);
     this.routes = new ReadRoutes(new TopicRoutes(lookup, config.requestTimeout()), connections);
   }

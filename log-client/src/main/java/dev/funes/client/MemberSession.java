@@ -75,7 +75,7 @@ final class MemberSession implements MemberStream.Events {
     this.changed = changed;
     this.timer = connections.timer();
     this.route = new CoordinatorRoute(connections, config.deliveryTimeout());
-    this.waits = new WaitReporter(config.waitListener());
+    this.waits = new WaitReporter(connections.waitListener());
     this.heartbeats = new HeartbeatState(options, config.requestTimeout().toMillis());
     this.commits = new MemberCommits(timer, config.requestTimeout().toMillis(), this::sendCommit);
   }

@@ -52,7 +52,7 @@ public final class Producer implements AutoCloseable {
   private Producer(ClientConfig config, Connections connections) {
     this.config = config;
     this.connections = connections;
-    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout(), config.waitListener());
+    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.routes = new TopicRoutes(TopicLookup.over(connections, config), config.deliveryTimeout());
     this.sender =
         new Sender(
@@ -70,9 +70,15 @@ public final class Producer implements AutoCloseable {
 
   /** Creates a producer. It connects when the first record is sent. */
   public static Producer open(ClientConfig config) {
-    Producer producer = new Producer(config, new Connections(config.servers(), System::nanoTime));
+    return open(config, WaitListener.NONE);
+  }
+
+  /** Like {@link #open(ClientConfig)}, and reports what the producer is waiting for. */
+  public static Producer open(ClientConfig config, WaitListener waits) {
+    Producer producer =
+        new Producer(config, new Connections(config.servers(), System::nanoTime, waits));
     producer.sender.start();
-    var unused = WaitReporter.poll(producer.connections, config.waitListener(), producer::awaited);
+    var unused = WaitReporter.poll(producer.connections, waits, producer::awaited);
     return producer;
   }
 

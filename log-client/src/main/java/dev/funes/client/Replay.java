@@ -64,8 +64,8 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private boolean started;
   private volatile boolean stopped;
 
-  private Replay(ClientConfig config, ReplayRange range) {
-    this.connections = new Connections(config.servers(), System::nanoTime);
+  private Replay(ClientConfig config, ReplayRange range, WaitListener waits) {
+    this.connections = new Connections(config.servers(), System::nanoTime, waits);
     this.range = range;
     this.admin = Admin.over(connections, config);
     int count = range.from().offsets().size();
@@ -79,7 +79,12 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
 
   /** Creates a replay of a range. It connects on first use. */
   public static Replay open(ClientConfig config, ReplayRange range) {
-    return new Replay(config, range);
+    return open(config, range, WaitListener.NONE);
+  }
+
+  /** Like {@link #open(ClientConfig, ReplayRange)}, and reports what the replay is waiting for. */
+  public static Replay open(ClientConfig config, ReplayRange range, WaitListener waits) {
+    return new Replay(config, range, waits);
   }
 
   private static ClientConfig shareOf(ClientConfig config, int partitionCount) {

@@ -43,18 +43,18 @@ public final class ReplayCopy implements AutoCloseable {
   private final List<CopyLane> lanes = new ArrayList<>();
   private final SortedMap<TopicPartition, Long> position = new TreeMap<>();
 
-  private ReplayCopy(ClientConfig config, String topic, String id) {
+  private ReplayCopy(ClientConfig config, String topic, String id, WaitListener waits) {
     if (!ID.matcher(id).matches()) {
       throw new IllegalArgumentException(
           "id: '" + id + "' must be 1 to 100 characters from [a-zA-Z0-9._-]");
     }
     this.recordBytesMax = config.recordBytesMax();
-    this.producer = Producer.open(config);
-    this.admin = Admin.open(config);
+    this.producer = Producer.open(config, waits);
+    this.admin = Admin.open(config, waits);
     try {
       TopicInfo target = admin.topic(topic);
       this.topics = new CopyTopics(admin, id, target);
-      CopyTail tail = new CopyTail(config, admin, topics, id);
+      CopyTail tail = new CopyTail(config, waits, admin, topics, id);
       for (int partition = 0; partition < target.partitionCount(); partition++) {
         lanes.add(new CopyLane(new TopicPartition(topic, partition), id, producer, tail, topics));
       }
@@ -75,7 +75,12 @@ public final class ReplayCopy implements AutoCloseable {
    * @throws IllegalArgumentException if the id is invalid
    */
   public static ReplayCopy open(ClientConfig config, String topic, String id) {
-    return new ReplayCopy(config, topic, id);
+    return open(config, topic, id, WaitListener.NONE);
+  }
+
+  /** Like {@link #open(ClientConfig, String, String)}, and reports what the copy is waiting for. */
+  public static ReplayCopy open(ClientConfig config, String topic, String id, WaitListener waits) {
+    return new ReplayCopy(config, topic, id, waits);
   }
 
   /**

@@ -51,7 +51,8 @@ public final class Replier implements AutoCloseable {
       String group,
       GroupOptions options,
       RequestHandler handler,
-      ReplierListener listener) {
+      ReplierListener listener,
+      WaitListener waits) {
     this.topic = topic;
     this.handler = handler;
     this.listener = listener;
@@ -60,9 +61,10 @@ public final class Replier implements AutoCloseable {
         Consumer.open(
             config.withOffsetReset(OffsetReset.START),
             group,
-            options.withDelivery(Delivery.MANUAL));
-    this.producer = Producer.open(config);
-    this.admin = Admin.open(config);
+            options.withDelivery(Delivery.MANUAL),
+            waits);
+    this.producer = Producer.open(config, waits);
+    this.admin = Admin.open(config, waits);
     this.replies = new Replies(producer, new ReplyTopics(admin));
   }
 
@@ -90,7 +92,22 @@ public final class Replier implements AutoCloseable {
       GroupOptions options,
       RequestHandler handler,
       ReplierListener listener) {
-    return new Replier(config, topic, group, options, handler, listener);
+    return open(config, topic, group, options, handler, listener, WaitListener.NONE);
+  }
+
+  /**
+   * Like {@link #open(ClientConfig, String, String, GroupOptions, RequestHandler,
+   * ReplierListener)}, and reports what the replier is waiting for.
+   */
+  public static Replier open(
+      ClientConfig config,
+      String topic,
+      String group,
+      GroupOptions options,
+      RequestHandler handler,
+      ReplierListener listener,
+      WaitListener waits) {
+    return new Replier(config, topic, group, options, handler, listener, waits);
   }
 
   /**

@@ -27,8 +27,10 @@ final class ReplyReader implements AutoCloseable {
   }
 
   /** Blocks until it is sure that no reply from now on is missed. */
-  static ReplyReader start(ClientConfig config, String topic) {
-    Consumer consumer = Consumer.open(config.withOffsetReset(OffsetReset.ERROR), null);
+  static ReplyReader start(ClientConfig config, String topic, WaitListener waits) {
+    Consumer consumer =
+        Consumer.open(
+            config.withOffsetReset(OffsetReset.ERROR), null, GroupOptions.DEFAULTS, waits);
     try {
       List<TopicPartition> partitions = consumer.partitions(topic);
       consumer.assign(partitions);

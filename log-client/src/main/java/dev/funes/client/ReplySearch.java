@@ -19,9 +19,11 @@ final class ReplySearch {
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final ClientConfig config;
+  private final WaitListener waits;
 
-  ReplySearch(ClientConfig config) {
+  ReplySearch(ClientConfig config, WaitListener waits) {
     this.config = config;
+    this.waits = waits;
   }
 
   /**
@@ -31,7 +33,7 @@ final class ReplySearch {
    * @throws FunesException UNKNOWN_TOPIC, for the reply topic
    */
   Optional<Reply> find(String replyTopic, String correlationId, BooleanSupplier cancelled) {
-    try (Consumer consumer = Consumer.open(config, null)) {
+    try (Consumer consumer = Consumer.open(config, null, GroupOptions.DEFAULTS, waits)) {
       int count = consumer.partitions(replyTopic).size();
       byte[] key = correlationId.getBytes(StandardCharsets.UTF_8);
       TopicPartition partition = new TopicPartition(replyTopic, Murmur2.partition(key, count));

@@ -27,6 +27,7 @@ public final class Requester implements AutoCloseable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private final ClientConfig config;
+  private final WaitListener waits;
   private final String id = CorrelationIds.create();
   private final Producer producer;
   private final Admin admin;
@@ -37,18 +38,24 @@ public final class Requester implements AutoCloseable {
           1, Thread.ofPlatform().daemon().name("funes-request-timeouts").factory());
   private volatile boolean closed;
 
-  private Requester(ClientConfig config) {
+  private Requester(ClientConfig config, WaitListener waits) {
     // A reader that was away for so long that retention passed it goes on with what is there.
     this.config = config.withOffsetReset(OffsetReset.START);
-    this.producer = Producer.open(config);
-    this.admin = Admin.open(config);
+    this.waits = waits;
+    this.producer = Producer.open(config, waits);
+    this.admin = Admin.open(config, waits);
     this.replyTopics = new ReplyTopics(admin);
     clock.setRemoveOnCancelPolicy(true);
   }
 
   /** Creates a requester. It connects on the first request. */
   public static Requester open(ClientConfig config) {
-    return new Requester(config);
+    return open(config, WaitListener.NONE);
+  }
+
+  /** Like {@link #open(ClientConfig)}, and reports what the requester is waiting for. */
+  public static Requester open(ClientConfig config, WaitListener waits) {
+    return new Requester(config, waits);
   }
 
   /** Returns the id that this requester sends in the {@link RequestHeaders#REPLY_TO} header. */
@@ -130,7 +137,8 @@ public final class Requester implements AutoCloseable {
     String replyTopic = RequestHeaders.defaultReplyTopic(topic);
     var unused = admin.topic(topic);
     return replyTopics.exists(replyTopic)
-        ? new ReplySearch(config).find(replyTopic, correlationId, () -> closed || found.isDone())
+        ? new ReplySearch(config, waits)
+            .find(replyTopic, correlationId, () -> closed || found.isDone())
         : Optional.empty();
   }
 
@@ -171,7 +179,7 @@ public final class Requester implements AutoCloseable {
       ReplyReader reader = readers.get(replyTopic);
       if (reader == null || !reader.isOpen()) {
         replyTopics.ensure(topic, replyTopic);
-        reader = ReplyReader.start(config, replyTopic);
+        reader = ReplyReader.start(config, replyTopic, waits);
         readers.put(replyTopic, reader);
       }
       return reader;

@@ -43,9 +43,7 @@ final class TopicLookup {
   static TopicLookup over(Connections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
-          DescribedTopic found =
-              new TopicCalls(new UnaryCalls(connections, timeout, config.waitListener()))
-                  .find(topic);
+          DescribedTopic found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
           learnNodes(found, connections);
           return found;
         },

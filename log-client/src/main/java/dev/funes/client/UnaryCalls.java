@@ -35,8 +35,8 @@ final class UnaryCalls {
   private final Duration timeout;
   private final WaitListener listener;
 
-  UnaryCalls(Connections connections, Duration timeout, WaitListener listener) {
-    this.listener = listener;
+  UnaryCalls(Connections connections, Duration timeout) {
+    this.listener = connections.waitListener();
     this.connections = connections;
     this.timeout = timeout;
   }

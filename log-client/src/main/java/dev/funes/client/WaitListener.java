@@ -6,7 +6,8 @@ import java.time.Duration;
  * Receives reports of what a blocked client is waiting for, since a client can retry for a long
  * time before it fails. A consumer that is only waiting for new records reports nothing.
  *
- * @see ClientConfig.Builder#waitListener
+ * <p>Pass it as the last argument of a client's {@code open} method, such as {@link
+ * Admin#open(ClientConfig, WaitListener)}.
  */
 @FunctionalInterface
 public interface WaitListener {

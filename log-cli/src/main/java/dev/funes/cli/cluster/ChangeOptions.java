@@ -41,7 +41,9 @@ final class ChangeOptions {
   }
 
   Admin admin() {
-    return Admin.open(connection.config().requestTimeout(Connection.DEFAULT_TIMEOUT).build());
+    return Admin.open(
+        connection.config().requestTimeout(Connection.DEFAULT_TIMEOUT).build(),
+        connection.waiting());
   }
 
   /**

@@ -50,7 +50,9 @@ final class HealthOptions {
     ClusterDetails last = null;
     FunesException failure = null;
     CatchUpCheck catchUp = new CatchUpCheck();
-    try (Admin admin = Admin.open(connection.config().requestTimeout(ASK_TIMEOUT).build());
+    try (Admin admin =
+            Admin.open(
+                connection.config().requestTimeout(ASK_TIMEOUT).build(), connection.waiting());
         Wait wait = connection.waiting().begin(HEALTH)) {
       do {
         try {

@@ -42,14 +42,13 @@ public final class Connection {
 
   private @Nullable Waiting waiting;
 
-  /** A configuration for these nodes, for the command to complete. */
+  /**
+   * A configuration for these nodes, for the command to complete and open with {@link #waiting}.
+   */
   public ClientConfig.Builder config() {
     // The client's libraries would tell users of connections that are tried again anyway.
     Logger.getLogger("").setLevel(Level.OFF);
-    return ClientConfig.builder()
-        .servers(addresses())
-        .requestTimeout(timeout(DEFAULT_TIMEOUT))
-        .waitListener(waiting());
+    return ClientConfig.builder().servers(addresses()).requestTimeout(timeout(DEFAULT_TIMEOUT));
   }
 
   /** Where this command and its clients report what they are waiting for. */
@@ -62,7 +61,7 @@ public final class Connection {
 
   /** Opens an admin client; the caller closes it. */
   public Admin admin() {
-    return Admin.open(config().build());
+    return Admin.open(config().build(), waiting());
   }
 
   /** What {@code --timeout} said, or the given default. */

@@ -15,6 +15,7 @@ import dev.funes.cli.format.RecordFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
+import dev.funes.client.GroupOptions;
 import dev.funes.client.TopicPartition;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -219,8 +220,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     ClientConfig config =
         connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
     return group != null && isMember()
-        ? Consumer.open(config, group, member.options())
-        : Consumer.open(config, group);
+        ? Consumer.open(config, group, member.options(), connection.waiting())
+        : Consumer.open(config, group, GroupOptions.DEFAULTS, connection.waiting());
   }
 
   private Place place() {

@@ -90,14 +90,17 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public List<Worker> openToFill(LoadTopic topic) {
-      return record.producers(config, payload, topic, new Pacing(0, 1));
+      return record.producers(config, connection.waiting(), payload, topic, new Pacing(0, 1));
     }
 
     @Override
     public List<Worker> open(LoadTopic topic) {
       int consumers = Math.min(load.clients(), topic.partitionCount());
       return IntStream.range(0, consumers)
-          .<Worker>mapToObj(i -> new ConsumeWorker(config, topic.partitionsOf(i, consumers), place))
+          .<Worker>mapToObj(
+              i ->
+                  new ConsumeWorker(
+                      config, connection.waiting(), topic.partitionsOf(i, consumers), place))
           .toList();
     }
 

@@ -5,7 +5,9 @@ import dev.funes.cli.format.Place;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
+import dev.funes.client.GroupOptions;
 import dev.funes.client.TopicPartition;
+import dev.funes.client.WaitListener;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +20,15 @@ final class ConsumeWorker implements Worker {
   private static final Duration POLL = Duration.ofMillis(500);
 
   private final ClientConfig config;
+  private final WaitListener waits;
   private final List<TopicPartition> partitions;
   private final Place from;
   private @Nullable Consumer consumer;
 
-  ConsumeWorker(ClientConfig config, List<TopicPartition> partitions, Place from) {
+  ConsumeWorker(
+      ClientConfig config, WaitListener waits, List<TopicPartition> partitions, Place from) {
     this.config = config;
+    this.waits = waits;
     this.partitions = partitions;
     this.from = from;
   }
@@ -35,7 +40,7 @@ final class ConsumeWorker implements Worker {
 
   private Consumer opened() {
     close();
-    Consumer opened = Consumer.open(config, null);
+    Consumer opened = Consumer.open(config, null, GroupOptions.DEFAULTS, waits);
     consumer = opened;
     new Starting(opened, false, from).assign(partitions);
     var _ = opened.stopAtEnd();

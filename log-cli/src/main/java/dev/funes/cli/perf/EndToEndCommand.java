@@ -3,6 +3,7 @@ package dev.funes.cli.perf;
 import dev.funes.cli.console.Connection;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
+import dev.funes.client.GroupOptions;
 import dev.funes.client.Producer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class EndToEndCommand implements Callable<Integer> {
       for (int i = 0; i < clients; i++) {
         workers.add(
             new SendWorker(
-                Producer.open(config),
+                Producer.open(config, connection.waiting()),
                 topic.name(),
                 payload.of(i, clients),
                 Keys.of(keys, record.seed(), i),
@@ -122,7 +123,7 @@ final class EndToEndCommand implements Callable<Integer> {
       for (int i = 0; i < receivers; i++) {
         workers.add(
             new ReceiveWorker(
-                Consumer.open(config, null),
+                Consumer.open(config, null, GroupOptions.DEFAULTS, connection.waiting()),
                 topic.partitionsOf(i, receivers),
                 ofPhase,
                 /* tellsMissing= */ i == 0));

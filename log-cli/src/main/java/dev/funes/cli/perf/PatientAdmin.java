@@ -15,6 +15,8 @@ final class PatientAdmin {
     try (Admin probe = connection.admin()) {
       var _ = probe.describeCluster();
     }
-    return Admin.open(connection.config().requestTimeout(connection.timeout(TIMEOUT)).build());
+    return Admin.open(
+        connection.config().requestTimeout(connection.timeout(TIMEOUT)).build(),
+        connection.waiting());
   }
 }

@@ -72,7 +72,8 @@ final class ProduceCommand implements Callable<Integer> {
 
     @Override
     public List<Worker> open(LoadTopic topic) {
-      return record.producers(config, payload, topic, new Pacing(rate, load.clients()));
+      return record.producers(
+          config, connection.waiting(), payload, topic, new Pacing(rate, load.clients()));
     }
 
     @Override

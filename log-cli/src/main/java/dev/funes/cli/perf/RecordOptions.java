@@ -5,6 +5,7 @@ import dev.funes.cli.console.SizeConverter;
 import dev.funes.cli.console.TextOptions;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
+import dev.funes.client.WaitListener;
 import dev.funes.record.Compression;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,13 +152,17 @@ final class RecordOptions {
 
   /** Opens producers that write such records to a topic at a pace. */
   List<Worker> producers(
-      ClientConfig config, Payload.Source payload, LoadTopic topic, Pacing pacing) {
+      ClientConfig config,
+      WaitListener waits,
+      Payload.Source payload,
+      LoadTopic topic,
+      Pacing pacing) {
     byte[][] made = keys();
     List<Worker> workers = new ArrayList<>();
     for (int i = 0; i < pacing.clients(); i++) {
       workers.add(
           new ProduceWorker(
-              Producer.open(config),
+              Producer.open(config, waits),
               topic.name(),
               payload.of(i, pacing.clients()),
               Keys.of(made, seed, i),

@@ -155,7 +155,8 @@ public final class ProduceCommand implements Callable<Integer> {
                   .config()
                   .compression(codec)
                   .deliveryTimeout(connection.timeout(DELIVERY_TIMEOUT))
-                  .build());
+                  .build(),
+              connection.waiting());
       OffsetReport offsets =
           reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
       Report report = new Report(topic, input.file(), spec.commandLine().getErr());

@@ -185,7 +185,7 @@ public final class ReplayCommand implements Callable<Integer> {
     RecordFormat recordFormat = RecordFormat.parse(format);
     Filter stop = until();
     ClientConfig config = connection.config().build();
-    try (Admin admin = Admin.open(config)) {
+    try (Admin admin = Admin.open(config, connection.waiting())) {
       ReplayRange range = range(admin, begin, end);
       if (where.group != null) {
         return new GroupReplay(spec, admin, where.group, range, connection.waiting())
@@ -263,7 +263,7 @@ public final class ReplayCommand implements Callable<Integer> {
       ClientConfig config, ReplayRange range, RecordSink sink, Speed pace, @Nullable Filter stop)
       throws IOException {
     PrintWriter err = spec.commandLine().getErr();
-    try (Replay replay = Replay.open(config, range);
+    try (Replay replay = Replay.open(config, range, connection.waiting());
         Interruption interruption = Interruption.listen(replay::stop)) {
       ReplayRun run = new ReplayRun(replay, sink, pace, stop, step ? streams.in() : null, err);
       try {
@@ -303,10 +303,10 @@ public final class ReplayCommand implements Callable<Integer> {
     var _ = Topics.find(admin, into);
     String name = id == null ? CopyId.of(into, topics, from, to, range.filter(), until) : id;
     PrintWriter err = spec.commandLine().getErr();
-    try (ReplayCopy copy = ReplayCopy.open(config, into, name)) {
+    try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {
       // Where to stop depends on all records from the first one on.
       ReplayRange rest = stop == null ? copy.remaining(range) : range;
-      try (Replay replay = Replay.open(config, rest);
+      try (Replay replay = Replay.open(config, rest, connection.waiting());
           Interruption interruption = Interruption.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
             .run(interruption, connection.waiting());

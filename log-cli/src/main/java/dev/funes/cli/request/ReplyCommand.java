@@ -103,7 +103,8 @@ public final class ReplyCommand implements Callable<Integer> {
                 name,
                 GroupOptions.DEFAULTS,
                 handler,
-                new ErrorLines(err));
+                new ErrorLines(err),
+                connection.waiting());
         Interruption interruption =
             Interruption.listen(
                 () -> {

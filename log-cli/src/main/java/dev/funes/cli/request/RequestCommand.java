@@ -125,7 +125,7 @@ public final class RequestCommand implements Callable<Integer> {
     }
     String id = awaited == null ? Requester.newCorrelationId() : awaited;
     Duration timeout = connection.timeout(DEFAULT_TIMEOUT);
-    try (Requester requester = Requester.open(connection.config().build());
+    try (Requester requester = Requester.open(connection.config().build(), connection.waiting());
         Interruption interruption = Interruption.listenUntil(() -> sayHowToGoOn(id))) {
       CompletableFuture<Reply> reply =
           awaited == null ? send(requester, id, timeout) : requester.await(topic, id, timeout);
