@@ -2,6 +2,7 @@ package dev.funes.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.client.GroupInfo;
 import dev.funes.client.Producer;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
@@ -12,6 +13,9 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.RecordAttribute;
+import java.lang.classfile.attribute.RecordComponentInfo;
+import java.lang.constant.ConstantDescs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +23,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** japicmp compares the public Java API with the released one: additions are allowed. */
+/**
+ * Compares the public Java API with the released one. Additions are allowed, except record
+ * components.
+ */
 class JavaApiTest {
   private static final Path BASELINE = Baselines.DIRECTORY.resolve("java-api.jar");
 
@@ -52,10 +59,30 @@ class JavaApiTest {
             "dev.funes.record.Murmur2: CLASS_REMOVED");
   }
 
+  @Test
+  void anAddedRecordComponentIsReported() throws IOException {
+    Map<String, byte[]> api = PublicApi.current();
+    ClassTransform withComponent =
+        (builder, element) -> {
+          if (element instanceof RecordAttribute record) {
+            List<RecordComponentInfo> components = new ArrayList<>(record.components());
+            components.add(RecordComponentInfo.of("added", ConstantDescs.CD_int));
+            builder.with(RecordAttribute.of(components));
+          } else {
+            builder.with(element);
+          }
+        };
+    api.compute(
+        GroupInfo.class.getName(),
+        (_, bytes) -> ClassFile.of().transformClass(ClassFile.of().parse(bytes), withComponent));
+
+    assertThat(breaksIn(api)).contains("dev.funes.client.GroupInfo: RECORD_COMPONENTS_CHANGED");
+  }
+
   private List<String> breaksIn(Map<String, byte[]> api) throws IOException {
     Path jar = directory.resolve("current.jar");
     PublicApi.writeJar(api, jar);
-    List<String> breaks = new ArrayList<>();
+    List<String> breaks = new ArrayList<>(RecordComponents.changes(BASELINE, api));
     for (JApiClass type :
         new JarArchiveComparator(new JarArchiveComparatorOptions())
             .compare(

@@ -51,14 +51,13 @@ final class PublicApi {
     SortedMap<String, byte[]> api = new TreeMap<>();
     for (Class<?> module :
         List.of(Producer.class, RecordBatch.class, FunesNode.class, NodeEndpoint.class)) {
-      CompiledClasses.of(module)
-          .forEach(
-              (name, bytes) -> {
-                ClassModel type = CLASS_FILE.parse(bytes);
-                if (isGuarded(name) && isVisible(type.flags())) {
-                  api.put(name, signaturesOf(type, name));
-                }
-              });
+      Map<String, byte[]> classes = CompiledClasses.of(module);
+      classes.forEach(
+          (name, bytes) -> {
+            if (isGuarded(name) && isAccessible(name, classes)) {
+              api.put(name, signaturesOf(CLASS_FILE.parse(bytes), name));
+            }
+          });
     }
     return api;
   }
@@ -77,6 +76,15 @@ final class PublicApi {
 
   private static boolean isGuarded(String name) {
     return TYPES.contains(name) || PACKAGES.contains(name.substring(0, name.lastIndexOf('.')));
+  }
+
+  /** A member of an interface is always public, but not accessible if the interface is not. */
+  private static boolean isAccessible(String name, Map<String, byte[]> classes) {
+    int nested = name.lastIndexOf('$');
+    byte[] bytes = classes.get(name);
+    return bytes != null
+        && isVisible(CLASS_FILE.parse(bytes).flags())
+        && (nested < 0 || isAccessible(name.substring(0, nested), classes));
   }
 
   private static byte[] signaturesOf(ClassModel type, String name) {
