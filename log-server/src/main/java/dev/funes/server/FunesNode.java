@@ -138,7 +138,7 @@ public final class FunesNode implements AutoCloseable {
     }
   }
 
-  /** Returns the configuration that the node was started with. */
+  /** Returns the configuration that the node was started with. Its type may gain components. */
   public NodeConfig config() {
     return config;
   }
