@@ -12,7 +12,10 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.ClusterUpgrade;
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
@@ -150,6 +153,25 @@ class FeatureLevelTest {
       assertThat(admin.addPartitions("orders", 2).info().partitionCount()).isEqualTo(2);
       assertThat(admin.alterTopicConfigs("orders", compact, List.of("retention.bytes")).configs())
           .isEqualTo(Map.of("cleanup.policy", "compact", "retention.ms", "1000"));
+    }
+  }
+
+  @Test
+  void groupNamesThatOldNodesRejectWaitForTheUpgrade() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
+      var offsets = List.of(new CommittedOffset(new TopicPartition("orders", 0), 0, null, "", 0));
+      admin.commitOffsets("orders.eu", offsets);
+      assertThatThrownBy(() -> admin.commitOffsets("orders:eu", offsets))
+          .hasMessageContaining("funes cluster upgrade");
+
+      admin.upgradeCluster(false);
+      admin.commitOffsets("orders:eu", offsets);
+
+      assertThat(admin.listGroups())
+          .extracting(GroupInfo::name)
+          .containsExactly("orders.eu", "orders:eu");
     }
   }
 

@@ -161,6 +161,7 @@ final class CoordinatedMember implements MemberSession {
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
     boolean forwarded = connection.quota().isFromNode() && !join.getForwardedHost().isEmpty();
+    routing.requireCreatable(join.getGroup());
     var joining =
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {

@@ -66,7 +66,7 @@ public final class GroupOperations implements GroupApi {
   @Override
   public CompletableFuture<HeartbeatResult> heartbeat(
       RequestContext context, String group, Heartbeat heartbeat) {
-    GroupName.require(group);
+    routing.requireCreatable(group);
     return GroupProblems.mapped(
         replica.placement(), coordinator.heartbeat(group, JoinRequests.checked(heartbeat)));
   }

@@ -5,7 +5,6 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.coordinator.Heartbeat;
 import dev.funes.broker.coordinator.Joining;
-import dev.funes.broker.routing.GroupRouting;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
 import dev.funes.proto.v1.JoinGroup;
@@ -30,7 +29,6 @@ final class JoinRequests {
 
   /** Throws {@link BrokerException} that names the field at fault. */
   static Joining checked(JoinGroup join, String memberId, String host) {
-    GroupRouting.requireName(join.getGroup());
     requireText("member_id", memberId, MEMBER_ID_LENGTH_MAX);
     requireText("instance_id", join.getInstanceId(), NAME_LENGTH_MAX);
     requireText("client_id", join.getClientId(), NAME_LENGTH_MAX);

@@ -40,7 +40,7 @@ final class OffsetCommits {
   }
 
   CompletableFuture<Void> commit(RequestContext context, String group, List<OffsetCommit> asked) {
-    GroupRouting.requireName(group);
+    routing.requireCreatable(group);
     // The node that forwarded the request has already checked the end offsets.
     return check(asked, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
         .thenCompose(

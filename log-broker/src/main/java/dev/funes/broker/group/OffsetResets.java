@@ -47,7 +47,7 @@ final class OffsetResets {
 
   CompletableFuture<ResetOffsetsResponse> reset(
       RequestContext context, ResetOffsetsRequest request) {
-    GroupRouting.requireName(request.getGroup());
+    routing.requireCreatable(request.getGroup());
     requirePlace(request);
     requireTargets(request);
     requireCause(request);

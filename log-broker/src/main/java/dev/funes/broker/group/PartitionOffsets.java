@@ -7,7 +7,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Committer;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
-import dev.funes.broker.GroupName;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.routing.OutcomeMapping;
@@ -75,7 +74,7 @@ final class PartitionOffsets {
 
   private <T> CompletableFuture<T> onCoordinator(
       String group, Supplier<CompletableFuture<T>> operation) {
-    GroupName.require(group);
+    routes.groups().requireCreatable(group);
     return routes
         .groups()
         .route(

@@ -37,6 +37,11 @@ public final class FeatureGate {
     return barriers.view().thenAccept(view -> check(view.featureLevel(), level, operation));
   }
 
+  /** Like {@link #require}, but throws at once if this node has not applied the level. */
+  void requireApplied(int level, String operation) {
+    check(replica.view().featureLevel(), level, operation);
+  }
+
   private void check(int current, int level, String operation) {
     if (current >= level) {
       return;

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.GroupName;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
@@ -18,8 +19,10 @@ public final class GroupRouting {
 
   private final Replica replica;
   private final Leaders leaders;
+  private final FeatureGate features;
 
-  GroupRouting(Replica replica, Leaders leaders) {
+  GroupRouting(Replica replica, Leaders leaders, FeatureGate features) {
+    this.features = features;
     this.replica = replica;
     this.leaders = leaders;
   }
@@ -84,6 +87,18 @@ public final class GroupRouting {
     GroupName.require(group);
   }
 
+  /**
+   * Validates the name of a group that a request may create. Nodes of feature level 0 serve only
+   * groups with simple names, so other names must wait until no such node can return.
+   */
+  public void requireCreatable(String group) {
+    GroupName.require(group);
+    if (group.length() > NAME_LENGTH_MAX || !isSimple(group)) {
+      features.requireApplied(
+          FeatureLevel.KAFKA, "a group name that is not 1 to 249 characters from [a-zA-Z0-9._-]");
+    }
+  }
+
   /** Throws {@link BrokerException} unless this is a valid bookmark name. */
   public static void requireName(String field, String name) {
     if (name.isEmpty()) {
@@ -96,15 +111,19 @@ public final class GroupRouting {
               "%s must have at most %d characters, has %d"
                   .formatted(field, NAME_LENGTH_MAX, name.length())));
     }
-    boolean allowed =
-        name.chars()
-            .allMatch(c -> c < 0x7f && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
-    if (!allowed || name.equals(".") || name.equals("..")) {
+    if (!isSimple(name)) {
       throw new BrokerException(
           Errors.invalid(
               field,
               field
                   + " must consist of a-z, A-Z, 0-9, '.', '_' and '-', and not be \".\" or \"..\""));
     }
+  }
+
+  private static boolean isSimple(String name) {
+    return !name.equals(".")
+        && !name.equals("..")
+        && name.chars()
+            .allMatch(c -> c < 0x7f && (Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0));
   }
 }

@@ -17,13 +17,14 @@ public record Routing(
     Barriers barriers = new Barriers(replica, executor);
     Topics topics = new Topics(replica, barriers);
     Leaders leaders = new Leaders(replica);
+    FeatureGate features = new FeatureGate(replica, barriers, initialFeatureLevel);
     return new Routing(
         replica,
         barriers,
         topics,
         leaders,
-        new GroupRouting(replica, leaders),
+        new GroupRouting(replica, leaders, features),
         new OffsetLookup(replica, topics, leaders, barriers),
-        new FeatureGate(replica, barriers, initialFeatureLevel));
+        features);
   }
 }
