@@ -99,7 +99,10 @@ public sealed interface GroupCommand extends Command {
     }
   }
 
-  /** As nodes forgot offsets before there were records and history; in old Raft logs only. */
+  /**
+   * Deletes offsets without validation or a history entry. Old Raft logs contain it, and it removes
+   * the offsets of deleted topics from classic groups.
+   */
   record LegacyDeleteOffsets(String group, List<PartitionId> partitions) implements GroupCommand {
     public LegacyDeleteOffsets {
       partitions = List.copyOf(partitions);

@@ -2,12 +2,15 @@ package dev.funes.replication.data;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
+import dev.funes.group.ClassicRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.TrimBefore;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
+import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.state.GroupOffset;
@@ -106,7 +109,13 @@ final class Expiry {
               .map(Expiry::partition)
               .toList();
       if (!orphans.isEmpty()) {
-        propose(new DeleteOffsets(consumerGroup, orphans));
+        // Apply rejects DeleteOffsets while a classic group has members, whatever they consume.
+        byte[] stored = state.groupRecord(consumerGroup);
+        boolean classic = stored != null && StoredGroup.decode(stored) instanceof ClassicRecord;
+        propose(
+            classic
+                ? new LegacyDeleteOffsets(consumerGroup, orphans)
+                : new DeleteOffsets(consumerGroup, orphans));
       }
     }
   }
