@@ -49,6 +49,13 @@ final class KafkaClientsTest {
             "BROKERS", CLUSTER.addresses("kafka"),
             "SCRATCH", scratch.toString());
     shell = new ShellSession(Client.DIRECTORY, scratch, environment);
+    // A leadership transfer can make a client without idempotence write or read a record twice.
+    eventually(
+        () ->
+            assertThat(shell.json("funes cluster describe").getFirst().required("raftGroupList"))
+                .filteredOn(group -> group.required("raftGroup").asInt() > 0)
+                .isNotEmpty()
+                .allMatch(group -> group.required("leader").equals(group.at("/wished/0"))));
   }
 
   @AfterEach
@@ -73,14 +80,6 @@ final class KafkaClientsTest {
 
   @Test
   void pythonProducesAndResumesInAGroup() throws Exception {
-    // This client is not idempotent, so a leadership transfer could make it write a record twice.
-    eventually(
-        () ->
-            assertThat(shell.json("funes cluster describe").getFirst().required("raftGroupList"))
-                .filteredOn(group -> group.required("raftGroup").asInt() > 0)
-                .isNotEmpty()
-                .allMatch(group -> group.required("leader").equals(group.at("/wished/0"))));
-
     roundTrip(Client.PYTHON, "round_trip.py", "python");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;
+import dev.funes.kafka.PreferredLeaders;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +52,8 @@ class TopicAdminTest {
 
   @BeforeAll
   static void open() {
+    // The admin client does not retry every error that a leadership transfer causes.
+    PreferredLeaders.await(cluster);
     admin = Admin.create(Map.of("bootstrap.servers", cluster.addresses("kafka")));
     funes =
         dev.funes.client.Admin.open(ClientConfig.builder().servers(cluster.addresses()).build());
