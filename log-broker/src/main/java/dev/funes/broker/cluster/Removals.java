@@ -18,10 +18,10 @@ final class Removals {
   private Removals() {}
 
   /**
-   * Refuses for now, as something has yet to end. A node on which data raft groups are placed is
-   * passed on: the metadata refuses that, for good.
+   * Rejects the removal with a retriable error while it could cost a quorum. A node that still has
+   * data Raft groups passes this check, because the metadata Raft group rejects its removal.
    *
-   * @param now as all nodes see the cluster
+   * @param now the status of the cluster, merged from all nodes
    * @throws BrokerException RETRY
    */
   static void demandNoVote(NodeId node, DescribeClusterResponse now) {

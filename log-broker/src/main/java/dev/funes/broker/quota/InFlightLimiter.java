@@ -63,7 +63,7 @@ final class InFlightLimiter {
     List<Waiting> next;
     synchronized (this) {
       change(count, -1);
-      // With nothing under way nobody would make room for those who are left waiting.
+      // With no request in flight, no later response would resume the streams that wait.
       next = bytes < bytesMax ? take(bytes == 0 ? bytesMax : count) : List.of();
     }
     next.forEach(each -> each.resume.run());

@@ -402,10 +402,10 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Has {@link GroupStateMachine#takeCheckpoint} called soon, if anything was applied meanwhile,
-   * and then looks what of the Raft log {@link GroupStateMachine#purgeBound} lets go; done when
-   * that is known. The files go one by one in the seconds after. Does nothing when the raft group
-   * is not here.
+   * Calls {@link GroupStateMachine#takeCheckpoint} soon if new entries were applied, and then
+   * purges the Raft log up to {@link GroupStateMachine#purgeBound}. The future completes when that
+   * bound is known; the files are deleted one by one in the following seconds. Does nothing if this
+   * node has no replica of the Raft group.
    */
   public CompletableFuture<Void> triggerCheckpoint(RaftGroupId group) {
     LocalRaftGroup local = groups.get(group);
