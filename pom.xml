@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>third-party/ratis-common</module>
     <module>log-record</module>
+    <module>log-security</module>
     <module>log-core</module>
     <module>third-party/ratis-server</module>
     <module>log-replication</module>
@@ -54,6 +55,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <errorprone.version>2.50.0</errorprone.version>
     <grpc.version>1.85.1</grpc.version>
@@ -71,6 +73,7 @@
     <netty.version>4.2.17.Final</netty.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
+    <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -153,6 +156,11 @@
       </dependency>
       <dependency>
         <groupId>dev.funes</groupId>
+        <artifactId>log-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
         <artifactId>log-client</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -212,6 +220,26 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>ratis-common</artifactId>
     </dependency>
     <dependency>

@@ -1,0 +1,29 @@
+package dev.funes.security;
+
+/**
+ * The identity behind a request. Passwords, certificates and tokens share one namespace of names.
+ *
+ * @param expiresAtMillis when the certificate or token expires; {@link #NEVER} otherwise
+ * @param credentialVersion the {@link User#credentialVersion} that a password matched; otherwise 0
+ */
+public record Principal(String name, Kind kind, long expiresAtMillis, long credentialVersion) {
+  public static final long NEVER = Long.MAX_VALUE;
+
+  public static final Principal ANONYMOUS = new Principal("anonymous", Kind.ANONYMOUS, NEVER, 0);
+
+  /** How the principal proved its identity. */
+  public enum Kind {
+    /** A plaintext client, while security is off or the cluster is moving to TLS. */
+    ANONYMOUS,
+    /** A node of this cluster. */
+    NODE,
+    PASSWORD,
+    CERTIFICATE,
+    TOKEN
+  }
+
+  /** True if no access rule or quota applies. */
+  public boolean isUnrestricted() {
+    return kind == Kind.ANONYMOUS || kind == Kind.NODE;
+  }
+}

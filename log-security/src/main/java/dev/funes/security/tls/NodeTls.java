@@ -1,0 +1,186 @@
+package dev.funes.security.tls;
+
+import dev.funes.security.Principal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TLS identity of a node and the authorities that it trusts. The managers always use the newest
+ * valid files, so a TLS context that is built from them never needs to be replaced. Thread-safe.
+ */
+public final class NodeTls {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+
+  /** The only protocol between nodes. */
+  public static final String TLS_1_3 = "TLSv1.3";
+
+  public static final int HANDSHAKE_MILLIS_MAX = 10_000;
+
+  /** The first byte that a TLS client sends. */
+  public static final int HANDSHAKE_BYTE = 0x16;
+
+  /** Authenticated encryption with forward secrecy only. AES-128 first, as it costs least. */
+  public static final List<String> CIPHER_SUITES =
+      List.of(
+          "TLS_AES_128_GCM_SHA256",
+          "TLS_AES_256_GCM_SHA384",
+          "TLS_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+          "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+
+  private final TlsSettings settings;
+  private final ReloadingKeyManager keys;
+  private volatile KeyMaterial material;
+  private List<String> fileStamps;
+  private String lastProblem = "";
+
+  private NodeTls(TlsSettings settings) {
+    this.settings = settings;
+    this.fileStamps = stamps(settings);
+    this.material = KeyMaterial.read(settings);
+    this.keys = new ReloadingKeyManager(material);
+  }
+
+  /** Reads and validates the files. Throws {@link TlsFileException} if one cannot be used. */
+  public static NodeTls load(TlsSettings settings) {
+    return new NodeTls(settings);
+  }
+
+  /**
+   * Reads the files again if one has changed. While they are invalid, as they are halfway through a
+   * renewal, the node keeps what it has. Open connections are not affected.
+   */
+  public synchronized void reloadIfChanged() {
+    List<String> stamps = stamps(settings);
+    if (stamps.equals(fileStamps) && lastProblem.isEmpty()) {
+      return;
+    }
+    fileStamps = stamps;
+    try {
+      KeyMaterial read = KeyMaterial.read(settings);
+      material = read;
+      keys.use(read);
+      lastProblem = "";
+      LOG.info("reloaded the TLS files; {} expires at {}", settings.certificate(), expiresAt());
+    } catch (TlsFileException e) {
+      String problem = String.valueOf(e.getMessage());
+      if (!problem.equals(lastProblem)) {
+        LOG.warn("keeping the previous TLS certificates: {}", problem);
+      }
+      lastProblem = problem;
+    }
+  }
+
+  public TlsMode mode() {
+    return settings.mode();
+  }
+
+  /** When the certificate in use expires. */
+  public Instant expiresAt() {
+    return material.certificate().getNotAfter().toInstant();
+  }
+
+  /** The protocols of the ports that clients connect to. */
+  public List<String> clientProtocols() {
+    return settings.allowTls12() ? List.of(TLS_1_3, "TLSv1.2") : List.of(TLS_1_3);
+  }
+
+  /** Presents this node's certificate, as a server or as a client. */
+  public KeyManager keyManager() {
+    return keys;
+  }
+
+  /** Trusts only the nodes of this cluster, as servers or as clients. */
+  public TrustManager nodeTrustManager() {
+    return new ChainTrustManager(
+        chain -> {
+          var _ = material.verifyNode(chain);
+        });
+  }
+
+  /** Trusts every certificate that the node's authorities have issued. For client ports. */
+  public TrustManager clientTrustManager() {
+    return new ChainTrustManager(chain -> material.verifyClient(chain));
+  }
+
+  /** Returns a new JDK context for connections between nodes. */
+  public SSLContext newNodeContext() {
+    try {
+      SSLContext context = SSLContext.getInstance(TLS_1_3);
+      context.init(new KeyManager[] {keys}, new TrustManager[] {nodeTrustManager()}, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JDK lacks TLS 1.3", e);
+    }
+  }
+
+  /**
+   * Returns the node or user that the peer's certificate names; empty if it presented none. The
+   * chain is verified again, because a resumed session skips the trust manager.
+   *
+   * @throws CertificateException if the certificate is no longer trusted, or names nobody
+   */
+  public Optional<Principal> principal(SSLSession session) throws CertificateException {
+    X509Certificate[] chain;
+    try {
+      chain =
+          Arrays.stream(session.getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toArray(X509Certificate[]::new);
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+    KeyMaterial current = material;
+    if (CertificateNames.nodeId(chain[0], settings.cluster()).isPresent()) {
+      // Connections between nodes outlive the certificate that opened them.
+      String name = "node-" + current.verifyNode(chain);
+      return Optional.of(new Principal(name, Principal.Kind.NODE, Principal.NEVER, 0));
+    }
+    current.verifyClient(chain);
+    String user =
+        CertificateNames.user(chain[0])
+            .orElseThrow(
+                () ->
+                    new CertificateException(
+                        "a client certificate must have one common name, which is a user name"));
+    long expiry = chain[0].getNotAfter().toInstant().toEpochMilli();
+    return Optional.of(new Principal(user, Principal.Kind.CERTIFICATE, expiry, 0));
+  }
+
+  private static List<String> stamps(TlsSettings settings) {
+    return Stream.of(settings.ca(), settings.clientCa(), settings.certificate(), settings.key())
+        .filter(Objects::nonNull)
+        .map(NodeTls::stamp)
+        .toList();
+  }
+
+  /** Follows symbolic links, which is how container platforms replace a secret. */
+  private static String stamp(Path file) {
+    try {
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      return attributes.fileKey() + " " + attributes.lastModifiedTime() + " " + attributes.size();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}
