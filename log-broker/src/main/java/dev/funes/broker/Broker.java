@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.ClusterView;
+import java.util.Optional;
 
 /**
  * The operations of one node, for every protocol.
@@ -34,6 +35,9 @@ public interface Broker {
   TopologyApi topology();
 
   BrokerLimits limits();
+
+  /** Empty if security is off. */
+  Optional<NodeSecurity> nodeSecurity();
 
   /** The topics, nodes and placement that this node has applied. It may lag behind the leader. */
   ClusterView view();

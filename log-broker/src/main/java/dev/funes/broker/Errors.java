@@ -35,6 +35,11 @@ public final class Errors {
     return of(code, message).withField(field).withLimit(limit);
   }
 
+  /** The message must not quote a secret, nor reveal whether a user exists. */
+  public static BrokerError unauthenticated(String message) {
+    return of(ErrorCode.UNAUTHENTICATED, message);
+  }
+
   public static BrokerError unknownTopic(String topic) {
     return of(ErrorCode.UNKNOWN_TOPIC, "topic " + topic + " does not exist").withField("topic");
   }

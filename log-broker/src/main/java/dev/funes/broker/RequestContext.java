@@ -1,18 +1,25 @@
 package dev.funes.broker;
 
+import dev.funes.security.Principal;
+
 /**
  * The origin of a request.
  *
- * @param principal the identity of the client
- * @param forwarded true if another node forwarded the request, so it must not be forwarded again
+ * @param principal the client's identity, also if another node forwarded the request
+ * @param forwarded true if the request must not be forwarded again
+ * @param fromNode true if another node sent the request, and has therefore authorized it
  */
-public record RequestContext(String principal, Connection connection, boolean forwarded) {
-  /** The principal of a client that has not authenticated. */
-  public static final String ANONYMOUS = "anonymous";
+public record RequestContext(
+    Principal principal, Connection connection, boolean forwarded, boolean fromNode) {
+
+  /** A request that a client sent to this node. */
+  public static RequestContext ofClient(Principal principal, Connection connection) {
+    return new RequestContext(principal, connection, false, false);
+  }
 
   /** The same origin, for a request that this node must serve itself or reject. */
   public RequestContext withoutForwarding() {
-    return new RequestContext(principal, connection, true);
+    return new RequestContext(principal, connection, true, fromNode);
   }
 
   public PeerClient peers() {

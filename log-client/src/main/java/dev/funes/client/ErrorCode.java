@@ -79,5 +79,13 @@ public enum ErrorCode {
    * An unexpected error occurred in the cluster or the client. A write may or may not have been
    * applied.
    */
-  INTERNAL
+  INTERNAL,
+  /** The credentials are missing, wrong, expired or revoked. */
+  UNAUTHENTICATED,
+  /** No access rule allows the operation, or one denies it. The resource need not exist. */
+  PERMISSION_DENIED,
+  /** The user does not exist. */
+  UNKNOWN_USER,
+  /** A user with this name already exists. */
+  USER_EXISTS
 }

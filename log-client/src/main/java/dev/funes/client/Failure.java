@@ -138,6 +138,10 @@ record Failure(
       case NOT_LEADER -> ErrorCode.NOT_LEADER;
       case RETRY -> ErrorCode.RETRY;
       case DISK_FULL -> ErrorCode.DISK_FULL;
+      case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
+      case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
+      case UNKNOWN_USER -> ErrorCode.UNKNOWN_USER;
+      case USER_EXISTS -> ErrorCode.USER_EXISTS;
       case UNKNOWN_OUTCOME -> ErrorCode.UNKNOWN_OUTCOME;
       case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
       // A code of a newer node is a failure that this client cannot treat in any special way.

@@ -1,5 +1,6 @@
 package dev.funes.cluster;
 
+import dev.funes.security.SecurityView;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -122,6 +123,11 @@ public final class ClusterView {
   /** The cluster's {@link FeatureLevel}. It never decreases. */
   public int featureLevel() {
     return featureLevel;
+  }
+
+  /** The users, access rules and quotas. */
+  public SecurityView security() {
+    return SecurityView.EMPTY;
   }
 
   /** Where the raft groups should be now. */

@@ -1,6 +1,7 @@
 package dev.funes.raft;
 
 import dev.funes.cluster.NodeEndpoint;
+import dev.funes.security.tls.NodeTls;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param entriesPort where leaders connect to send entries, 0 to 65535; 0: any that is free, which
  *     they are told
  * @param bindHost the local address of the Raft port and the entries port; null: the node's host
+ * @param tls secures both ports; null if security is off
  */
 public record RaftSettings(
     Path directory,
@@ -33,7 +35,8 @@ public record RaftSettings(
     int balanceMillis,
     long freeBytesMin,
     int entriesPort,
-    @Nullable String bindHost) {
+    @Nullable String bindHost,
+    @Nullable NodeTls tls) {
 
   /** A command with what Ratis adds must fit into one entry of the Raft log. */
   public static final int COMMAND_BYTES_MAX = (5 << 20) - (64 << 10);
@@ -61,7 +64,7 @@ public record RaftSettings(
   /** The defaults, with everything under this directory. */
   public static RaftSettings in(Path directory) {
     return new RaftSettings(
-        directory, 1_500, 3_000, 10_000, SEGMENT_BYTES_MIN, 30_000, 5_000, 8L << 20, 0, null);
+        directory, 1_500, 3_000, 10_000, SEGMENT_BYTES_MIN, 30_000, 5_000, 8L << 20, 0, null, null);
   }
 
   public RaftSettings withElectionMillis(int min, int max) {
@@ -75,7 +78,8 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         entriesPort,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withProposalMillisMax(int millis) {
@@ -89,7 +93,8 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         entriesPort,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withSegmentBytes(int bytes) {
@@ -103,7 +108,8 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         entriesPort,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withCheckpointMillis(int millis) {
@@ -117,7 +123,8 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         entriesPort,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withBalanceMillis(int millis) {
@@ -131,7 +138,8 @@ public record RaftSettings(
         millis,
         freeBytesMin,
         entriesPort,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withEntriesPort(int port) {
@@ -145,7 +153,8 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         port,
-        bindHost);
+        bindHost,
+        tls);
   }
 
   public RaftSettings withBindHost(String host) {
@@ -159,7 +168,23 @@ public record RaftSettings(
         balanceMillis,
         freeBytesMin,
         entriesPort,
-        host);
+        host,
+        tls);
+  }
+
+  public RaftSettings withTls(@Nullable NodeTls nodeTls) {
+    return new RaftSettings(
+        directory,
+        electionMillisMin,
+        electionMillisMax,
+        proposalMillisMax,
+        segmentBytes,
+        checkpointMillis,
+        balanceMillis,
+        freeBytesMin,
+        entriesPort,
+        bindHost,
+        nodeTls);
   }
 
   /** The local address that the node listens on for other nodes. */

@@ -106,6 +106,7 @@ public final class FunesNode implements AutoCloseable {
           new LocalBroker(
               replica,
               brokerLimits(config.limits()),
+              null,
               config.listeners(),
               new GrpcPeerNetwork(replica),
               InstantSource.system(),

@@ -9,6 +9,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
+import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
@@ -34,7 +35,9 @@ import dev.funes.replication.node.Replica;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The broker of this node. It owns the group coordinator, the request threads, the background tasks
@@ -43,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class LocalBroker implements Broker, AutoCloseable {
   private final Replica replica;
   private final BrokerLimits limits;
+  private final @Nullable NodeSecurity security;
   private final PeerNetwork network;
   private final InstantSource clock;
   private final BrokerThreads threads = BrokerThreads.start();
@@ -62,12 +66,14 @@ public final class LocalBroker implements Broker, AutoCloseable {
   /**
    * The broker closes the network, but not the replica.
    *
+   * @param security null if security is off
    * @param initialFeatureLevel see {@link FeatureGate#initialLevel}
    * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
    */
   public LocalBroker(
       Replica replica,
       BrokerLimits limits,
+      @Nullable NodeSecurity security,
       List<ListenerAddress> addresses,
       PeerNetwork network,
       InstantSource clock,
@@ -75,6 +81,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
       long initialRebalanceDelayMillis) {
     this.replica = replica;
     this.limits = limits;
+    this.security = security;
     this.network = network;
     this.clock = clock;
     this.load = new NodeLoad(limits);
@@ -169,6 +176,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public BrokerLimits limits() {
     return limits;
+  }
+
+  @Override
+  public Optional<NodeSecurity> nodeSecurity() {
+    return Optional.ofNullable(security);
   }
 
   @Override

@@ -22,6 +22,9 @@ public final class ExitCode {
   /** A request has no reply yet; it may come later. */
   public static final int NO_REPLY = 6;
 
+  /** The credentials were rejected, or the principal may not do this. */
+  public static final int DENIED = 7;
+
   /** The cluster answered, and is not healthy. */
   public static final int UNHEALTHY = 10;
 

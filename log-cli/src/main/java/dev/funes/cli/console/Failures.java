@@ -50,6 +50,7 @@ public final class Failures {
               UNKNOWN_GROUP,
               UNKNOWN_MEMBER,
               UNKNOWN_BOOKMARK,
+              UNKNOWN_USER,
               OFFSET_OUT_OF_RANGE ->
               ExitCode.NOT_FOUND;
           case TOPIC_EXISTS,
@@ -61,10 +62,12 @@ public final class Failures {
               GROUP_NOT_EMPTY,
               GROUP_RESETTING,
               BOOKMARK_EXISTS,
+              USER_EXISTS,
               NOTHING_TO_UNDO ->
               ExitCode.CONFLICT;
           case UNAVAILABLE, UNREACHABLE, TIMEOUT, RETRY, DISK_FULL, NOT_LEADER, UNKNOWN_OUTCOME ->
               ExitCode.UNREACHABLE;
+          case UNAUTHENTICATED, PERMISSION_DENIED -> ExitCode.DENIED;
           case RECORD_TOO_LARGE,
               BATCH_TOO_LARGE,
               CORRUPT_BATCH,

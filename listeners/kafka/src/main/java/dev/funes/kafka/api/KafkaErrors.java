@@ -44,6 +44,10 @@ public final class KafkaErrors {
       case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
       case GROUP_RESETTING -> Errors.REBALANCE_IN_PROGRESS;
       case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+      case UNAUTHENTICATED -> Errors.SASL_AUTHENTICATION_FAILED;
+      case PERMISSION_DENIED -> Errors.TOPIC_AUTHORIZATION_FAILED;
+      case UNKNOWN_USER -> Errors.RESOURCE_NOT_FOUND;
+      case USER_EXISTS -> Errors.DUPLICATE_RESOURCE;
     };
   }
 

@@ -94,8 +94,7 @@ final class MetadataHandler {
     }
     missing.forEach(name -> errors.put(name, Errors.LEADER_NOT_AVAILABLE));
     // Any node accepts topic changes, so it must be able to forward them.
-    RequestContext forwardable =
-        new RequestContext(context.principal(), context.connection(), false);
+    RequestContext forwardable = RequestContext.ofClient(context.principal(), context.connection());
     return CompletableFuture.allOf(
             missing.stream()
                 .limit(CREATIONS_PER_REQUEST_MAX)

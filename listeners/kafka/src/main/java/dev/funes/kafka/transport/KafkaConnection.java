@@ -5,6 +5,7 @@ import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
+import dev.funes.security.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -69,7 +70,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   KafkaConnection(Channel channel, Transport transport, Connection connection) {
     this.channel = channel;
     this.transport = transport;
-    this.context = new RequestContext(RequestContext.ANONYMOUS, connection, false);
+    this.context = RequestContext.ofClient(Principal.ANONYMOUS, connection);
     this.requestMemory = transport.requests().open(() -> evict("requests", "in-flight-bytes-max"));
     this.responseMemory = transport.responses().open(() -> evict("responses", "fetch-bytes-max"));
     this.idle = new IdleTimer(channel, () -> !inFlight.isEmpty() || admission == Admission.WAITING);

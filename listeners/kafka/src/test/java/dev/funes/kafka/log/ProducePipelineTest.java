@@ -14,6 +14,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
+import dev.funes.security.Principal;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,9 +178,10 @@ class ProducePipelineTest {
                   throw new AssertionError("unexpected call of " + method);
                 });
     return new RequestContext(
-        RequestContext.ANONYMOUS,
+        Principal.ANONYMOUS,
         new Connection("kafka", "", new ConnectionQuota(load), noPeers),
-        true);
+        true,
+        false);
   }
 
   private final class RecordingAppender implements Appender {

@@ -7,6 +7,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.security.Principal;
 import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
@@ -41,8 +42,8 @@ public final class ClientConnection {
 
   private ClientConnection(Connection connection, Supplier<Placement> placements) {
     this.connection = connection;
-    this.fromClient = new RequestContext(RequestContext.ANONYMOUS, connection, false);
-    this.fromPeer = new RequestContext(RequestContext.ANONYMOUS, connection, true);
+    this.fromClient = RequestContext.ofClient(Principal.ANONYMOUS, connection);
+    this.fromPeer = new RequestContext(Principal.ANONYMOUS, connection, true, true);
     this.relays = new Peers(placements);
   }
 

@@ -99,9 +99,14 @@ public final class ErrorMapping {
     return switch (code) {
       case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH ->
           Status.Code.INVALID_ARGUMENT;
-      case UNKNOWN_TOPIC, UNKNOWN_PARTITION, UNKNOWN_GROUP, UNKNOWN_MEMBER, UNKNOWN_BOOKMARK ->
+      case UNKNOWN_TOPIC,
+          UNKNOWN_PARTITION,
+          UNKNOWN_GROUP,
+          UNKNOWN_MEMBER,
+          UNKNOWN_BOOKMARK,
+          UNKNOWN_USER ->
           Status.Code.NOT_FOUND;
-      case TOPIC_EXISTS, BOOKMARK_EXISTS -> Status.Code.ALREADY_EXISTS;
+      case TOPIC_EXISTS, BOOKMARK_EXISTS, USER_EXISTS -> Status.Code.ALREADY_EXISTS;
       case OUT_OF_ORDER_SEQUENCE,
           PRODUCER_FENCED,
           UNKNOWN_PRODUCER,
@@ -115,6 +120,8 @@ public final class ErrorMapping {
           Status.Code.FAILED_PRECONDITION;
       case LIMIT_EXCEEDED, RETRY, DISK_FULL -> Status.Code.RESOURCE_EXHAUSTED;
       case NOT_LEADER, UNAVAILABLE -> Status.Code.UNAVAILABLE;
+      case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
+      case PERMISSION_DENIED -> Status.Code.PERMISSION_DENIED;
       case UNKNOWN_OUTCOME -> Status.Code.UNKNOWN;
       case INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> Status.Code.INTERNAL;
     };

@@ -1,0 +1,45 @@
+package dev.funes.broker;
+
+import dev.funes.security.Operation;
+import dev.funes.security.Principal;
+import dev.funes.security.Resource;
+
+/** Records security events. The methods are thread-safe and never block. Pass them no secret. */
+public interface AuditLog {
+  /** The log of a node whose security is off. */
+  AuditLog NONE =
+      new AuditLog() {
+        @Override
+        public void authenticated(Connection connection, String mechanism, Principal principal) {}
+
+        @Override
+        public void rejected(Connection connection, String mechanism, String user, String reason) {}
+
+        @Override
+        public void denied(RequestContext context, Operation operation, Resource resource) {}
+
+        @Override
+        public void adminCall(
+            RequestContext context, String call, Resource resource, String detail, String result) {}
+      };
+
+  void authenticated(Connection connection, String mechanism, Principal principal);
+
+  /**
+   * Records a failed authentication.
+   *
+   * @param user the name that the client claimed; empty if there is none
+   */
+  void rejected(Connection connection, String mechanism, String user, String reason);
+
+  void denied(RequestContext context, Operation operation, Resource resource);
+
+  /**
+   * Records an authorized call that changes topics, groups, security settings or the cluster.
+   *
+   * @param detail what the call asked for, such as the access rule that it adds; may be empty
+   * @param result {@code ok}, or the name of an {@link ErrorCode}
+   */
+  void adminCall(
+      RequestContext context, String call, Resource resource, String detail, String result);
+}

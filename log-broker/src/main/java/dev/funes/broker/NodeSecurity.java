@@ -1,0 +1,16 @@
+package dev.funes.broker;
+
+import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.NodeTls;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The security settings of a node whose configuration has a {@code security} section.
+ *
+ * @param superUsers the principals to which no access rule applies
+ * @param tokens null if the node accepts no tokens
+ */
+public record NodeSecurity(
+    NodeTls tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {}
