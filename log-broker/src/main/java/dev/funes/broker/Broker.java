@@ -36,6 +36,9 @@ public interface Broker {
 
   BrokerLimits limits();
 
+  /** {@link AuditLog#NONE} if security is off. */
+  AuditLog audit();
+
   /** Empty if security is off. */
   Optional<NodeSecurity> nodeSecurity();
 

@@ -1,5 +1,6 @@
 package dev.funes.broker.node;
 
+import dev.funes.broker.AuditLog;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
@@ -50,6 +51,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final PeerNetwork network;
   private final InstantSource clock;
   private final BrokerThreads threads = BrokerThreads.start();
+  private final AuditLog audit = AuditLog.NONE;
   private final NodeLoad load;
   private final PeerClient peers;
   private final Coordinator coordinator;
@@ -176,6 +178,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public BrokerLimits limits() {
     return limits;
+  }
+
+  @Override
+  public AuditLog audit() {
+    return audit;
   }
 
   @Override
