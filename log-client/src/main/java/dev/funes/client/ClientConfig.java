@@ -1,14 +1,17 @@
 package dev.funes.client;
 
 import dev.funes.record.Compression;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Settings shared by all clients. Immutable; create one with {@link #builder()}. The methods of
  * {@link Builder} describe each setting with its default and range.
  *
- * @param servers the bootstrap addresses
+ * @param servers the bootstrap addresses. The list also carries the TLS settings and credentials,
+ *     so passing it to the constructor keeps them
  * @param requestTimeout the time limit for one request, including retries
  * @param deliveryTimeout how long producers and consumers retry after transient failures
  * @param maxBlock how long {@link Producer#send} waits for buffer space
@@ -49,7 +52,7 @@ public record ClientConfig(
    * @throws IllegalArgumentException if a value is out of range; the message names the setting
    */
   public ClientConfig {
-    servers = List.copyOf(servers);
+    servers = new Servers(servers, Servers.securityOf(servers));
     if (servers.isEmpty()) {
       throw new IllegalArgumentException("servers: at least one address is required");
     }
@@ -79,6 +82,7 @@ public record ClientConfig(
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.servers = servers;
+    builder.security = Servers.securityOf(servers);
     builder.requestTimeout = requestTimeout;
     builder.deliveryTimeout = deliveryTimeout;
     builder.maxBlock = maxBlock;
@@ -93,6 +97,41 @@ public record ClientConfig(
     builder.fetchResponseBytesMax = fetchResponseBytesMax;
     builder.offsetReset = offsetReset;
     return builder;
+  }
+
+  /** Returns whether clients connect with TLS. */
+  public boolean usesTls() {
+    return Servers.securityOf(servers).tls();
+  }
+
+  /** Compares all settings, including the TLS settings and credentials. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ClientConfig config && values().equals(config.values());
+  }
+
+  @Override
+  public int hashCode() {
+    return values().hashCode();
+  }
+
+  private List<Object> values() {
+    return List.of(
+        servers,
+        Servers.securityOf(servers),
+        requestTimeout,
+        deliveryTimeout,
+        maxBlock,
+        linger,
+        lingerAdapts,
+        batchBytes,
+        recordBytesMax,
+        compression,
+        bufferBytes,
+        inFlightPerPartition,
+        prefetchBytes,
+        fetchResponseBytesMax,
+        offsetReset);
   }
 
   private static void positive(String name, Duration value) {
@@ -115,6 +154,7 @@ public record ClientConfig(
   public static final class Builder {
     private List<ServerAddress> servers =
         List.of(new ServerAddress("localhost", ServerAddress.DEFAULT_PORT));
+    private ClientSecurity security = ClientSecurity.PLAINTEXT;
     private Duration requestTimeout = Duration.ofSeconds(10);
     private Duration deliveryTimeout = Duration.ofMinutes(2);
     private Duration maxBlock = Duration.ofSeconds(60);
@@ -146,6 +186,62 @@ public record ClientConfig(
      */
     public Builder servers(List<ServerAddress> addresses) {
       servers = List.copyOf(addresses);
+      return this;
+    }
+
+    /**
+     * Connects with TLS and trusts the system's root certificates. The default is plaintext. A
+     * node's certificate must always contain the host name or IP address that the client uses.
+     */
+    public Builder tls() {
+      security = security.withTls(null);
+      return this;
+    }
+
+    /**
+     * Connects with TLS and trusts only the certificate authorities in a PEM file.
+     *
+     * @throws IllegalArgumentException if the file cannot be used; the message gives the cause
+     */
+    public Builder tls(Path caFile) {
+      var unused = PemFiles.certificates(caFile);
+      security = security.withTls(caFile);
+      return this;
+    }
+
+    /**
+     * Authenticates with a client certificate, and turns TLS on. Both files are PEM, and can be the
+     * same file. The key must not be encrypted. New connections use renewed files.
+     *
+     * @throws IllegalArgumentException if a file cannot be used; the message gives the cause
+     */
+    public Builder certificate(Path certificateFile, Path keyFile) {
+      var unused = PemFiles.privateKey(keyFile, PemFiles.certificates(certificateFile).getFirst());
+      security = security.with(new ClientSecurity.CertificateFiles(certificateFile, keyFile));
+      return this;
+    }
+
+    /**
+     * Authenticates with a password, and turns TLS on. It replaces a token, and takes precedence
+     * over a client certificate.
+     *
+     * @throws IllegalArgumentException if a value is empty, or the user name contains a colon
+     */
+    public Builder password(String user, String password) {
+      security = security.with(new Credentials.Password(user, password));
+      return this;
+    }
+
+    /**
+     * Authenticates with a signed token, and turns TLS on. It replaces a password, and takes
+     * precedence over a client certificate.
+     *
+     * <p>The supplier is called for every request, also on the network thread. It must be
+     * thread-safe and return promptly, so it should cache the token and renew it before it expires.
+     * Streams then move to the new token without an error.
+     */
+    public Builder token(Supplier<String> supplier) {
+      security = security.with(new Credentials.Token(supplier));
       return this;
     }
 
@@ -277,7 +373,7 @@ public record ClientConfig(
      */
     public ClientConfig build() {
       return new ClientConfig(
-          servers,
+          new Servers(servers, security),
           requestTimeout,
           deliveryTimeout,
           maxBlock,

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that one client knows, a channel to each, and which of them to ask next.
@@ -54,9 +55,9 @@ final class Connections implements AutoCloseable {
   // those that could not help the last time.
   private final Map<ServerAddress, Node> nodes = new LinkedHashMap<>();
   private final Map<ServerAddress, ManagedChannel> channels = new HashMap<>();
-  private final MultiThreadIoEventLoopGroup eventLoops =
-      new MultiThreadIoEventLoopGroup(
-          1, new DefaultThreadFactory("funes-client", true), NioIoHandler.newFactory());
+  private final ClientSecurity security;
+  private final @Nullable ClientTls tls;
+  private final MultiThreadIoEventLoopGroup eventLoops;
   private long learnedNanos;
   private boolean metNode;
   private boolean closed;
@@ -66,6 +67,11 @@ final class Connections implements AutoCloseable {
   }
 
   Connections(List<ServerAddress> servers, LongSupplier nanoClock, WaitListener waitListener) {
+    this.security = Servers.securityOf(servers);
+    this.tls = security.tls() ? new ClientTls(security) : null;
+    this.eventLoops =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("funes-client", true), NioIoHandler.newFactory());
     this.nanoClock = nanoClock;
     this.waitListener = waitListener;
     this.configured = Set.copyOf(servers);
@@ -213,10 +219,19 @@ final class Connections implements AutoCloseable {
   }
 
   private ManagedChannel connect(ServerAddress address) {
-    return NettyChannelBuilder.forTarget(ChannelTargets.of(address.host(), address.port()))
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forTarget(ChannelTargets.of(address.host(), address.port()));
+    if (tls == null) {
+      builder.usePlaintext();
+    } else {
+      builder.sslContext(tls.context());
+      if (security.credentials() != null) {
+        builder.intercept(new CredentialsInterceptor(security.credentials()));
+      }
+    }
+    return builder
         .channelType(NioSocketChannel.class)
         .eventLoopGroup(eventLoops)
-        .usePlaintext()
         .directExecutor()
         .disableRetry()
         .disableServiceConfigLookUp()

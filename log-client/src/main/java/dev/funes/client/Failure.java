@@ -80,6 +80,8 @@ record Failure(
           case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
           case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> ErrorCode.INVALID_ARGUMENT;
           case RESOURCE_EXHAUSTED -> ErrorCode.LIMIT_EXCEEDED;
+          case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
+          case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
           default -> ErrorCode.INTERNAL;
         };
     return new Failure(
