@@ -39,6 +39,8 @@ public interface Broker {
   /** {@link AuditLog#NONE} if security is off. */
   AuditLog audit();
 
+  Authorizer authorizer();
+
   /** Empty if security is off. */
   Optional<NodeSecurity> nodeSecurity();
 

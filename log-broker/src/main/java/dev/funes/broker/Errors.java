@@ -5,7 +5,12 @@ import dev.funes.cluster.Placement;
 import dev.funes.log.Corruption;
 import dev.funes.raft.FatalErrors;
 import dev.funes.replication.disk.DiskReserve;
+import dev.funes.security.Operation;
+import dev.funes.security.Principal;
+import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
 import dev.funes.state.StateClosedException;
+import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +30,8 @@ public final class Errors {
   /** The interval at which free disk space is checked. */
   private static final long DISK_RETRY_MILLIS = 1_000;
 
+  private static final int NAME_LENGTH_MAX = 255;
+
   private Errors() {}
 
   public static BrokerError invalid(String field, String message) {
@@ -38,6 +45,18 @@ public final class Errors {
   /** The message must not quote a secret, nor reveal whether a user exists. */
   public static BrokerError unauthenticated(String message) {
     return of(ErrorCode.UNAUTHENTICATED, message);
+  }
+
+  /** The error is the same whether or not the resource exists. Its field is the resource type. */
+  public static BrokerError denied(Principal principal, Operation operation, Resource resource) {
+    String type = resource.type().name().toLowerCase(Locale.ROOT);
+    String target =
+        resource.type() == ResourceType.CLUSTER
+            ? "the cluster"
+            : type + " " + PrintableText.of(resource.name(), NAME_LENGTH_MAX);
+    String message =
+        "user %s has no %s permission on %s".formatted(principal.name(), operation, target);
+    return of(ErrorCode.PERMISSION_DENIED, message).withField(type);
   }
 
   public static BrokerError unknownTopic(String topic) {

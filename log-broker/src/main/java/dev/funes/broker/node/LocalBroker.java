@@ -1,6 +1,7 @@
 package dev.funes.broker.node;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
@@ -15,6 +16,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
+import dev.funes.broker.access.RuleAuthorizer;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.coordinator.Coordinator;
@@ -56,6 +58,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final PeerClient peers;
   private final Coordinator coordinator;
   private final FeatureGate features;
+  private final RuleAuthorizer authorizer;
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
@@ -91,6 +94,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.coordinator = Coordinator.start(replica, clock);
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
+    this.authorizer = new RuleAuthorizer(routing, security, audit(), clock);
     this.log =
         new LogOperations(
             routing,
@@ -183,6 +187,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public AuditLog audit() {
     return audit;
+  }
+
+  @Override
+  public Authorizer authorizer() {
+    return authorizer;
   }
 
   @Override

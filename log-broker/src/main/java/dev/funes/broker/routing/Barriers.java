@@ -19,6 +19,7 @@ public final class Barriers {
 
   private final Replica replica;
   private final Executor executor;
+  private final SharedBarrier<ClusterView> shared = new SharedBarrier<>(this::view);
 
   Barriers(Replica replica, Executor executor) {
     this.replica = replica;
@@ -31,6 +32,14 @@ public final class Barriers {
    */
   public CompletableFuture<ClusterView> view() {
     return guarded(RaftGroupId.METADATA, replica.syncedView());
+  }
+
+  /**
+   * Like {@link #view}, but concurrent callers share a barrier and the rate is limited. Use it
+   * where any client can cause a call, such as to confirm a denial.
+   */
+  public CompletableFuture<ClusterView> sharedView() {
+    return shared.await();
   }
 
   /**

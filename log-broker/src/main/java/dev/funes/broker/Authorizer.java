@@ -1,0 +1,40 @@
+package dev.funes.broker;
+
+import dev.funes.security.Decision;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Decides what a request may do. The operations of {@link Broker} authorize and audit themselves. A
+ * listener needs this interface only for what it reads from {@link Broker#view}, and to report
+ * denials as its protocol requires.
+ *
+ * <p>A future is already complete if the rules on this node allow the request. A denial is first
+ * confirmed against current metadata and written to the audit log. The future fails with {@link
+ * ErrorCode#UNAVAILABLE} if that metadata cannot be read, and with {@link
+ * ErrorCode#UNAUTHENTICATED} if the credential has been revoked.
+ */
+public interface Authorizer {
+  /**
+   * Checks the rules on this node, without confirmation or audit. Use it to filter a result, after
+   * one of the futures of this interface has completed.
+   */
+  boolean allows(RequestContext context, Operation operation, Resource resource);
+
+  /** Completes when the rules on this node are at least as recent as the start of the node. */
+  CompletableFuture<Void> ready(RequestContext context);
+
+  /** Fails with {@link ErrorCode#PERMISSION_DENIED} unless the operation is allowed. */
+  CompletableFuture<Void> require(RequestContext context, Operation operation, Resource resource);
+
+  /** Returns those of the names on which the operation is denied. */
+  CompletableFuture<Set<String>> denied(
+      RequestContext context, Operation operation, ResourceType type, Collection<String> names);
+
+  /** Returns the decision for a principal that connects from a host, by the rules on this node. */
+  Decision explain(String principal, String host, Operation operation, Resource resource);
+}

@@ -1,0 +1,13 @@
+package dev.funes.security;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a principal may perform an operation on a resource.
+ *
+ * @param rule the rule that decided; null for a super-user, or if no rule matches
+ */
+public record Decision(boolean allowed, @Nullable Acl rule) {
+  public static final Decision SUPER_USER = new Decision(true, null);
+  public static final Decision NO_RULE = new Decision(false, null);
+}
