@@ -17,6 +17,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.access.RuleAuthorizer;
+import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.coordinator.Coordinator;
@@ -53,7 +54,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final PeerNetwork network;
   private final InstantSource clock;
   private final BrokerThreads threads = BrokerThreads.start();
-  private final AuditLog audit = AuditLog.NONE;
+  private final @Nullable FileAuditLog audit;
   private final NodeLoad load;
   private final PeerClient peers;
   private final Coordinator coordinator;
@@ -89,6 +90,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.security = security;
     this.network = network;
     this.clock = clock;
+    this.audit = security == null ? null : new FileAuditLog(security.auditLog(), clock);
     this.load = new NodeLoad(limits);
     this.peers = network.newClient();
     this.coordinator = Coordinator.start(replica, clock);
@@ -118,9 +120,12 @@ public final class LocalBroker implements Broker, AutoCloseable {
    * @param components see {@link ListenerContext#component}
    * @param dataId the id of this node's data directory
    * @param fatal is called if the cluster knows this node with a different data directory
-   * @throws IOException if a listener cannot bind its port
+   * @throws IOException if a listener cannot bind its port, or the audit log cannot be opened
    */
   public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
+    if (audit != null) {
+      audit.start();
+    }
     ListenerContext context =
         new ListenerContext(this, threads.requests(), threads.timer(), clock, components);
     for (Listener listener : Listener.installed()) {
@@ -186,7 +191,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public AuditLog audit() {
-    return audit;
+    return audit == null ? AuditLog.NONE : audit;
   }
 
   @Override
@@ -224,6 +229,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
     peers.close();
     network.close();
     threads.close();
+    if (audit != null) {
+      audit.close();
+    }
   }
 
   private static String version() {
