@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Resolves the directories of a configuration file. */
+/** Resolves the directories and files of a configuration file. */
 final class ConfigPaths {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigPaths.class);
 
@@ -25,6 +25,20 @@ final class ConfigPaths {
     return new ConfigPaths(
         Path.of("").toAbsolutePath(),
         Path.of(home.isEmpty() ? System.getProperty("user.home") : home));
+  }
+
+  /** Returns a copy that resolves relative paths from the directory of a file. */
+  ConfigPaths beside(Path file) {
+    return new ConfigPaths(workingDirectory.resolve(file).resolveSibling(""), home);
+  }
+
+  /** The absolute file under a key, with {@code {id}} and a leading {@code ~} replaced. */
+  Path file(ConfigSection section, String key, int nodeId) {
+    Path file = directory(section, key, nodeId);
+    if (Files.isDirectory(file)) {
+      throw section.problem(key, "must be a file, but " + file + " is a directory");
+    }
+    return file;
   }
 
   /**

@@ -68,6 +68,35 @@ final class ConfigSection {
     return scalar.text();
   }
 
+  /** The texts of the list under a key; at least one. */
+  List<String> texts(String key) {
+    YamlValue value = value(key);
+    if (value == null) {
+      throw missing(key);
+    }
+    List<YamlValue> items = value instanceof Sequence list ? list.items() : List.of();
+    if (items.isEmpty()
+        || !items.stream().allMatch(item -> item instanceof Scalar text && !text.isNull())) {
+      throw problem(key, "must be a list of at least one name, such as [a, b]");
+    }
+    return items.stream().map(item -> ((Scalar) item).text()).toList();
+  }
+
+  String choice(String key, List<String> choices, String absent) {
+    String text = optionalText(key);
+    if (text != null && !choices.contains(text)) {
+      throw problem(key, "must be one of " + String.join(", ", choices) + ", was " + shown(key));
+    }
+    return text == null ? absent : text;
+  }
+
+  /** Rejects a key that is written without a value. */
+  void rejectEmpty(String key, String hint) {
+    if (!has(key) && mapping.entries().containsKey(key)) {
+      throw problem(key, "has no value; " + hint);
+    }
+  }
+
   boolean has(String key) {
     return value(key) != null;
   }

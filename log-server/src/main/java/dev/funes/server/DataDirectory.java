@@ -10,15 +10,23 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directories of a node, held by this process alone. They are tried before anything depends on
  * them: created, locked and written to.
  */
 final class DataDirectory implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
   /** Enough to tell a full disk from one with a little room for Raft metadata. */
   private static final int PROBE_BYTES = 4 << 20;
 
@@ -36,6 +44,24 @@ final class DataDirectory implements AutoCloseable {
   /** Holds one more directory; throws {@link StartException} when it cannot be used. */
   void add(Path directory) {
     locks.add(hold(directory));
+  }
+
+  /**
+   * Restricts a directory to its owner if every user has access to it. Access for its group alone
+   * is taken to be deliberate.
+   */
+  static void makePrivate(Path directory) {
+    try {
+      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
+      if (!Collections.disjoint(permissions, PosixFilePermissions.fromString("------rwx"))) {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "every user has access to the data directory {}, and the node cannot restrict it: {}",
+          directory,
+          reason(e, directory));
+    }
   }
 
   private static FileChannel hold(Path directory) {

@@ -44,6 +44,7 @@ public final class DevCluster implements AutoCloseable {
   private final DevAddresses addresses;
   private final UnaryOperator<RaftSettings> raft;
   private final long initialRebalanceDelayMillis;
+  private final @Nullable DevSecurity security;
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
@@ -55,7 +56,9 @@ public final class DevCluster implements AutoCloseable {
       FatalHandler fatal,
       DevAddresses addresses,
       UnaryOperator<RaftSettings> raft,
-      long initialRebalanceDelayMillis) {
+      long initialRebalanceDelayMillis,
+      @Nullable DevSecurity security) {
+    this.security = security;
     this.placement = placement;
     this.data = data;
     this.limits = limits;
@@ -82,6 +85,16 @@ public final class DevCluster implements AutoCloseable {
    * reach.
    */
   public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses) {
+    return start(nodes, data, firstPort, addresses, null);
+  }
+
+  /**
+   * Starts a cluster with the default limits.
+   *
+   * @param security null for a cluster without security
+   */
+  public static DevCluster start(
+      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       endpoints.add(
@@ -96,7 +109,8 @@ public final class DevCluster implements AutoCloseable {
             FatalHandler.halt(),
             addresses,
             UnaryOperator.identity(),
-            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS)
+            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
+            security)
         .started();
   }
 
@@ -115,7 +129,8 @@ public final class DevCluster implements AutoCloseable {
         fatal,
         DevAddresses.LOOPBACK,
         UnaryOperator.identity(),
-        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS);
+        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
+        null);
   }
 
   /**
@@ -134,6 +149,29 @@ public final class DevCluster implements AutoCloseable {
       DevAddresses addresses,
       UnaryOperator<RaftSettings> raft,
       long initialRebalanceDelayMillis) {
+    return start(
+        placement,
+        data,
+        limits,
+        replicaLimits,
+        fatal,
+        addresses,
+        raft,
+        initialRebalanceDelayMillis,
+        null);
+  }
+
+  /** Starts a cluster with all of the above, and with security unless {@code security} is null. */
+  public static DevCluster start(
+      Placement placement,
+      Path data,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      FatalHandler fatal,
+      DevAddresses addresses,
+      UnaryOperator<RaftSettings> raft,
+      long initialRebalanceDelayMillis,
+      @Nullable DevSecurity security) {
     return new DevCluster(
             placement,
             data,
@@ -142,7 +180,8 @@ public final class DevCluster implements AutoCloseable {
             fatal,
             addresses,
             raft,
-            initialRebalanceDelayMillis)
+            initialRebalanceDelayMillis,
+            security)
         .started();
   }
 
@@ -346,7 +385,11 @@ public final class DevCluster implements AutoCloseable {
         addresses.of(self, known.nodes()),
         addresses.listenersOf(self),
         TopicAutoCreation.DEFAULTS,
-        initialRebalanceDelayMillis);
+        initialRebalanceDelayMillis,
+        security == null
+            ? null
+            : security.node(
+                known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)));
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

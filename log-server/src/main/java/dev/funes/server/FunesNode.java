@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
@@ -10,6 +11,7 @@ import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
+import dev.funes.server.grpc.transport.PeerDialer;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ public final class FunesNode implements AutoCloseable {
 
   private final NodeConfig config;
   private final DataDirectory directory;
+  private final TlsReloader reloader;
   private final Replica replica;
   private final LocalBroker broker;
   private final FatalHandler fatal;
@@ -40,11 +43,13 @@ public final class FunesNode implements AutoCloseable {
   private FunesNode(
       NodeConfig config,
       DataDirectory directory,
+      TlsReloader reloader,
       Replica replica,
       LocalBroker broker,
       FatalHandler fatal) {
     this.config = config;
     this.directory = directory;
+    this.reloader = reloader;
     this.replica = replica;
     this.broker = broker;
     this.fatal = fatal;
@@ -72,16 +77,24 @@ public final class FunesNode implements AutoCloseable {
   static FunesNode start(
       NodeConfig config, FatalHandler fatal, int contactMillis, UnaryOperator<RaftSettings> raft) {
     NodeEndpoint endpoint = config.endpoint();
+    NodeSecurity security = config.security() == null ? null : config.security().load();
+    PeerDialer dialer = PeerDialer.of(security);
     DataDirectory directory = DataDirectory.open(config.data());
+    TlsReloader reloader = new TlsReloader();
     Replica replica = null;
     LocalBroker broker = null;
     try {
       ListenChecks.requireInstalledListeners(config);
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
-      NodeIdentity identity = StartupCheck.identity(config, contactMillis);
+      NodeIdentity identity = StartupCheck.identity(config, contactMillis, dialer);
       directory.add(config.raftData());
       RaftData.claim(config, identity);
+      if (security != null) {
+        DataDirectory.makePrivate(config.data());
+        DataDirectory.makePrivate(config.raftData());
+        reloader.start(security.tls());
+      }
       replica =
           Replica.start(
               new ReplicaConfig(
@@ -93,7 +106,8 @@ public final class FunesNode implements AutoCloseable {
                   identity.isFounding()),
               raft.apply(RaftSettings.in(config.raftData()))
                   .withEntriesPort(config.entriesPort())
-                  .withBindHost(config.raftBindHost()),
+                  .withBindHost(config.raftBindHost())
+                  .withTls(security == null ? null : security.tls()),
               fatal);
       if (!identity.started()) {
         identity.asStarted().write(config.data());
@@ -106,15 +120,15 @@ public final class FunesNode implements AutoCloseable {
           new LocalBroker(
               replica,
               brokerLimits(config.limits()),
-              null,
+              security,
               config.listeners(),
-              new GrpcPeerNetwork(replica),
+              new GrpcPeerNetwork(replica, dialer),
               InstantSource.system(),
               identity.initialFeatureLevel(),
               config.initialRebalanceDelayMillis());
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
-          List.of(replica, config.apiAddresses(), config.limits(), config.autoCreation()));
+          List.of(replica, dialer, config.apiAddresses(), config.limits(), config.autoCreation()));
       broker.start(
           components,
           identity.dataId(),
@@ -129,12 +143,12 @@ public final class FunesNode implements AutoCloseable {
           config.placement().clusterId(),
           config.apiAddresses().clientAddress(endpoint),
           config.data());
-      return new FunesNode(config, directory, replica, broker, fatal);
+      return new FunesNode(config, directory, reloader, replica, broker, fatal);
     } catch (IOException e) {
-      release(directory, replica, broker);
+      release(directory, reloader, replica, broker);
       throw new StartException(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
-      release(directory, replica, broker);
+      release(directory, reloader, replica, broker);
       throw e;
     }
   }
@@ -199,7 +213,7 @@ public final class FunesNode implements AutoCloseable {
 
   private void closeParts() {
     try {
-      release(directory, replica, broker);
+      release(directory, reloader, replica, broker);
     } finally {
       closed.countDown();
       LOG.info("node {} has shut down", config.self());
@@ -217,8 +231,12 @@ public final class FunesNode implements AutoCloseable {
   }
 
   private static void release(
-      DataDirectory directory, @Nullable Replica replica, @Nullable LocalBroker broker) {
+      DataDirectory directory,
+      TlsReloader reloader,
+      @Nullable Replica replica,
+      @Nullable LocalBroker broker) {
     try (directory;
+        reloader;
         replica) {
       if (broker != null) {
         broker.close();

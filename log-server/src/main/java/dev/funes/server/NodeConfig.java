@@ -12,6 +12,7 @@ import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of one node: the configuration file as read for one node id.
@@ -35,6 +36,7 @@ import java.util.List;
  * @param autoCreation whether those listeners create missing topics
  * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
  *     for another member
+ * @param security null if the file has no {@code security} section
  */
 public record NodeConfig(
     NodeId self,
@@ -50,7 +52,8 @@ public record NodeConfig(
     ApiAddresses apiAddresses,
     List<ListenerAddress> listeners,
     TopicAutoCreation autoCreation,
-    long initialRebalanceDelayMillis) {
+    long initialRebalanceDelayMillis,
+    @Nullable SecurityConfig security) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -69,6 +72,40 @@ public record NodeConfig(
 
   public NodeConfig {
     listeners = List.copyOf(listeners);
+  }
+
+  /** Creates the configuration of a node without security. */
+  public NodeConfig(
+      NodeId self,
+      Placement placement,
+      Path data,
+      Path raftData,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      boolean join,
+      boolean raftGroupsGiven,
+      int entriesPort,
+      String raftBindHost,
+      ApiAddresses apiAddresses,
+      List<ListenerAddress> listeners,
+      TopicAutoCreation autoCreation,
+      long initialRebalanceDelayMillis) {
+    this(
+        self,
+        placement,
+        data,
+        raftData,
+        limits,
+        replicaLimits,
+        join,
+        raftGroupsGiven,
+        entriesPort,
+        raftBindHost,
+        apiAddresses,
+        listeners,
+        autoCreation,
+        initialRebalanceDelayMillis,
+        null);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -200,6 +237,7 @@ public record NodeConfig(
     long initialRebalanceDelayMillis =
         top.millis(
             "group-initial-rebalance-delay-millis", 0, 300_000, INITIAL_REBALANCE_DELAY_MILLIS);
+    SecurityConfig security = SecuritySection.read(top, paths.beside(file), cluster, nodeId, data);
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();
 
@@ -222,7 +260,8 @@ public record NodeConfig(
         new ApiAddresses(List.of(self.bindHost()), configured.advertised()),
         self.listeners(),
         autoCreation,
-        initialRebalanceDelayMillis);
+        initialRebalanceDelayMillis,
+        security);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */

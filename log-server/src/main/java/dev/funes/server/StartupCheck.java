@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.server.grpc.peer.FirstContact;
 import dev.funes.server.grpc.peer.FirstContact.Known;
+import dev.funes.server.grpc.transport.PeerDialer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -64,7 +65,8 @@ final class StartupCheck {
    *
    * @param contactMillis see {@link #CONTACT_MILLIS}; 0 if the whole cluster is known to be new
    */
-  static NodeIdentity identity(NodeConfig config, int contactMillis) throws IOException {
+  static NodeIdentity identity(NodeConfig config, int contactMillis, PeerDialer dialer)
+      throws IOException {
     requireNotRejected(config.data());
     NodeIdentity found = NodeIdentity.read(config.data(), config);
     if (found != null) {
@@ -78,7 +80,7 @@ final class StartupCheck {
               .formatted(config.raftData(), IdentityFile.NAME, config.data()));
     }
     NodeIdentity identity =
-        config.join() ? checkJoin(config) : checkBootstrap(config, contactMillis);
+        config.join() ? checkJoin(config, dialer) : checkBootstrap(config, contactMillis, dialer);
     identity.write(config.data());
     return identity;
   }
@@ -102,10 +104,11 @@ final class StartupCheck {
         identity.raftGroups());
   }
 
-  private static NodeIdentity checkBootstrap(NodeConfig config, int contactMillis) {
+  private static NodeIdentity checkBootstrap(
+      NodeConfig config, int contactMillis, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
     if (contactMillis > 0 && !others.isEmpty()) {
-      for (Known known : ask(others, contactMillis)) {
+      for (Known known : ask(dialer, others, contactMillis)) {
         requireUnknown(config, known);
       }
     }
@@ -113,9 +116,9 @@ final class StartupCheck {
         config, config.placement().dataRaftGroupCount(), FeatureLevel.SUPPORTED);
   }
 
-  private static NodeIdentity checkJoin(NodeConfig config) {
+  private static NodeIdentity checkJoin(NodeConfig config, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
-    for (Known known : ask(others, JOIN_CONTACT_MILLIS)) {
+    for (Known known : ask(dialer, others, JOIN_CONTACT_MILLIS)) {
       if (known.founded()) {
         requireUnknown(config, known);
         if (config.raftGroupsGiven()
@@ -171,9 +174,9 @@ final class StartupCheck {
         .toList();
   }
 
-  private static List<Known> ask(List<NodeEndpoint> nodes, int millisMax) {
+  private static List<Known> ask(PeerDialer dialer, List<NodeEndpoint> nodes, int millisMax) {
     try {
-      List<Known> responses = FirstContact.ask(nodes, millisMax);
+      List<Known> responses = FirstContact.ask(dialer, nodes, millisMax);
       LOG.debug("responses from the other nodes: {}", responses);
       return responses;
     } catch (InterruptedException e) {

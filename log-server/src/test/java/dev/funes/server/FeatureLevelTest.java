@@ -31,7 +31,7 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
-import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.testing.FreePorts;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -80,7 +80,7 @@ class FeatureLevelTest {
         oldNode.shutdownNow();
       }
 
-      ManagedChannel channel = Peers.channelTo(nodes.getFirst()).build();
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
       try {
         ForgetReplicaResponse join =
             RaftGroupServiceGrpc.newBlockingStub(channel)

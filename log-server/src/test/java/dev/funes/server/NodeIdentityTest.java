@@ -8,6 +8,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.transport.PeerDialer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,20 +39,21 @@ class NodeIdentityTest {
   @Test
   void isFoundAgainAsItWasStored() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
-    NodeIdentity created = StartupCheck.identity(config, 0);
+    NodeIdentity created = StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT);
 
     assertThat(created.isFounding()).isTrue();
-    assertThat(StartupCheck.identity(config, 0)).isEqualTo(created);
+    assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(created);
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
     created.asStarted().write(data);
-    assertThat(StartupCheck.identity(config, 0).isFounding()).isFalse();
-    assertThat(StartupCheck.identity(config, 0).dataId()).isEqualTo(created.dataId());
+    assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT).isFounding()).isFalse();
+    assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT).dataId())
+        .isEqualTo(created.dataId());
     assertThat(data.resolve("node.json")).content().contains("\"format\" : 3");
   }
 
   @Test
   void refusesDataOfAnotherNodeOrCluster() throws IOException {
-    StartupCheck.identity(config("demo", 1, 3, 6, true), 0);
+    StartupCheck.identity(config("demo", 1, 3, 6, true), 0, PeerDialer.PLAINTEXT);
     String before = Files.readString(data.resolve("node.json"));
 
     assertRefused(config("other", 1, 3, 6, true), "was created for cluster demo,");
@@ -62,10 +64,11 @@ class NodeIdentityTest {
 
   @Test
   void theNodesAreTheClustersBusinessOnceItHasBegun() throws IOException {
-    NodeIdentity identity = StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
+    NodeIdentity identity =
+        StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
     NodeConfig four = config("demo", 1, 4, 8, false);
 
-    assertThat(StartupCheck.identity(four, 0)).isEqualTo(identity);
+    assertThat(StartupCheck.identity(four, 0, PeerDialer.PLAINTEXT)).isEqualTo(identity);
     assertThat(StartupCheck.placement(four, identity))
         .isEqualTo(config("demo", 1, 3, 6, false).placement());
   }
@@ -75,11 +78,13 @@ class NodeIdentityTest {
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
     Files.writeString(data.resolve("node.json"), FORMAT_1);
 
-    NodeIdentity identity = StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
+    NodeIdentity identity =
+        StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
 
     assertThat(identity.dataId()).hasSize(36);
     assertThat(identity.isFounding()).isFalse();
-    assertThat(StartupCheck.identity(config("demo", 1, 3, 6, false), 0)).isEqualTo(identity);
+    assertThat(StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT))
+        .isEqualTo(identity);
   }
 
   @Test
@@ -102,10 +107,11 @@ class NodeIdentityTest {
   @Test
   void aRaisedFeatureLevelChangesTheFormatAndMustBeSupported() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
-    NodeIdentity raised = StartupCheck.identity(config, 0).withFeatureLevel(1);
+    NodeIdentity raised =
+        StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT).withFeatureLevel(1);
     raised.write(data);
 
-    assertThat(StartupCheck.identity(config, 0)).isEqualTo(raised);
+    assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(raised);
     assertThat(data.resolve("node.json")).content().contains("\"format\" : 4");
     raised.withFeatureLevel(99).write(data);
     assertRefused(config, "the cluster is at feature level 99, but this version of Funes supports");
@@ -132,9 +138,9 @@ class NodeIdentityTest {
   @Test
   void doesWithoutOneOfTheTwoFilesAndMakesItAgain() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
-    StartupCheck.identity(config, 0).asStarted().write(data);
+    StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT).asStarted().write(data);
     Files.createDirectories(raftData.resolve(RAFT_GROUP));
-    NodeIdentity whole = StartupCheck.identity(config, 0);
+    NodeIdentity whole = StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT);
     List<Path> both = List.of(data.resolve("node.json"), data.resolve("node.json.copy"));
     String content = Files.readString(both.getFirst());
 
@@ -143,13 +149,15 @@ class NodeIdentityTest {
         byte[] flipped = content.getBytes(StandardCharsets.UTF_8);
         flipped[i] ^= (byte) (1 << (i % 8));
         Files.write(file, flipped);
-        assertThat(StartupCheck.identity(config, 0)).as("byte %d of %s", i, file).isEqualTo(whole);
+        assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT))
+            .as("byte %d of %s", i, file)
+            .isEqualTo(whole);
         assertThat(file).hasContent(content);
       }
       Files.writeString(file, content.substring(0, content.length() / 2));
-      assertThat(StartupCheck.identity(config, 0)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(whole);
       Files.delete(file);
-      assertThat(StartupCheck.identity(config, 0)).isEqualTo(whole);
+      assertThat(StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT)).isEqualTo(whole);
       assertThat(both).allSatisfy(each -> assertThat(each).hasContent(content));
     }
 
@@ -162,7 +170,7 @@ class NodeIdentityTest {
   /** Each start would vote again until somebody says that it must not. */
   @Test
   void aDirectoryThatTheClusterHasRefusedIsNotStartedAgain() throws IOException {
-    StartupCheck.identity(config("demo", 1, 3, 6, false), 0);
+    StartupCheck.identity(config("demo", 1, 3, 6, false), 0, PeerDialer.PLAINTEXT);
 
     StartupCheck.markRejected(data, "the cluster knows node 1 with another data directory");
 
@@ -180,7 +188,7 @@ class NodeIdentityTest {
   @Test
   void aNodeThatRanBeforeNeedsItsRaftLogs() throws IOException {
     NodeConfig usual = config("demo", 1, 3, 6, false);
-    NodeIdentity identity = StartupCheck.identity(usual, 0).asStarted();
+    NodeIdentity identity = StartupCheck.identity(usual, 0, PeerDialer.PLAINTEXT).asStarted();
     identity.write(data);
     Path logs = raftData;
     Files.createDirectories(logs.resolve(RAFT_GROUP));
@@ -191,7 +199,7 @@ class NodeIdentityTest {
     assertRefused(apart, logs + ": contains Raft logs, but 'raft-data' is " + raftData);
     assertThat(raftData).doesNotExist(); // or what is moved there would go into it
     Files.move(logs, raftData);
-    assertThat(StartupCheck.identity(apart, 0)).isEqualTo(identity);
+    assertThat(StartupCheck.identity(apart, 0, PeerDialer.PLAINTEXT)).isEqualTo(identity);
     assertRefused(usual, logs + ": contains no Raft logs, but node 1 has run before");
     Files.createDirectories(other.resolve("2"));
     Files.move(raftData, other.resolve("2/raft")); // one directory too deep
@@ -216,7 +224,7 @@ class NodeIdentityTest {
   }
 
   private void assertRefused(NodeConfig config, String message) {
-    assertThatThrownBy(() -> StartupCheck.identity(config, 0))
+    assertThatThrownBy(() -> StartupCheck.identity(config, 0, PeerDialer.PLAINTEXT))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message);
   }

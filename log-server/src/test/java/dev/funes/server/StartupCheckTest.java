@@ -9,6 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,8 @@ class StartupCheckTest {
             raftGroupsGiven,
             0);
 
-    assertThatThrownBy(() -> StartupCheck.identity(config, StartupCheck.CONTACT_MILLIS))
+    assertThatThrownBy(
+            () -> StartupCheck.identity(config, StartupCheck.CONTACT_MILLIS, PeerDialer.PLAINTEXT))
         .isInstanceOf(StartException.class)
         .hasMessageContaining(message);
     assertThat(empty).isEmptyDirectory();

@@ -12,11 +12,13 @@ import dev.funes.raft.FatalErrors;
 import dev.funes.raft.FatalHandler;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
+import dev.funes.server.SecurityConfig;
 import dev.funes.server.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,10 @@ public final class ServerCommand implements Callable<Integer> {
               ? NodeConfig.loadAll(config, join)
               : List.of(NodeConfig.load(config, node, join));
       if (check) {
+        nodes.stream()
+            .map(NodeConfig::security)
+            .filter(Objects::nonNull)
+            .forEach(SecurityConfig::load);
         print(nodes);
       } else {
         run(nodes.getFirst());

@@ -5,9 +5,12 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.TlsMode;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevListener;
+import dev.funes.server.DevSecurity;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.grpc.ApiLimits;
@@ -21,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,31 +57,36 @@ public final class FunesCluster
   private static final long LEADERS_MILLIS_MAX = 60_000;
 
   private final int nodeCount;
-  private final int replicationFactor;
-  private final ApiLimits apiLimits;
-  private final ReplicaLimits limits;
-  private final UnaryOperator<RaftSettings> raft;
-  private final List<String> listeners;
-  private final long initialRebalanceDelayMillis;
+  private int replicationFactor;
+  private ApiLimits apiLimits = ApiLimits.DEFAULTS;
+  private ReplicaLimits limits = ReplicaLimits.DEFAULTS;
+  private UnaryOperator<RaftSettings> raft = UnaryOperator.identity();
+  private List<String> listeners = List.of();
+  private long initialRebalanceDelayMillis = NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS;
+  private @Nullable TlsMode tlsMode;
+  private @Nullable TokenSettings tokens;
+  private @Nullable DevSecurity security;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
   private boolean isForClass;
 
-  private FunesCluster(
-      int nodeCount,
-      int replicationFactor,
-      ApiLimits apiLimits,
-      ReplicaLimits limits,
-      UnaryOperator<RaftSettings> raft,
-      List<String> listeners,
-      long initialRebalanceDelayMillis) {
+  private FunesCluster(int nodeCount) {
     this.nodeCount = nodeCount;
-    this.replicationFactor = replicationFactor;
-    this.apiLimits = apiLimits;
-    this.limits = limits;
-    this.raft = raft;
-    this.listeners = listeners;
-    this.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
+    this.replicationFactor = Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodeCount);
+  }
+
+  private FunesCluster copy(Consumer<FunesCluster> change) {
+    FunesCluster copy = new FunesCluster(nodeCount);
+    copy.replicationFactor = replicationFactor;
+    copy.apiLimits = apiLimits;
+    copy.limits = limits;
+    copy.raft = raft;
+    copy.listeners = listeners;
+    copy.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
+    copy.tlsMode = tlsMode;
+    copy.tokens = tokens;
+    change.accept(copy);
+    return copy;
   }
 
   /**
@@ -87,39 +96,22 @@ public final class FunesCluster
    * @param nodeCount the number of nodes, from 1 to 7
    */
   public static FunesCluster ofNodes(int nodeCount) {
-    int replicationFactor = Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodeCount);
-    return new FunesCluster(
-        nodeCount,
-        replicationFactor,
-        ApiLimits.DEFAULTS,
-        ReplicaLimits.DEFAULTS,
-        UnaryOperator.identity(),
-        List.of(),
-        NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS);
+    return new FunesCluster(nodeCount);
   }
 
   /** Returns a copy with different replica limits, for example to take checkpoints sooner. */
   public FunesCluster with(ReplicaLimits other) {
-    return new FunesCluster(
-        nodeCount,
-        replicationFactor,
-        apiLimits,
-        other,
-        raft,
-        listeners,
-        initialRebalanceDelayMillis);
+    return copy(copy -> copy.limits = other);
   }
 
   /** Returns a copy with different limits for client requests. */
   public FunesCluster with(ApiLimits other) {
-    return new FunesCluster(
-        nodeCount, replicationFactor, other, limits, raft, listeners, initialRebalanceDelayMillis);
+    return copy(copy -> copy.apiLimits = other);
   }
 
   /** Returns a copy that stores each partition on the given number of nodes. */
   public FunesCluster withReplicationFactor(int other) {
-    return new FunesCluster(
-        nodeCount, other, apiLimits, limits, raft, listeners, initialRebalanceDelayMillis);
+    return copy(copy -> copy.replicationFactor = other);
   }
 
   /**
@@ -132,14 +124,7 @@ public final class FunesCluster
    * @param max the upper bound in milliseconds; greater than {@code min}
    */
   public FunesCluster withElectionMillis(int min, int max) {
-    return new FunesCluster(
-        nodeCount,
-        replicationFactor,
-        apiLimits,
-        limits,
-        all -> all.withElectionMillis(min, max),
-        listeners,
-        initialRebalanceDelayMillis);
+    return copy(copy -> copy.raft = all -> all.withElectionMillis(min, max));
   }
 
   /**
@@ -147,8 +132,7 @@ public final class FunesCluster
    * another member. The default is 1,000 ms; 0 starts it at once.
    */
   public FunesCluster withInitialRebalanceDelayMillis(long millis) {
-    return new FunesCluster(
-        nodeCount, replicationFactor, apiLimits, limits, raft, listeners, millis);
+    return copy(copy -> copy.initialRebalanceDelayMillis = millis);
   }
 
   /**
@@ -158,14 +142,57 @@ public final class FunesCluster
    * @param name such as {@code kafka}; the listener's module must be on the class path
    */
   public FunesCluster withListener(String name) {
-    return new FunesCluster(
-        nodeCount,
-        replicationFactor,
-        apiLimits,
-        limits,
-        raft,
-        Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList(),
-        initialRebalanceDelayMillis);
+    List<String> all = Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList();
+    return copy(copy -> copy.listeners = all);
+  }
+
+  /**
+   * Returns a copy that requires TLS and authentication, and denies what no access rule allows. The
+   * cluster has its own certificate authority ({@link #caFile}). The user {@code admin} is a
+   * super-user; connect with its {@link #certificateFile} and {@link #keyFile}.
+   */
+  public FunesCluster withSecurity() {
+    return withSecurity(TlsMode.REQUIRED);
+  }
+
+  /** Returns a copy with {@linkplain #withSecurity() security} in the given {@code tls-mode}. */
+  public FunesCluster withSecurity(TlsMode mode) {
+    return copy(copy -> copy.tlsMode = mode);
+  }
+
+  /**
+   * Returns a copy with {@linkplain #withSecurity() security} that also accepts signed tokens. The
+   * file with the keys must exist when the cluster starts.
+   */
+  public FunesCluster withTokens(TokenSettings settings) {
+    return (tlsMode == null ? withSecurity() : this).copy(copy -> copy.tokens = settings);
+  }
+
+  /**
+   * Returns the PEM file with the certificate authority that clients must trust.
+   *
+   * @throws IllegalStateException if the cluster has no security
+   */
+  public Path caFile() {
+    return security().caFile();
+  }
+
+  /**
+   * Returns the PEM file with the client certificate of a user. It is issued on first use.
+   *
+   * @throws IllegalStateException if the cluster has no security
+   */
+  public Path certificateFile(String user) {
+    return security().certificateFile(user);
+  }
+
+  /**
+   * Returns the PEM file with the private key for {@link #certificateFile}.
+   *
+   * @throws IllegalStateException if the cluster has no security
+   */
+  public Path keyFile(String user) {
+    return security().keyFile(user);
   }
 
   /**
@@ -292,6 +319,8 @@ public final class FunesCluster
     try {
       Path directory = Files.createTempDirectory("funes-cluster");
       data = directory;
+      security =
+          tlsMode == null ? null : DevSecurity.in(directory.resolve("security"), tlsMode, tokens);
       cluster =
           DevCluster.start(
               Placement.of("test", endpoints(), replicationFactor),
@@ -302,7 +331,8 @@ public final class FunesCluster
               new DevAddresses(
                   null, null, 0, listeners.stream().map(FunesCluster::onFreePorts).toList()),
               raft,
-              initialRebalanceDelayMillis);
+              initialRebalanceDelayMillis,
+              security);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -329,6 +359,14 @@ public final class FunesCluster
           "the cluster is not running; register it with @RegisterExtension and use it during a test");
     }
     return cluster;
+  }
+
+  private DevSecurity security() {
+    var _ = running();
+    if (security == null) {
+      throw new IllegalStateException("the cluster has no security; define it with withSecurity()");
+    }
+    return security;
   }
 
   private List<NodeEndpoint> endpoints() throws IOException {

@@ -9,6 +9,7 @@ import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.FunesNode;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ class ClusterStatusTest {
   @Test
   void isNotHealthyWhileAVoterHasNoReplica() {
     Replica replica = CLUSTER.node(1).replica();
-    try (PeerClient peers = new GrpcPeerNetwork(replica).newClient()) {
+    try (PeerClient peers = new GrpcPeerNetwork(replica, PeerDialer.PLAINTEXT).newClient()) {
       ClusterStatus status =
           new ClusterStatus(replica, new NodeStatus(replica, "test", List.of(), () -> 0), peers);
       await()

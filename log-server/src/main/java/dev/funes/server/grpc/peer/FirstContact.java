@@ -7,7 +7,7 @@ import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.Node;
 import dev.funes.server.grpc.transport.FutureObserver;
-import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.PeerDialer;
 import io.grpc.ManagedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class FirstContact {
    * The answers that come in time. Ends as soon as a node that knows the cluster has answered, or
    * all have; one that does not run is asked until the time is over, because it may be starting.
    */
-  public static List<Known> ask(List<NodeEndpoint> nodes, long millisMax)
+  public static List<Known> ask(PeerDialer dialer, List<NodeEndpoint> nodes, long millisMax)
       throws InterruptedException {
     Queue<Known> responses = new ConcurrentLinkedQueue<>();
     CompletableFuture<Void> enough = new CompletableFuture<>();
@@ -56,7 +56,7 @@ public final class FirstContact {
     List<CompletableFuture<?>> calls = new ArrayList<>();
     try {
       for (NodeEndpoint node : nodes) {
-        ManagedChannel channel = Peers.channelTo(node).build();
+        ManagedChannel channel = dialer.channelTo(node).build();
         channels.add(channel);
         calls.add(
             call(channel, millisMax)

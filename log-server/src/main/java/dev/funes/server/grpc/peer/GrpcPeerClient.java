@@ -130,7 +130,7 @@ public final class GrpcPeerClient implements PeerClient {
 
   @Override
   public CompletableFuture<DescribeClusterResponse> describe(NodeEndpoint node) {
-    ManagedChannel channel = Peers.channelTo(node).build();
+    ManagedChannel channel = peers.dialer().channelTo(node).build();
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
     return FutureObserver.<DescribeClusterResponse>call(
             observer ->

@@ -12,7 +12,7 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.server.grpc.transport.FutureObserver;
-import dev.funes.server.grpc.transport.Peers;
+import dev.funes.server.grpc.transport.PeerDialer;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.util.HashMap;
@@ -32,7 +32,12 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
   private static final int APPLIED_MILLIS_MAX = 1_000;
 
   private final Map<NodeEndpoint, ManagedChannel> channels = new HashMap<>();
+  private final PeerDialer dialer;
   private boolean closed;
+
+  RaftGroupPeers(PeerDialer dialer) {
+    this.dialer = dialer;
+  }
 
   @Override
   public CompletableFuture<VoterRemovalOutcome> forget(
@@ -79,7 +84,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
     if (closed) {
       throw new IllegalStateException("the node is shutting down");
     }
-    ManagedChannel channel = channels.computeIfAbsent(to, node -> Peers.channelTo(node).build());
+    ManagedChannel channel = channels.computeIfAbsent(to, node -> dialer.channelTo(node).build());
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.resetConnectBackoff();
     }

@@ -3,6 +3,7 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.Broker;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PeerClient;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -16,6 +17,7 @@ import dev.funes.server.grpc.peer.RaftGroupService;
 import dev.funes.server.grpc.peer.ScrubService;
 import dev.funes.server.grpc.transport.ClientConnection;
 import dev.funes.server.grpc.transport.MalformedRequests;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.grpc.transport.RecordMessages;
 import dev.funes.server.grpc.transport.Unary;
@@ -35,6 +37,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the native gRPC API, and the calls between nodes, on the node's client port. */
@@ -62,7 +65,10 @@ public final class GrpcListener implements Listener {
     Broker broker = context.broker();
     Replica replica = context.component(Replica.class);
     ApiAddresses addresses = context.component(ApiAddresses.class);
-    PeerClient peers = new GrpcPeerClient(new Peers(replica::placement));
+    NodeSecurity security = broker.nodeSecurity().orElse(null);
+    PeerDialer dialer = context.component(PeerDialer.class);
+    Supplier<Peers> newPeers = () -> new Peers(replica::placement, dialer);
+    PeerClient peers = new GrpcPeerClient(newPeers.get());
     ExecutorService blocking =
         Executors.newCachedThreadPool(
             Thread.ofPlatform().name("funes-checkpoint-sender-", 0).daemon().factory());
@@ -74,10 +80,11 @@ public final class GrpcListener implements Listener {
         transport(
                 addresses.bindHosts(),
                 replica.endpoint().clientPort(),
-                context.component(ApiLimits.class))
+                context.component(ApiLimits.class),
+                security)
             .executor(context.executor())
             .callExecutor(produceOnEventLoop())
-            .addTransportFilter(ClientConnection.filter(broker, replica::placement))
+            .addTransportFilter(ClientConnection.filter(broker, newPeers))
             .intercept(ClientConnection.interceptor(broker.limits()))
             .addService(health.service())
             .addService(ProtoReflectionServiceV1.newInstance())
@@ -98,6 +105,9 @@ public final class GrpcListener implements Listener {
       builder.addService(
           MalformedRequests.rejecting(() -> ServerInterceptors.intercept(service, rewriter)));
     }
+    if (security != null && !security.tls().mode().acceptsPlaintext()) {
+      builder.intercept(SecurePort.rejectPlaintext());
+    }
     Server server = builder.build().start();
     health.start(context.timer());
     advertised.start(context.timer());
@@ -117,9 +127,13 @@ public final class GrpcListener implements Listener {
         });
   }
 
-  private static NettyServerBuilder transport(List<String> hosts, int port, ApiLimits limits) {
+  private static NettyServerBuilder transport(
+      List<String> hosts, int port, ApiLimits limits, @Nullable NodeSecurity security) {
+    InetSocketAddress first = new InetSocketAddress(hosts.getFirst(), port);
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(new InetSocketAddress(hosts.getFirst(), port));
+        security == null
+            ? NettyServerBuilder.forAddress(first)
+            : SecurePort.builder(first, security.tls(), limits);
     hosts.stream()
         .skip(1)
         .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));

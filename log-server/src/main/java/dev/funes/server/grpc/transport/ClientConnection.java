@@ -6,7 +6,6 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeId;
-import dev.funes.cluster.Placement;
 import dev.funes.security.Principal;
 import io.grpc.Attributes;
 import io.grpc.Channel;
@@ -40,11 +39,11 @@ public final class ClientConnection {
   private final RequestContext fromPeer;
   private final Peers relays;
 
-  private ClientConnection(Connection connection, Supplier<Placement> placements) {
+  private ClientConnection(Connection connection, Peers relays) {
     this.connection = connection;
     this.fromClient = RequestContext.ofClient(Principal.ANONYMOUS, connection);
     this.fromPeer = new RequestContext(Principal.ANONYMOUS, connection, true, true);
-    this.relays = new Peers(placements);
+    this.relays = relays;
   }
 
   /** The connection of the current call. Valid only on the thread of that call. */
@@ -66,7 +65,7 @@ public final class ClientConnection {
   }
 
   /** Opens and closes a broker connection for each transport. */
-  public static ServerTransportFilter filter(Broker broker, Supplier<Placement> placements) {
+  public static ServerTransportFilter filter(Broker broker, Supplier<Peers> relays) {
     return new ServerTransportFilter() {
       @Override
       public Attributes transportReady(Attributes attributes) {
@@ -76,7 +75,7 @@ public final class ClientConnection {
                 ? address.getAddress().getHostAddress()
                 : "";
         return attributes.toBuilder()
-            .set(ATTRIBUTE, new ClientConnection(broker.connect("grpc", host), placements))
+            .set(ATTRIBUTE, new ClientConnection(broker.connect("grpc", host), relays.get()))
             .build();
       }
 

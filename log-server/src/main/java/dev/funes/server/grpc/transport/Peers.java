@@ -5,11 +5,9 @@ import dev.funes.broker.Errors;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.proto.ChannelTargets;
 import dev.funes.proto.RotatingChannel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +21,14 @@ public final class Peers implements AutoCloseable {
   private static final int RESPONSE_BYTES_MAX = 128 << 20;
 
   private final Supplier<Placement> placements;
+  private final PeerDialer dialer;
   private final Map<NodeId, PeerChannel> channels = new HashMap<>();
   private boolean closed;
 
   private record PeerChannel(NodeEndpoint endpoint, ManagedChannel channel) {}
 
-  public Peers(Supplier<Placement> placements) {
+  public Peers(Supplier<Placement> placements, PeerDialer dialer) {
+    this.dialer = dialer;
     this.placements = placements;
   }
 
@@ -78,15 +78,13 @@ public final class Peers implements AutoCloseable {
     channels.values().forEach(known -> known.channel.shutdownNow());
   }
 
-  /** A builder for a channel to another node's internal address, never its advertised one. */
-  public static NettyChannelBuilder channelTo(NodeEndpoint node) {
-    return NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
-        .usePlaintext()
-        .intercept(ClientConnection.namesThisNode());
+  public PeerDialer dialer() {
+    return dialer;
   }
 
-  private static ManagedChannel open(NodeEndpoint node) {
-    return channelTo(node)
+  private ManagedChannel open(NodeEndpoint node) {
+    return dialer
+        .channelTo(node)
         .disableRetry() // a request that is sent twice would be two requests
         .maxInboundMessageSize(RESPONSE_BYTES_MAX)
         .keepAliveTime(10, TimeUnit.SECONDS)

@@ -9,6 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
@@ -26,7 +27,7 @@ class ForgetReplicaTest {
   @Test
   void everyNodeAnswersWhetherANodeIsAVoter() throws Exception {
     CLUSTER.awaitLeaders();
-    try (RaftGroupPeers peers = new RaftGroupPeers()) {
+    try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
       for (int node = 1; node <= 3; node++) {
         NodeEndpoint asked = CLUSTER.node(node).config().endpoint();
         await("node " + node) // Its lead may just move; who joins asks again, too.
@@ -45,7 +46,7 @@ class ForgetReplicaTest {
   @Test
   void theMetadataCanBeHadFromTheOnlyNodeThatIsKnown() {
     Placement known = new Placement("test", List.of(CLUSTER.node(2).config().endpoint()), 1, 3);
-    try (Peers peers = new Peers(() -> known)) {
+    try (Peers peers = new Peers(() -> known, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
 
       assertThatCode(() -> checkpoints.describe(new NodeId(1), RaftGroupId.METADATA))

@@ -17,6 +17,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CheckpointFile;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.node.Replica;
+import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.Peers;
 import dev.funes.server.testing.FunesCluster;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,7 @@ class RaftGroupServiceTest {
   @Test
   void aCheckpointIsListedAndReadFromAnyPosition() throws IOException {
     RaftGroupId group = write();
-    try (Peers peers = new Peers(replica()::placement)) {
+    try (Peers peers = new Peers(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
       await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);
@@ -65,7 +66,7 @@ class RaftGroupServiceTest {
   @Test
   void whatIsNotThereIsOneClearError() throws IOException {
     RaftGroupId group = write();
-    try (Peers peers = new Peers(replica()::placement)) {
+    try (Peers peers = new Peers(replica()::placement, PeerDialer.PLAINTEXT)) {
       PeerCheckpoints checkpoints = new PeerCheckpoints(peers, new NodeId(9));
       await().atMost(PATIENCE).until(() -> checkpoints.describe(NODE, group) != null);
       CheckpointListing listing = checkpoints.describe(NODE, group);
@@ -94,7 +95,7 @@ class RaftGroupServiceTest {
     if (self == null) {
       throw new AssertionError("expected the node");
     }
-    try (RaftGroupPeers peers = new RaftGroupPeers()) {
+    try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
       Callable<Long> ask = () -> peers.appliedIndex(self, group).get(30, TimeUnit.SECONDS);
       // Each call has a second, and a busy machine may need more.
       long applied = await().atMost(PATIENCE).ignoreExceptions().until(ask, Objects::nonNull);

@@ -1,0 +1,49 @@
+package dev.funes.server;
+
+import dev.funes.broker.NodeSecurity;
+import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.NodeTls;
+import dev.funes.security.tls.TlsFileException;
+import dev.funes.security.tls.TlsSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code security} section of the configuration file, as read for one node. The files that it
+ * names need not exist until {@link #load} is called.
+ *
+ * @param superUsers the principals to which no access rule applies
+ * @param tokens null if the node accepts no tokens
+ */
+public record SecurityConfig(
+    TlsSettings tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {
+
+  /** The default audit log, relative to the data directory. */
+  static final String AUDIT_LOG_DEFAULT = "audit/audit.log";
+
+  public SecurityConfig {
+    superUsers = Set.copyOf(superUsers);
+  }
+
+  /**
+   * Reads and validates the certificates and keys.
+   *
+   * @throws StartException if a file cannot be used
+   */
+  public NodeSecurity load() {
+    try {
+      return new NodeSecurity(NodeTls.load(tls), superUsers, tokens, auditLog);
+    } catch (TlsFileException e) {
+      boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
+      throw new StartException(
+          "node %d: %s%s"
+              .formatted(
+                  tls.nodeId(),
+                  e.getMessage(),
+                  isSetUp ? "" : "; create the certificates with 'funes security init'"),
+          e);
+    }
+  }
+}

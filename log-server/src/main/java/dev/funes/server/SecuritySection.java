@@ -1,0 +1,129 @@
+package dev.funes.server;
+
+import static dev.funes.server.YamlValue.visible;
+
+import dev.funes.security.PrincipalName;
+import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.TlsMode;
+import dev.funes.security.tls.TlsSettings;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the {@code security} section of the configuration file. It opens no other file. */
+final class SecuritySection {
+  private static final String KEY = "security";
+
+  /** With a symmetric algorithm, everyone who can verify a token could also issue one. */
+  private static final List<String> ALGORITHMS =
+      List.of("ES256", "ES384", "ES512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
+
+  private static final Set<String> ALGORITHMS_DEFAULT = Set.of("ES256", "RS256");
+
+  private final ConfigSection section;
+  private final ConfigPaths paths;
+  private final int nodeId;
+
+  private SecuritySection(ConfigSection section, ConfigPaths paths, int nodeId) {
+    this.section = section;
+    this.paths = paths;
+    this.nodeId = nodeId;
+  }
+
+  /**
+   * Returns null if the file has no such section. An empty section is an error, because it would
+   * otherwise leave a node open that was meant to be secure.
+   *
+   * @param paths resolves paths relative to the configuration file
+   */
+  static @Nullable SecurityConfig read(
+      ConfigSection top, ConfigPaths paths, String cluster, int nodeId, Path data) {
+    if (!top.has(KEY)) {
+      top.rejectEmpty(KEY, "set ca, certificate, key and super-users under it, or remove it");
+      return null;
+    }
+    return new SecuritySection(top.section(KEY), paths, nodeId).read(cluster, data);
+  }
+
+  private SecurityConfig read(String cluster, Path data) {
+    Path clientCa = section.has("client-ca") ? file("client-ca") : null;
+    String mode =
+        section.choice("tls-mode", List.of("required", "preferred", "allowed"), "required");
+    TlsSettings tls =
+        new TlsSettings(
+            cluster,
+            nodeId,
+            file("ca"),
+            clientCa,
+            file("certificate"),
+            file("key"),
+            TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)),
+            section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"));
+    SecurityConfig config =
+        new SecurityConfig(
+            tls,
+            superUsers(),
+            section.has("tokens") ? tokens(section.section("tokens")) : null,
+            section.has("audit-log")
+                ? file("audit-log")
+                : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT));
+    section.rejectUnknownKeys();
+    return config;
+  }
+
+  private Set<String> superUsers() {
+    List<String> names = section.texts("super-users");
+    for (String name : names) {
+      String problem = PrincipalName.problem(name);
+      if (problem != null) {
+        throw section.problem("super-users", "has an invalid entry: " + problem);
+      }
+      if (name.startsWith("User:")) {
+        throw section.problem("super-users", "takes names without the prefix 'User:'");
+      }
+    }
+    return Set.copyOf(names);
+  }
+
+  private TokenSettings tokens(ConfigSection tokens) {
+    TokenSettings settings =
+        new TokenSettings(
+            keys(tokens),
+            tokens.has("algorithms") ? algorithms(tokens) : ALGORITHMS_DEFAULT,
+            tokens.text("audience"),
+            tokens.optionalText("issuer"),
+            Objects.requireNonNullElse(tokens.optionalText("principal-claim"), "sub"));
+    tokens.rejectUnknownKeys();
+    return settings;
+  }
+
+  private Path keys(ConfigSection tokens) {
+    if (tokens.text("jwks").contains("://")) {
+      throw tokens.problem("jwks", "must be a local file, not a URL");
+    }
+    return paths.file(tokens, "jwks", nodeId);
+  }
+
+  private static Set<String> algorithms(ConfigSection tokens) {
+    List<String> algorithms = tokens.texts("algorithms");
+    for (String algorithm : algorithms) {
+      if (!ALGORITHMS.contains(algorithm)) {
+        throw tokens.problem(
+            "algorithms",
+            "may list only the asymmetric algorithms %s, but lists %s"
+                .formatted(String.join(", ", ALGORITHMS), visible(algorithm)));
+      }
+    }
+    return Set.copyOf(algorithms);
+  }
+
+  private Path file(String key) {
+    if (section.text(key).contains("-----BEGIN")) {
+      throw section.problem(key, "must be the path of a PEM file, not its content");
+    }
+    return paths.file(section, key, nodeId);
+  }
+}

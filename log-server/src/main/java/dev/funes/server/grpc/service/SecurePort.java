@@ -1,0 +1,67 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.Errors;
+import dev.funes.security.tls.NodeTls;
+import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.tls.PendingConnections;
+import dev.funes.server.grpc.tls.TlsPort;
+import dev.funes.server.grpc.transport.ErrorMapping;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.NettyServerBuilder;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+
+/** Sets up the gRPC port of a node that has security enabled. */
+final class SecurePort {
+  /** Leaves capacity for the handshakes of other nodes when the connection limit is low. */
+  private static final int PENDING_CONNECTIONS_MIN = 100;
+
+  private SecurePort() {}
+
+  /** The interceptors that are added to the result run before a call counts as authenticated. */
+  static NettyServerBuilder builder(InetSocketAddress address, NodeTls tls, ApiLimits limits) {
+    PendingConnections pending =
+        new PendingConnections(
+            Math.max(PENDING_CONNECTIONS_MIN, limits.connectionsMax()),
+            PendingConnections.LIFETIME);
+    return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending))
+        .intercept(new ConfirmConnection());
+  }
+
+  /** Must be added last, so that it runs first. */
+  static ServerInterceptor rejectPlaintext() {
+    return new ServerInterceptor() {
+      @Override
+      public <Q, R> ServerCall.Listener<Q> interceptCall(
+          ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        if (call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) != null) {
+          return next.startCall(call, headers);
+        }
+        StatusRuntimeException rejection =
+            ErrorMapping.status(
+                Errors.unauthenticated("the node requires TLS, but the connection is plaintext"));
+        call.close(
+            rejection.getStatus(),
+            Objects.requireNonNullElseGet(rejection.getTrailers(), Metadata::new));
+        return new ServerCall.Listener<>() {};
+      }
+    };
+  }
+
+  private static final class ConfirmConnection implements ServerInterceptor {
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      if (!HealthGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
+        PendingConnections.authenticated(call.getAttributes());
+      }
+      return next.startCall(call, headers);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.funes.server.grpc.tls;
+
+import dev.funes.security.tls.NodeTls;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
+/** Creates the TLS contexts of a node's gRPC traffic. They follow a reload of the TLS files. */
+public final class TlsContexts {
+  /**
+   * The shortest lifetime that the JDK allows. A resumed session carries the certificates of its
+   * first handshake, which may have been replaced since.
+   */
+  private static final int SESSION_SECONDS = 1;
+
+  private TlsContexts() {}
+
+  /** For channels to other nodes. */
+  public static SslContext toNodes(NodeTls tls) {
+    return build(
+        SslContextBuilder.forClient()
+            .keyManager(tls.keyManager())
+            .trustManager(tls.nodeTrustManager()),
+        List.of(NodeTls.TLS_1_3));
+  }
+
+  /** For the gRPC port. A client without a certificate authenticates in its calls. */
+  static SslContext server(NodeTls tls) {
+    return build(
+        SslContextBuilder.forServer(tls.keyManager())
+            .trustManager(tls.clientTrustManager())
+            .clientAuth(ClientAuth.OPTIONAL),
+        tls.clientProtocols());
+  }
+
+  private static SslContext build(SslContextBuilder builder, List<String> protocols) {
+    try {
+      return GrpcSslContexts.configure(builder, SslProvider.JDK)
+          .protocols(protocols)
+          .ciphers(NodeTls.CIPHER_SUITES)
+          .sessionTimeout(SESSION_SECONDS)
+          .build();
+    } catch (SSLException e) {
+      throw new IllegalStateException("the JDK cannot create a TLS context", e);
+    }
+  }
+}

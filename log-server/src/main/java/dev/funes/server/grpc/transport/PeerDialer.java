@@ -1,0 +1,34 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.NodeSecurity;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.proto.ChannelTargets;
+import dev.funes.server.grpc.tls.TlsContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+
+/** Builds every channel to another node, in plaintext or with mutual TLS. Thread-safe. */
+public final class PeerDialer {
+  public static final PeerDialer PLAINTEXT = new PeerDialer(null);
+
+  private final @Nullable SslContext tls;
+
+  private PeerDialer(@Nullable SslContext tls) {
+    this.tls = tls;
+  }
+
+  public static PeerDialer of(@Nullable NodeSecurity security) {
+    return security != null && security.tls().mode().connectsWithTls()
+        ? new PeerDialer(TlsContexts.toNodes(security.tls()))
+        : PLAINTEXT;
+  }
+
+  /** A builder for a channel to another node's internal address, never its advertised one. */
+  public NettyChannelBuilder channelTo(NodeEndpoint node) {
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
+            .intercept(ClientConnection.namesThisNode());
+    return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
+  }
+}
