@@ -1,14 +1,17 @@
 package dev.funes.raft.entries;
 
+import dev.funes.security.tls.NodeTls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Deque;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
@@ -17,6 +20,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +32,19 @@ public final class EntryListener implements ServerInterceptor, Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryListener.class);
 
+  /** Beyond this many connections without a ticket, the oldest is closed. A leader is quick. */
+  static final int UNIDENTIFIED_MAX = 128;
+
   private final ServerSocketChannel listener;
+  private final @Nullable EntryTls tls;
+  private final Deque<SocketChannel> unidentified = new ConcurrentLinkedDeque<>();
   private final int port;
   private final int messageBytesMax;
   private final Map<UUID, FollowerCall> expected = new ConcurrentHashMap<>();
 
-  private EntryListener(ServerSocketChannel listener, int port, int messageBytesMax) {
+  private EntryListener(
+      ServerSocketChannel listener, int port, int messageBytesMax, @Nullable EntryTls tls) {
+    this.tls = tls;
     this.listener = listener;
     this.port = port;
     this.messageBytesMax = messageBytesMax;
@@ -44,9 +55,11 @@ public final class EntryListener implements ServerInterceptor, Closeable {
    *
    * @param port 0 for any that is free: leaders are told
    * @param messageBytesMax a longer message ends its stream
+   * @param tls null if security is off
    * @throws IOException when the port cannot be listened on
    */
-  public static EntryListener start(String host, int port, int messageBytesMax) throws IOException {
+  public static EntryListener start(
+      String host, int port, int messageBytesMax, @Nullable NodeTls tls) throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     boolean bound = false;
     try {
@@ -58,7 +71,9 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       }
     }
     int localPort = ((InetSocketAddress) channel.getLocalAddress()).getPort();
-    EntryListener entries = new EntryListener(channel, localPort, messageBytesMax);
+    EntryListener entries =
+        new EntryListener(
+            channel, localPort, messageBytesMax, tls == null ? null : new EntryTls(tls));
     Thread.ofPlatform().daemon().name("funes-entries-accept").start(entries::accept);
     return entries;
   }
@@ -106,6 +121,11 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     while (true) {
       try {
         SocketChannel channel = listener.accept();
+        unidentified.add(channel);
+        SocketChannel oldest = unidentified.size() > UNIDENTIFIED_MAX ? unidentified.poll() : null;
+        if (oldest != null) {
+          close(oldest);
+        }
         Thread.ofPlatform().daemon().name("funes-entries-hello").start(() -> welcome(channel));
       } catch (ClosedChannelException e) {
         return;
@@ -128,13 +148,13 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   private void welcome(SocketChannel channel) {
     boolean welcome = false;
     try {
-      UUID ticket = Greeting.ticket(channel);
-      FollowerCall followed = expected.remove(ticket);
+      Greeting.Hello hello = Greeting.accept(channel, tls);
+      FollowerCall followed = expected.remove(hello.ticket());
       if (followed == null) {
         LOG.info("{} presented an unknown or expired replication ticket", channel);
         return;
       }
-      MessageConnection connection = new MessageConnection(channel, messageBytesMax);
+      MessageConnection connection = new MessageConnection(hello.socket(), messageBytesMax);
       Thread.ofPlatform()
           .daemon()
           .name("funes-entries-in-" + channel.socket().getPort())
@@ -143,6 +163,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     } catch (IOException e) {
       LOG.warn("{} is not a valid replication connection: {}", channel, e.toString());
     } finally {
+      unidentified.remove(channel);
       if (!welcome) {
         close(channel);
       }

@@ -59,7 +59,9 @@ public final class EntrySender implements ClientInterceptor {
     @SuppressWarnings("unchecked") // as the method's name says
     ClientCall<Q, A> led =
         (ClientCall<Q, A>)
-            new LeaderCall((ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto>) call);
+            new LeaderCall(
+                (ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto>) call,
+                EntryTls.CURRENT.get());
     return led;
   }
 

@@ -1,7 +1,10 @@
 package dev.funes.raft.entries;
 
+import dev.funes.security.tls.NodeTls;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -9,14 +12,16 @@ import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
+import javax.net.ssl.SSLSocket;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the two ends of a stream of entries find each other. The leader opens an {@code
  * appendEntries} call of Ratis over gRPC and says in its headers which version it speaks; the
  * follower answers with headers that have a port and a ticket; the leader connects there and shows
  * the ticket: 4 bytes of magic and version, 16 of the ticket. From then on all messages of the call
- * go this way.
+ * go this way. If the call uses TLS, so does the connection.
  *
  * @param port where the follower listens
  * @param ticket names the call
@@ -66,24 +71,32 @@ record Greeting(int port, UUID ticket) {
     }
   }
 
-  /** The leader's side: connects and shows the ticket. Blocks, for three seconds at most. */
-  SocketChannel connect(InetSocketAddress follower) throws IOException {
+  /**
+   * The leader's side: connects and presents the ticket.
+   *
+   * @param tls null for plaintext
+   */
+  EntrySocket connect(InetSocketAddress follower, @Nullable EntryTls tls) throws IOException {
     InetSocketAddress address = new InetSocketAddress(follower.getAddress(), port);
     SocketChannel channel = SocketChannel.open();
     boolean connected = false;
     try {
-      channel.socket().connect(address, CONNECT_MILLIS_MAX);
-      ByteBuffer hello =
-          ByteBuffer.allocate(HELLO_BYTES)
+      Socket plain = channel.socket();
+      plain.connect(address, CONNECT_MILLIS_MAX);
+      plain.setTcpNoDelay(true);
+      plain.setSoTimeout(HELLO_MILLIS_MAX);
+      EntrySocket socket =
+          new EntrySocket(channel, tls == null ? null : tls.connect(plain, address));
+      plain.setSoTimeout(0);
+      socket.write(
+          socket
+              .allocate(HELLO_BYTES)
               .put(MAGIC)
               .putLong(ticket.getMostSignificantBits())
               .putLong(ticket.getLeastSignificantBits())
-              .flip();
-      while (hello.hasRemaining()) {
-        channel.write(hello);
-      }
+              .flip());
       connected = true;
-      return channel;
+      return socket;
     } finally {
       if (!connected) {
         channel.close();
@@ -91,13 +104,38 @@ record Greeting(int port, UUID ticket) {
     }
   }
 
-  /** The follower's side: the ticket that is shown. Blocks, for five seconds at most. */
-  static UUID ticket(SocketChannel channel) throws IOException {
-    Socket socket = channel.socket();
-    socket.setSoTimeout(HELLO_MILLIS_MAX);
-    InputStream in = socket.getInputStream();
+  /** A connection from a leader, and the ticket that it presented. */
+  record Hello(EntrySocket socket, UUID ticket) {}
+
+  /**
+   * The follower's side. Fails if the leader sends nothing for five seconds.
+   *
+   * @param tls null if security is off
+   */
+  static Hello accept(SocketChannel channel, @Nullable EntryTls tls) throws IOException {
+    Socket plain = channel.socket();
+    plain.setTcpNoDelay(true);
+    plain.setSoTimeout(HELLO_MILLIS_MAX);
+    PushbackInputStream start = new PushbackInputStream(plain.getInputStream());
+    int first = start.read();
+    if (first < 0) {
+      throw new EOFException("the connection closed before it sent anything");
+    }
+    SSLSocket secured = null;
+    if (tls != null && first == NodeTls.HANDSHAKE_BYTE) {
+      secured = tls.accept(plain);
+    } else if (tls == null || tls.acceptsPlaintext()) {
+      start.unread(first);
+    } else {
+      throw new IOException("this node requires TLS");
+    }
+    UUID ticket = ticket(secured == null ? start : secured.getInputStream());
+    plain.setSoTimeout(0);
+    return new Hello(new EntrySocket(channel, secured), ticket);
+  }
+
+  private static UUID ticket(InputStream in) throws IOException {
     byte[] hello = in.readNBytes(HELLO_BYTES);
-    socket.setSoTimeout(0);
     if (hello.length < HELLO_BYTES || !Arrays.equals(hello, 0, 4, MAGIC, 0, 4)) {
       throw new IOException(
           "expected a stream of entries of version %d, was %s"

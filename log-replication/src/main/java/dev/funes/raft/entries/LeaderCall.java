@@ -44,6 +44,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   private static final Map<Stream, LeaderCall> CURRENT = new ConcurrentHashMap<>();
 
   private final ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> carrier;
+  private final @Nullable EntryTls tls;
 
   /** Ratis is told of one thing at a time; gRPC's threads and ours both tell it. */
   private final ReentrantLock telling = new ReentrantLock();
@@ -56,7 +57,10 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
   private volatile @Nullable Stream stream; // Null before the first message.
   private final AtomicReference<@Nullable Runnable> connecting = new AtomicReference<>();
 
-  LeaderCall(ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> carrier) {
+  LeaderCall(
+      ClientCall<AppendEntriesRequestProto, AppendEntriesReplyProto> carrier,
+      @Nullable EntryTls tls) {
+    this.tls = tls;
     this.carrier = carrier;
   }
 
@@ -109,7 +113,7 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
         throw new IOException("the follower's address is unknown");
       }
       try (MessageConnection open =
-          new MessageConnection(greeting.connect(follower), REPLY_BYTES_MAX)) {
+          new MessageConnection(greeting.connect(follower, tlsLikeCarrier()), REPLY_BYTES_MAX)) {
         connection = open;
         Thread.currentThread().setName("funes-entries-out-" + follower.getPort());
         receive(open, told);
@@ -121,6 +125,17 @@ final class LeaderCall extends ClientCall<AppendEntriesRequestProto, AppendEntri
       LOG.warn("failed to process an AppendEntries response", e);
       giveUp(new IOException("failed to process an AppendEntries response", e));
     }
+  }
+
+  /** Returns null if the call itself is in plaintext. */
+  private @Nullable EntryTls tlsLikeCarrier() throws IOException {
+    if (carrier.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION) == null) {
+      return null;
+    }
+    if (tls == null) {
+      throw new IOException("the call uses TLS, but was started without the node's certificate");
+    }
+    return tls;
   }
 
   private void receive(MessageConnection open, Listener<AppendEntriesReplyProto> told)

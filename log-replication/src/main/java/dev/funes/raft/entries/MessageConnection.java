@@ -3,9 +3,7 @@ package dev.funes.raft.entries;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -40,23 +38,23 @@ final class MessageConnection implements Closeable {
     Thread.ofPlatform().daemon().name("funes-entries-watch").start(MessageConnection::watch);
   }
 
-  private final SocketChannel channel;
+  private final EntrySocket socket;
   private final int messageBytesMax;
   private final ReentrantLock sending = new ReentrantLock();
   private final OutputStream encoded = new Encoded();
-  private ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_BYTES_MIN);
-  private ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES_MIN).flip();
+  private ByteBuffer out;
+  private ByteBuffer in;
   private volatile long writingSince; // System.nanoTime(), 0: nothing is being written
 
   /**
-   * @param channel in blocking mode; closed with this
+   * @param socket is closed with this connection
    * @param messageBytesMax a longer message is not received
    */
-  MessageConnection(SocketChannel channel, int messageBytesMax) throws IOException {
-    this.channel = channel;
+  MessageConnection(EntrySocket socket, int messageBytesMax) {
+    this.socket = socket;
     this.messageBytesMax = messageBytesMax;
-    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    this.out = socket.allocate(BUFFER_BYTES_MIN);
+    this.in = socket.allocate(BUFFER_BYTES_MIN).flip();
     OPEN.add(this);
   }
 
@@ -108,9 +106,7 @@ final class MessageConnection implements Closeable {
     out.flip();
     writingSince = System.nanoTime() | 1;
     try {
-      while (out.hasRemaining()) {
-        channel.write(out);
-      }
+      socket.write(out);
     } finally {
       writingSince = 0;
     }
@@ -157,20 +153,20 @@ final class MessageConnection implements Closeable {
   private boolean more() throws IOException {
     in.compact();
     try {
-      return channel.read(in) > 0;
+      return socket.read(in);
     } finally {
       in.flip();
     }
   }
 
   /** A buffer of twice the size or more, with the same content, when it is too small for that. */
-  private static ByteBuffer roomFor(ByteBuffer buffer, int sizeBytes) {
+  private ByteBuffer roomFor(ByteBuffer buffer, int sizeBytes) {
     int wanted = Math.min(sizeBytes + Integer.BYTES, BUFFER_BYTES_MAX);
     if (buffer.capacity() >= wanted) {
       return buffer;
     }
     int capacity = Math.min(BUFFER_BYTES_MAX, Math.max(wanted, 2 * buffer.capacity()));
-    return ByteBuffer.allocateDirect(capacity).put(buffer).flip();
+    return socket.allocate(capacity).put(buffer).flip();
   }
 
   private static void watch() {
@@ -196,7 +192,7 @@ final class MessageConnection implements Closeable {
   public void close() {
     OPEN.remove(this);
     try {
-      channel.close();
+      socket.close();
     } catch (IOException e) {
       LOG.debug("failed to close {}", this, e);
     }
@@ -204,6 +200,6 @@ final class MessageConnection implements Closeable {
 
   @Override
   public String toString() {
-    return channel.toString();
+    return socket.toString();
   }
 }

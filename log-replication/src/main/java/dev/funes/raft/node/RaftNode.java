@@ -118,7 +118,8 @@ public final class RaftNode implements AutoCloseable {
           EntryListener.start(
               settings.listenHost(endpoint),
               settings.entriesPort(),
-              RatisSettings.MESSAGE_BYTES_MAX);
+              RatisSettings.MESSAGE_BYTES_MAX,
+              settings.tls());
       boolean hasPeers = placements.get().nodes().size() > 1;
       server =
           RatisServer.build(

@@ -8,6 +8,7 @@ import dev.funes.raft.ratis.EarlyCheckpoints;
 import dev.funes.raft.ratis.PeerConnections;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
+import dev.funes.raft.ratis.RatisTls;
 import dev.funes.raft.ratis.StateMachineAdapter;
 import dev.funes.raft.ratis.Submissions;
 import java.io.Closeable;
@@ -50,6 +51,9 @@ final class RatisServer {
         parameters,
         new PeerConnections(
             leaderLoss::connectionEnded, new EarlyCheckpoints(built::get), entries));
+    if (settings.tls() != null) {
+      RatisTls.configure(parameters, settings.tls());
+    }
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RatisIds.peerId(self))

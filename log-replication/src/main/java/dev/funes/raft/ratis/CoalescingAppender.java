@@ -1,6 +1,7 @@
 package dev.funes.raft.ratis;
 
 import dev.funes.cluster.RaftGroupId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,18 +28,34 @@ final class CoalescingAppender extends RetryingAppender {
   private final Coalescer commits;
   private final CommitWait commitWait = new CommitWait(System::nanoTime);
   private final AppendTimeouts timeouts = AppendTimeouts.of(this);
+  private final Context calls;
   private final boolean data;
   private long votersIndex = Long.MIN_VALUE; // of the entry with the voters that spare is about
   private boolean spare;
   private volatile long toldCommit;
 
-  CoalescingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+  /**
+   * @param calls the gRPC context in which to start the calls to the follower
+   */
+  CoalescingAppender(
+      RaftServer.Division server, LeaderState leader, FollowerInfo follower, Context calls) {
     super(server, leader, follower);
+    this.calls = calls;
     StateMachineAdapter adapter = (StateMachineAdapter) server.getStateMachine();
     this.data = !adapter.group().equals(RaftGroupId.METADATA);
     this.entries = new Coalescer(adapter::proposedBytes, System::nanoTime);
     this.commits = new Coalescer(adapter::proposedBytes, System::nanoTime);
     adapter.appenders().put(follower.getId(), this);
+  }
+
+  @Override
+  public void run() throws IOException {
+    Context previous = calls.attach();
+    try {
+      super.run();
+    } finally {
+      calls.detach(previous);
+    }
   }
 
   /** When to look again at the entries that this follower lacks; 0 when they are to go now. */

@@ -10,6 +10,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.Context;
 
 /**
  * Ratis over gRPC, with {@link CoalescingAppender}s, {@link EntrySender} and {@link EntryIntake}.
@@ -34,8 +35,11 @@ public final class RaftRpc implements RpcType {
 
   private static final class Factory extends GrpcFactory {
 
+    private final Context calls;
+
     Factory(Parameters parameters) {
       super(parameters);
+      this.calls = RatisTls.appenderContext(parameters);
     }
 
     @Override
@@ -46,7 +50,7 @@ public final class RaftRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      return new CoalescingAppender(server, leader, follower);
+      return new CoalescingAppender(server, leader, follower, calls);
     }
   }
 }

@@ -158,7 +158,7 @@ public final class RatisSettings {
 
   private static void transport(RaftProperties properties, String host, int port) {
     RaftConfigKeys.Rpc.setType(properties, new RaftRpc());
-    // The port takes commands from anyone who reaches it: listen where the cluster is, no wider.
+    // Without TLS the port accepts commands from anyone, so it listens on one address only.
     GrpcConfigKeys.Server.setHost(properties, host);
     GrpcConfigKeys.Server.setPort(properties, port);
     // Ratis demands the greatest batch of entries and 1 MiB.

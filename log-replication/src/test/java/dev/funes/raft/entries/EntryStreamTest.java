@@ -63,7 +63,7 @@ final class EntryStreamTest {
 
   @BeforeEach
   void start() throws IOException {
-    entries = EntryListener.start(HOST, 0, MESSAGE_BYTES_MAX);
+    entries = EntryListener.start(HOST, 0, MESSAGE_BYTES_MAX, null);
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(follower)

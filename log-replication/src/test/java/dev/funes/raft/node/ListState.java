@@ -33,7 +33,7 @@ public final class ListState implements GroupStateMachine {
   static final String POISON = "poison";
 
   /** Of longer ones only the beginning is kept: memory for what tests do not look at. */
-  private static final int LETTERS_MAX = 1_000;
+  static final int LETTERS_MAX = 1_000;
 
   private final Path file;
   private final List<String> applied = new CopyOnWriteArrayList<>();
