@@ -41,6 +41,8 @@ public interface Broker {
 
   Authorizer authorizer();
 
+  Authenticator authenticator();
+
   /** Empty if security is off. */
   Optional<NodeSecurity> nodeSecurity();
 

@@ -12,6 +12,11 @@ import dev.funes.broker.quota.ConnectionQuota;
  */
 public record Connection(String listener, String host, ConnectionQuota quota, PeerClient peers)
     implements AutoCloseable {
+  /** The same connection, for a client whose requests another node relays over it. */
+  public Connection withHost(String clientHost) {
+    return new Connection(listener, clientHost, quota, peers);
+  }
+
   @Override
   public void close() {
     peers.close();

@@ -59,6 +59,15 @@ public final class Errors {
     return of(ErrorCode.PERMISSION_DENIED, message).withField(type);
   }
 
+  /** A client has tried something that is reserved for nodes. */
+  public static BrokerError nodesOnly(String action) {
+    return of(ErrorCode.PERMISSION_DENIED, "only a node of this cluster may " + action);
+  }
+
+  public static BrokerError undeclared(String call) {
+    return of(ErrorCode.PERMISSION_DENIED, "no permission is declared for " + call);
+  }
+
   public static BrokerError unknownTopic(String topic) {
     return of(ErrorCode.UNKNOWN_TOPIC, "topic " + topic + " does not exist").withField("topic");
   }

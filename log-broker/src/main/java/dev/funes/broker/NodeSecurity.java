@@ -1,7 +1,7 @@
 package dev.funes.broker;
 
-import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.NodeTls;
+import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,4 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param tokens null if the node accepts no tokens
  */
 public record NodeSecurity(
-    NodeTls tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {}
+    NodeTls tls, Set<String> superUsers, @Nullable TokenVerifier tokens, Path auditLog) {}

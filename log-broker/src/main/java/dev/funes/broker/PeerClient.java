@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.security.Principal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -44,6 +45,9 @@ public interface PeerClient extends AutoCloseable {
 
     void failed(String topic, int partition, BrokerError error);
   }
+
+  /** Returns a view whose requests carry a client's principal. It shares these connections. */
+  PeerClient onBehalfOf(Principal principal);
 
   /** Throws {@link BrokerException} if the node is not in the cluster. */
   AppendStream openAppendStream(NodeId node);

@@ -22,7 +22,10 @@ public record RequestContext(
     return new RequestContext(principal, connection, true, fromNode);
   }
 
+  /** Sends requests to other nodes on behalf of the principal. */
   public PeerClient peers() {
-    return connection.peers();
+    return principal.isUnrestricted()
+        ? connection.peers()
+        : connection.peers().onBehalfOf(principal);
   }
 }

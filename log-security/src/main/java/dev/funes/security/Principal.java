@@ -4,7 +4,8 @@ package dev.funes.security;
  * The identity behind a request. Passwords, certificates and tokens share one namespace of names.
  *
  * @param expiresAtMillis when the certificate or token expires; {@link #NEVER} otherwise
- * @param credentialVersion the {@link User#credentialVersion} that a password matched; otherwise 0
+ * @param credentialVersion the {@link User#credentialVersion} that a password matched, or the
+ *     fingerprint of the key that signed a token; otherwise 0
  */
 public record Principal(String name, Kind kind, long expiresAtMillis, long credentialVersion) {
   public static final long NEVER = Long.MAX_VALUE;

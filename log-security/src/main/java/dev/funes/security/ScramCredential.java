@@ -59,6 +59,18 @@ public final class ScramCredential {
     }
   }
 
+  /**
+   * Returns a credential that no password matches, for a user who has none. Its salt depends only
+   * on the arguments, and looks random to anyone who lacks the secret.
+   */
+  public static ScramCredential madeUp(ScramMechanism mechanism, String secret, String user) {
+    byte[] seed = (secret + "/" + user).getBytes(StandardCharsets.UTF_8);
+    byte[] salt = ofSaltedPassword(mechanism, ITERATIONS_MIN, new byte[0], seed).storedKey;
+    byte[] noKey = new byte[bits(mechanism) / Byte.SIZE];
+    return new ScramCredential(
+        mechanism, ITERATIONS_MIN, Arrays.copyOf(salt, SALT_BYTES), noKey, noKey);
+  }
+
   /** Compares in constant time. This takes milliseconds of CPU time. */
   public boolean matches(String password) {
     byte[] salted = saltedPassword(mechanism, iterations, salt, password);

@@ -5,6 +5,7 @@ import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -34,7 +35,11 @@ public record SecurityConfig(
    */
   public NodeSecurity load() {
     try {
-      return new NodeSecurity(NodeTls.load(tls), superUsers, tokens, auditLog);
+      return new NodeSecurity(
+          NodeTls.load(tls),
+          superUsers,
+          tokens == null ? null : TokenVerifier.load(tokens),
+          auditLog);
     } catch (TlsFileException e) {
       boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
       throw new StartException(

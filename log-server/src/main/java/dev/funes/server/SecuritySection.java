@@ -6,6 +6,7 @@ import dev.funes.security.PrincipalName;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -16,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Parses the {@code security} section of the configuration file. It opens no other file. */
 final class SecuritySection {
   private static final String KEY = "security";
-
-  /** With a symmetric algorithm, everyone who can verify a token could also issue one. */
-  private static final List<String> ALGORITHMS =
-      List.of("ES256", "ES384", "ES512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
 
   private static final Set<String> ALGORITHMS_DEFAULT = Set.of("ES256", "RS256");
 
@@ -110,11 +107,11 @@ final class SecuritySection {
   private static Set<String> algorithms(ConfigSection tokens) {
     List<String> algorithms = tokens.texts("algorithms");
     for (String algorithm : algorithms) {
-      if (!ALGORITHMS.contains(algorithm)) {
+      if (!TokenVerifier.ALGORITHMS.contains(algorithm)) {
         throw tokens.problem(
             "algorithms",
             "may list only the asymmetric algorithms %s, but lists %s"
-                .formatted(String.join(", ", ALGORITHMS), visible(algorithm)));
+                .formatted(String.join(", ", TokenVerifier.ALGORITHMS), visible(algorithm)));
       }
     }
     return Set.copyOf(algorithms);

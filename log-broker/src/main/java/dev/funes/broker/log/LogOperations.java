@@ -48,7 +48,7 @@ public final class LogOperations implements LogApi {
 
   @Override
   public Appender openAppender(RequestContext context) {
-    return new RoutingAppender(log, context.connection());
+    return new RoutingAppender(log, context);
   }
 
   @Override

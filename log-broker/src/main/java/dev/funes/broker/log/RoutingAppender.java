@@ -6,7 +6,6 @@ import dev.funes.broker.AppendResult.Appended;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
@@ -41,10 +40,10 @@ final class RoutingAppender implements Appender {
   private final AppendForwarder forwarder;
   private volatile int lastBytes;
 
-  RoutingAppender(LogContext log, Connection connection) {
+  RoutingAppender(LogContext log, RequestContext opener) {
     this.log = log;
-    this.quota = connection.quota();
-    this.forwarder = new AppendForwarder(log, connection.peers());
+    this.quota = opener.connection().quota();
+    this.forwarder = new AppendForwarder(log, opener.peers());
   }
 
   @Override

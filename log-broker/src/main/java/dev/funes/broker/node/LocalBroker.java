@@ -1,6 +1,7 @@
 package dev.funes.broker.node;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ClassicGroupApi;
@@ -18,6 +19,7 @@ import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.access.RuleAuthorizer;
 import dev.funes.broker.audit.FileAuditLog;
+import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.coordinator.Coordinator;
@@ -59,6 +61,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final PeerClient peers;
   private final Coordinator coordinator;
   private final FeatureGate features;
+  private final NodeAuthenticator authenticator;
   private final RuleAuthorizer authorizer;
   private final LogApi log;
   private final TopicApi topics;
@@ -96,6 +99,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.coordinator = Coordinator.start(replica, clock);
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
+    this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.authorizer = new RuleAuthorizer(routing, security, audit(), clock);
     this.log =
         new LogOperations(
@@ -139,6 +143,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     replica.scrubber().begin(network.batches());
     replica.copyCheckpointsFrom(network.checkpoints());
     replica.connect(network.replicas());
+    authenticator.start(threads.timer());
     load.start(threads.timer());
     reports.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
@@ -200,6 +205,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public Authenticator authenticator() {
+    return authenticator;
+  }
+
+  @Override
   public Optional<NodeSecurity> nodeSecurity() {
     return Optional.ofNullable(security);
   }
@@ -226,6 +236,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     coordinator.close(); // Before the connections close, so that members are told to move.
     classicGroups.close();
     listeners.forEach(Listener.Running::close);
+    authenticator.close();
     peers.close();
     network.close();
     threads.close();

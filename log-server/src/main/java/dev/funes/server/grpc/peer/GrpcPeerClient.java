@@ -30,8 +30,10 @@ import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.security.Principal;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FutureObserver;
+import dev.funes.server.grpc.transport.NodeHeaders;
 import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.Peers;
 import io.grpc.CallOptions;
@@ -74,19 +76,30 @@ public final class GrpcPeerClient implements PeerClient {
   private static final int DESCRIBE_MILLIS_MAX = 2_000;
 
   private final Peers peers;
+  private final Principal principal;
 
   public GrpcPeerClient(Peers peers) {
+    this(peers, Principal.ANONYMOUS);
+  }
+
+  private GrpcPeerClient(Peers peers, Principal principal) {
     this.peers = peers;
+    this.principal = principal;
+  }
+
+  @Override
+  public PeerClient onBehalfOf(Principal client) {
+    return new GrpcPeerClient(peers, client);
   }
 
   @Override
   public AppendStream openAppendStream(NodeId node) {
-    return new ProduceForward(node, peers.channel(node));
+    return new ProduceForward(node, channel(node));
   }
 
   @Override
   public RemoteFetch fetch(NodeId node, FetchSpec spec, FetchEvents events) {
-    return FetchProxy.open(spec, peers.channel(node), events);
+    return FetchProxy.open(spec, channel(node), events);
   }
 
   @Override
@@ -158,7 +171,7 @@ public final class GrpcPeerClient implements PeerClient {
       Function<String, BrokerError> noResponse) {
     Channel channel;
     try {
-      channel = peers.channel(node);
+      channel = channel(node);
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e); // The node has left the cluster.
     }
@@ -185,6 +198,10 @@ public final class GrpcPeerClient implements PeerClient {
   @Override
   public void close() {
     peers.close();
+  }
+
+  private Channel channel(NodeId node) {
+    return NodeHeaders.onBehalfOf(principal, peers.channel(node));
   }
 
   @SuppressWarnings("unchecked") // The method was found by the class of the request.

@@ -20,6 +20,7 @@ import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.proto.v1.UpgradeClusterResponse;
+import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.stub.StreamObserver;
 
@@ -76,7 +77,14 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   public void transferLeader(
       TransferLeaderRequest request, StreamObserver<TransferLeaderResponse> responses) {
     unary.call(
-        responses, request.getForwarded(), context -> cluster.transferLeader(context, request));
+        responses,
+        request.getForwarded(),
+        context -> {
+          if (request.getLeadOnly()) {
+            Caller.current().requireNode("set the field lead_only");
+          }
+          return cluster.transferLeader(context, request);
+        });
   }
 
   @Override

@@ -8,7 +8,7 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
-import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FetchMessages;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -23,9 +23,9 @@ final class FetchCall implements FetchSink {
 
   static void start(
       LogApi log, FetchRequest request, ServerCallStreamObserver<FetchResponse> responses) {
-    RequestContext context = ClientConnection.current().context(request.getForwarded());
     FetchSession session;
     try {
+      RequestContext context = Caller.current().context(request.getForwarded());
       session = log.openFetch(context, FetchMessages.decode(request), new FetchCall(responses));
     } catch (BrokerException e) {
       responses.onError(ErrorMapping.status(e.error()));

@@ -15,6 +15,7 @@ import dev.funes.server.grpc.peer.GrpcPeerClient;
 import dev.funes.server.grpc.peer.NodeReportService;
 import dev.funes.server.grpc.peer.RaftGroupService;
 import dev.funes.server.grpc.peer.ScrubService;
+import dev.funes.server.grpc.transport.CallGate;
 import dev.funes.server.grpc.transport.ClientConnection;
 import dev.funes.server.grpc.transport.MalformedRequests;
 import dev.funes.server.grpc.transport.PeerDialer;
@@ -85,7 +86,7 @@ public final class GrpcListener implements Listener {
             .executor(context.executor())
             .callExecutor(produceOnEventLoop())
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
-            .intercept(ClientConnection.interceptor(broker.limits()))
+            .intercept(new CallGate(broker, context.executor()))
             .addService(health.service())
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(new DiskService(replica, unary))

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
@@ -8,6 +9,7 @@ import dev.funes.broker.coordinator.Assigned;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
 import dev.funes.proto.v1.HeartbeatAnswer;
+import dev.funes.proto.v1.JoinGroup;
 import dev.funes.proto.v1.Joined;
 import dev.funes.proto.v1.MemberCommit;
 import dev.funes.proto.v1.MemberCommitted;
@@ -16,7 +18,7 @@ import dev.funes.proto.v1.MemberResponse;
 import dev.funes.proto.v1.ReleasePartitions;
 import dev.funes.proto.v1.Removed;
 import dev.funes.proto.v1.TopicPartition;
-import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.Outbox;
@@ -38,13 +40,13 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
       GroupApi groups, ServerCallStreamObserver<MemberResponse> responses, Executor executor) {
     this.responses = responses;
     this.outbox = new Outbox<>(responses, executor);
-    this.session = groups.openMember(ClientConnection.current().context(false), this);
+    this.session = groups.openMember(Caller.current().context(false), this);
   }
 
   @Override
   public void onNext(MemberRequest request) {
     switch (request.getRequestCase()) {
-      case JOIN -> session.join(request.getJoin());
+      case JOIN -> join(request.getJoin());
       case HEARTBEAT -> session.heartbeat();
       case RELEASE -> session.release(ids(request.getRelease()));
       case COMMIT -> {
@@ -61,6 +63,18 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
                   "request",
                   "request must be join, heartbeat, release, commit or leave, was none"));
     }
+  }
+
+  private void join(JoinGroup join) {
+    try {
+      if (!join.getForwardedHost().isEmpty()) {
+        Caller.current().requireNode("set the field forwarded_host");
+      }
+    } catch (BrokerException e) {
+      session.reject(e.error());
+      return;
+    }
+    session.join(join);
   }
 
   private static Set<Assigned.Revoked> ids(ReleasePartitions release) {

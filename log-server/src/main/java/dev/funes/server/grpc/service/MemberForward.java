@@ -7,7 +7,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.MemberRequest;
 import dev.funes.proto.v1.MemberResponse;
-import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.Outbox;
 import io.grpc.CallOptions;
@@ -40,16 +40,16 @@ final class MemberForward implements MemberRouter.Handler {
       NodeId coordinator,
       ServerCallStreamObserver<MemberResponse> responses,
       Consumer<BrokerError> failures) {
-    ClientConnection connection = ClientConnection.current();
+    Caller caller = Caller.current();
     this.coordinator = coordinator;
     this.upstream =
-        connection
+        caller
             .relayChannel(coordinator)
             .newCall(GroupServiceGrpc.getMemberMethod(), CallOptions.DEFAULT);
     this.responses = responses;
     this.outbox = new Outbox<>(responses, Runnable::run);
     this.failures = failures;
-    this.clientHost = connection.context(false).connection().host();
+    this.clientHost = caller.context(false).connection().host();
   }
 
   /**

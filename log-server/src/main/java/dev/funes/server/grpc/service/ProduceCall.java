@@ -2,10 +2,13 @@ package dev.funes.server.grpc.service;
 
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
+import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
-import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.Caller;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.Outbox;
 import dev.funes.server.grpc.transport.ProduceMessages;
 import dev.funes.server.grpc.transport.RecordMessages;
@@ -22,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * block. Responses complete on any thread.
  */
 final class ProduceCall implements StreamObserver<ProduceRequest> {
-  private final ClientConnection connection;
+  private final Caller caller;
   private final Appender appender;
   private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
@@ -34,8 +37,8 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private ProduceCall(
       LogApi log, RecordMessages records, ServerCallStreamObserver<ProduceResponse> responses) {
-    this.connection = ClientConnection.current();
-    this.appender = log.openAppender(connection.context(false));
+    this.caller = Caller.current();
+    this.appender = log.openAppender(caller.context(false));
     this.records = records;
     this.responses = responses;
     this.outbox = new Outbox<>(responses, Runnable::run); // It only queues for the event loop.
@@ -53,14 +56,19 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   @Override
   public void onNext(ProduceRequest request) {
+    RequestContext context;
+    try {
+      context = caller.context(request.getForwarded());
+    } catch (BrokerException e) {
+      appender.close();
+      outbox.fail(ErrorMapping.status(e.error()));
+      return;
+    }
     open.incrementAndGet();
     long id = request.getCorrelationId();
     var _ =
         appender
-            .append(
-                connection.context(request.getForwarded()),
-                ProduceMessages.decode(request, records),
-                this::wantMore)
+            .append(context, ProduceMessages.decode(request, records), this::wantMore)
             .thenAccept(result -> respond(id, result));
   }
 

@@ -28,7 +28,7 @@ public final class PeerDialer {
   public NettyChannelBuilder channelTo(NodeEndpoint node) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
-            .intercept(ClientConnection.namesThisNode());
+            .intercept(NodeHeaders.namesThisNode());
     return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
   }
 }

@@ -17,13 +17,12 @@ public final class Unary {
     this.executor = executor;
   }
 
-  /** Runs a broker operation in the context of the current connection. */
+  /** Runs a broker operation in the context of the current caller. */
   public <T> void call(
       StreamObserver<T> responses,
       boolean forwarded,
       Function<RequestContext, CompletableFuture<T>> operation) {
-    RequestContext context = ClientConnection.current().context(forwarded);
-    respond(responses, () -> operation.apply(context));
+    respond(responses, () -> operation.apply(Caller.current().context(forwarded)));
   }
 
   /** An exception or a failed future becomes the status of the call. */

@@ -1,0 +1,120 @@
+package dev.funes.broker.authentication;
+
+import dev.funes.broker.AuditLog;
+import dev.funes.broker.Authenticator;
+import dev.funes.broker.Connection;
+import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.routing.Routing;
+import dev.funes.security.Principal;
+import dev.funes.security.ScramMechanism;
+import dev.funes.security.token.InvalidTokenException;
+import dev.funes.security.token.TokenVerifier;
+import java.security.cert.CertificateException;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Authenticator} of a node. It starts no thread before the first login. */
+public final class NodeAuthenticator implements Authenticator, AutoCloseable {
+  private static final int KEY_CHECK_SECONDS = 1;
+
+  private final @Nullable NodeSecurity security;
+  private final @Nullable TokenVerifier tokens;
+  private final Routing routing;
+  private final AuditLog audit;
+  private final InstantSource clock;
+  private final LoginThreads threads = new LoginThreads();
+  private final Passwords passwords;
+
+  /**
+   * @param security null if security is off
+   */
+  public NodeAuthenticator(
+      @Nullable NodeSecurity security, Routing routing, AuditLog audit, InstantSource clock) {
+    this.security = security;
+    this.tokens = security == null ? null : security.tokens();
+    this.routing = routing;
+    this.audit = audit;
+    this.clock = clock;
+    this.passwords = new Passwords(routing, threads);
+  }
+
+  /** Starts to watch the JWKS file. */
+  public void start(ScheduledExecutorService timer) {
+    if (tokens != null) {
+      var _ =
+          timer.scheduleWithFixedDelay(
+              tokens::reloadIfChanged, KEY_CHECK_SECONDS, KEY_CHECK_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  @Override
+  public Optional<Principal> certificate(Connection connection, SSLSession session) {
+    if (security == null) {
+      return Optional.empty();
+    }
+    Attempt attempt = new Attempt(audit, connection, "certificate");
+    try {
+      return security.tls().principal(session).map(attempt::accept);
+    } catch (CertificateException e) {
+      throw attempt.rejection("", "the certificate is rejected: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public CompletableFuture<Principal> password(
+      Connection connection, String mechanism, String user, String password) {
+    return passwords.verify(new Attempt(audit, connection, mechanism), user, password);
+  }
+
+  @Override
+  public CompletableFuture<Principal> token(
+      Connection connection, String mechanism, String user, String token) {
+    Attempt attempt = new Attempt(audit, connection, mechanism);
+    return threads
+        .submit(connection.host(), () -> verifyToken(user, token))
+        .thenCompose(
+            verdict ->
+                verdict.principal == null
+                    ? attempt.reject(user, verdict.problem)
+                    : CompletableFuture.completedFuture(attempt.accept(verdict.principal)));
+  }
+
+  @Override
+  public CompletableFuture<ScramLogin> scram(Connection connection, ScramMechanism mechanism) {
+    return passwords.scram(new Attempt(audit, connection, mechanism.saslName()), mechanism);
+  }
+
+  @Override
+  public boolean isRevoked(Principal principal) {
+    return routing.replica().view().security().isRevoked(principal, clock.millis())
+        || (principal.kind() == Principal.Kind.TOKEN
+            && tokens != null
+            && !tokens.hasKeyOf(principal));
+  }
+
+  @Override
+  public void close() {
+    threads.close();
+  }
+
+  private Verdict verifyToken(String user, String token) {
+    if (tokens == null) {
+      return new Verdict(null, "this node accepts no tokens: security.tokens is not configured");
+    }
+    try {
+      Principal principal = tokens.verify(token, clock.instant());
+      return user.isEmpty() || user.equals(principal.name())
+          ? new Verdict(principal, "")
+          : new Verdict(null, "the token belongs to another user");
+    } catch (InvalidTokenException e) {
+      return new Verdict(null, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private record Verdict(@Nullable Principal principal, String problem) {}
+}

@@ -1,0 +1,143 @@
+package dev.funes.broker.authentication;
+
+import dev.funes.broker.Authenticator.ScramLogin;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
+import dev.funes.security.Principal;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks passwords against the users in the metadata. Clients treat a wrong password as final, so
+ * only current metadata can reject one. This node's own copy can accept one, once it has been
+ * current since the node started.
+ */
+final class Passwords {
+  private static final String WRONG = "the user name or password is wrong";
+  private static final int BARRIER_MILLIS_MAX = 2_000;
+
+  private final Routing routing;
+  private final LoginThreads threads;
+  private volatile boolean caughtUp;
+
+  Passwords(Routing routing, LoginThreads threads) {
+    this.routing = routing;
+    this.threads = threads;
+  }
+
+  CompletableFuture<Principal> verify(Attempt attempt, String user, String password) {
+    CompletableFuture<ClusterView> view =
+        caughtUp
+            ? CompletableFuture.completedFuture(routing.replica().view())
+            : current().thenApply(current -> current.orElseThrow(Passwords::undecided));
+    return view.thenCompose(
+        known -> verify(attempt, user, password, Account.of(known, user), true));
+  }
+
+  CompletableFuture<ScramLogin> scram(Attempt attempt, ScramMechanism mechanism) {
+    // The salt is sent before the result is known, so every exchange waits for current metadata.
+    return current()
+        .thenApply(
+            current -> {
+              if (!caughtUp) {
+                throw undecided();
+              }
+              ClusterView view = current.orElseGet(routing.replica()::view);
+              return new Scram(attempt, mechanism, view, current.isPresent());
+            });
+  }
+
+  private CompletableFuture<Principal> verify(
+      Attempt attempt, String user, String password, Account account, boolean mayBeStale) {
+    return threads
+        .submit(attempt.connection().host(), () -> Optional.ofNullable(account.verify(password)))
+        .thenCompose(
+            match -> {
+              if (match.isPresent()) {
+                return CompletableFuture.completedFuture(attempt.accept(match.get()));
+              }
+              return mayBeStale
+                  ? confirmMismatch(attempt, user, password, account)
+                  : attempt.reject(user, WRONG);
+            });
+  }
+
+  private CompletableFuture<Principal> confirmMismatch(
+      Attempt attempt, String user, String password, Account tried) {
+    return current()
+        .thenCompose(
+            current -> {
+              Account account = Account.of(current.orElseThrow(Passwords::undecided), user);
+              return account.principal() == null || account.equals(tried)
+                  ? attempt.reject(user, WRONG)
+                  : verify(attempt, user, password, account, false);
+            });
+  }
+
+  /** Empty if the metadata Raft group cannot be read now. */
+  private CompletableFuture<Optional<ClusterView>> current() {
+    return routing
+        .barriers()
+        .sharedView()
+        .thenApply(
+            view -> {
+              caughtUp = true;
+              return Optional.of(view);
+            })
+        .exceptionally(_ -> Optional.empty())
+        .completeOnTimeout(Optional.empty(), BARRIER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private static BrokerException undecided() {
+    return new BrokerException(
+        Errors.unavailable("the password cannot be checked while the metadata is unavailable"));
+  }
+
+  /** The listener calls one method at a time. */
+  private static final class Scram implements ScramLogin {
+    private final Attempt attempt;
+    private final ScramMechanism mechanism;
+    private final ClusterView view;
+    private final boolean isCurrent;
+    private String user = "";
+    private @Nullable Principal principal;
+
+    Scram(Attempt attempt, ScramMechanism mechanism, ClusterView view, boolean isCurrent) {
+      this.attempt = attempt;
+      this.mechanism = mechanism;
+      this.view = view;
+      this.isCurrent = isCurrent;
+    }
+
+    @Override
+    public ScramCredential credential(String name) {
+      Account account = Account.of(view, name, mechanism);
+      user = name;
+      principal = account.principal();
+      return account.credential();
+    }
+
+    @Override
+    public Principal accept() {
+      if (principal == null) {
+        throw attempt.rejection(user, WRONG);
+      }
+      return attempt.accept(principal);
+    }
+
+    @Override
+    public CompletableFuture<Principal> reject() {
+      // A new attempt, because the client decides how long an exchange takes.
+      return isCurrent
+          ? new Attempt(attempt.audit(), attempt.connection(), attempt.mechanism())
+              .reject(user, WRONG)
+          : CompletableFuture.failedFuture(undecided());
+    }
+  }
+}

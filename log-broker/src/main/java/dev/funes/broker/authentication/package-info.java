@@ -1,0 +1,5 @@
+/** Verifies certificates, passwords and tokens. */
+@NullMarked
+package dev.funes.broker.authentication;
+
+import org.jspecify.annotations.NullMarked;

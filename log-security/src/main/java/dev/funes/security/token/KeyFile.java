@@ -1,0 +1,84 @@
+package dev.funes.security.token;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import dev.funes.security.TokenSettings;
+import dev.funes.security.tls.TlsFileException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+
+/** Reads a JWKS file (RFC 7517). Every method throws {@link TlsFileException} if it is unusable. */
+final class KeyFile {
+  private static final int BYTES_MAX = 1 << 20;
+
+  private KeyFile() {}
+
+  /** Also accepts the byte order marks and the UTF-16 that Windows tools write. */
+  static String read(Path file) {
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(BYTES_MAX + 1);
+    } catch (NoSuchFileException e) {
+      throw new TlsFileException(file, "does not exist");
+    } catch (AccessDeniedException e) {
+      throw new TlsFileException(file, "cannot be read: permission denied");
+    } catch (IOException e) {
+      throw new TlsFileException(file, "cannot be read: " + e.getMessage());
+    }
+    if (bytes.length > BYTES_MAX) {
+      throw new TlsFileException(file, "has more than " + BYTES_MAX + " bytes");
+    }
+    boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  /** Returns the usable keys. The result is empty only if the file lists no key at all. */
+  static List<SigningKey> parse(String text, TokenSettings settings) {
+    List<JWK> listed = listedKeys(text, settings.keys());
+    List<SigningKey> usable = new ArrayList<>();
+    for (int i = 0; i < listed.size(); i++) {
+      if (listed.get(i).isPrivate()) {
+        throw new TlsFileException(
+            settings.keys(), "must hold only public keys, but key %d is secret".formatted(i + 1));
+      }
+      try {
+        SigningKey.of(listed.get(i), settings.algorithms()).ifPresent(usable::add);
+      } catch (JOSEException e) {
+        throw new TlsFileException(settings.keys(), "has an invalid key at position " + (i + 1));
+      }
+    }
+    if (usable.isEmpty() && !listed.isEmpty()) {
+      throw noUsableKey(settings);
+    }
+    return List.copyOf(usable);
+  }
+
+  static TlsFileException noUsableKey(TokenSettings settings) {
+    return new TlsFileException(
+        settings.keys(),
+        "has no signature key for %s (an RSA key needs at least %d bits)"
+            .formatted(
+                String.join(" or ", new TreeSet<>(settings.algorithms())),
+                SigningKey.RSA_BITS_MIN));
+  }
+
+  private static List<JWK> listedKeys(String text, Path file) {
+    try {
+      return JWKSet.parse(text).getKeys();
+    } catch (ParseException | RuntimeException e) {
+      throw new TlsFileException(
+          file, "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.security.Principal;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** The headers that only nodes may send. */
+public final class NodeHeaders {
+  private static final Metadata.Key<String> FROM_NODE =
+      Metadata.Key.of("funes-from-node", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** UTF-8 text: the kind, expiry, credential version and name, separated by spaces. */
+  private static final Metadata.Key<byte[]> PRINCIPAL =
+      Metadata.Key.of("funes-principal-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+  /** The client's address, on a stream that the sender relays without having authorized it. */
+  private static final Metadata.Key<String> RELAYED_FOR =
+      Metadata.Key.of("funes-relayed-for", Metadata.ASCII_STRING_MARSHALLER);
+
+  private NodeHeaders() {}
+
+  /** Makes the calls on a channel carry a client's principal, unless it is unrestricted. */
+  public static Channel onBehalfOf(Principal principal, Channel channel) {
+    return principal.isUnrestricted() ? channel : attach(of(principal), channel);
+  }
+
+  /** Like {@link #onBehalfOf}, but the receiver must authorize the requests. */
+  static Channel relayedFor(Principal principal, String host, Channel channel) {
+    if (principal.isUnrestricted()) {
+      return channel;
+    }
+    Metadata headers = of(principal);
+    headers.put(RELAYED_FOR, host);
+    return attach(headers, channel);
+  }
+
+  /** Marks calls as coming from a node. */
+  static ClientInterceptor namesThisNode() {
+    Metadata headers = new Metadata();
+    headers.put(FROM_NODE, "1");
+    return MetadataUtils.newAttachHeadersInterceptor(headers);
+  }
+
+  static boolean anyIn(Metadata headers) {
+    return headers.containsKey(FROM_NODE)
+        || headers.containsKey(PRINCIPAL)
+        || headers.containsKey(RELAYED_FOR);
+  }
+
+  /** Returns null if the sender calls on its own behalf. */
+  static @Nullable Principal principal(Metadata headers) {
+    try {
+      byte[] value = headers.get(PRINCIPAL);
+      if (value == null) {
+        return null;
+      }
+      String[] parts = new String(value, StandardCharsets.UTF_8).split(" ", 4);
+      return new Principal(
+          parts[3],
+          Principal.Kind.valueOf(parts[0]),
+          Long.parseLong(parts[1]),
+          Long.parseLong(parts[2]));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new BrokerException(
+          Errors.invalid(PRINCIPAL.name(), "the header " + PRINCIPAL.name() + " is malformed"));
+    }
+  }
+
+  /** Returns null unless the call is relayed. */
+  static @Nullable String relayedHost(Metadata headers) {
+    return headers.get(RELAYED_FOR);
+  }
+
+  private static Metadata of(Principal principal) {
+    String text =
+        String.join(
+            " ",
+            principal.kind().name(),
+            Long.toString(principal.expiresAtMillis()),
+            Long.toString(principal.credentialVersion()),
+            principal.name());
+    Metadata headers = new Metadata();
+    headers.put(PRINCIPAL, text.getBytes(StandardCharsets.UTF_8));
+    return headers;
+  }
+
+  private static Channel attach(Metadata headers, Channel channel) {
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+}

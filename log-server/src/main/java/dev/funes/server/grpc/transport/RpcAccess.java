@@ -1,0 +1,111 @@
+package dev.funes.server.grpc.transport;
+
+import dev.funes.proto.v1.AddressServiceGrpc;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DiskServiceGrpc;
+import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.NodeReportServiceGrpc;
+import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.ScrubServiceGrpc;
+import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.TopicServiceGrpc;
+import io.grpc.MethodDescriptor;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who may call an RPC while security is on. A method that is not declared here is rejected. */
+public enum RpcAccess {
+  /** The call needs no identity. */
+  ANYONE,
+  /** The call needs an identity. The broker then applies the access rules. */
+  CLIENTS,
+  /** The call needs the certificate of a node of this cluster. */
+  NODES;
+
+  /** By full method name, such as {@code funes.v1.LogService/Produce}. */
+  public static final Map<String, RpcAccess> DECLARED =
+      Stream.of(
+              ANYONE.to(HealthGrpc.SERVICE_NAME, "Check", "Watch"),
+              CLIENTS.to(ServerReflectionGrpc.SERVICE_NAME, "ServerReflectionInfo"),
+              CLIENTS.to(
+                  LogServiceGrpc.SERVICE_NAME,
+                  "Produce",
+                  "Fetch",
+                  "ListOffsets",
+                  "AllocateProducerId"),
+              CLIENTS.to(
+                  TopicServiceGrpc.SERVICE_NAME,
+                  "CreateTopic",
+                  "ListTopics",
+                  "DescribeTopic",
+                  "AlterTopic",
+                  "AlterTopicConfigs",
+                  "AddPartitions",
+                  "DeleteTopic",
+                  "TrimTopic"),
+              CLIENTS.to(
+                  OffsetServiceGrpc.SERVICE_NAME,
+                  "CommitOffsets",
+                  "FetchOffsets",
+                  "DeleteOffsets",
+                  "ResetOffsets",
+                  "OffsetHistory",
+                  "PutBookmark",
+                  "ListBookmarks",
+                  "DeleteBookmark"),
+              CLIENTS.to(
+                  GroupServiceGrpc.SERVICE_NAME,
+                  "Member",
+                  "ListGroups",
+                  "DescribeGroup",
+                  "DeleteGroup",
+                  "PauseGroup",
+                  "KickMember"),
+              CLIENTS.to(
+                  ClusterServiceGrpc.SERVICE_NAME,
+                  "DescribeCluster",
+                  "AddNode",
+                  "RemoveNode",
+                  "DrainNode",
+                  "ReplaceNode",
+                  "Balance",
+                  "TransferLeader",
+                  "UpgradeCluster"),
+              CLIENTS.to(
+                  SecurityServiceGrpc.SERVICE_NAME,
+                  "AlterUser",
+                  "DeleteUser",
+                  "ListUsers",
+                  "AddAcls",
+                  "RemoveAcls",
+                  "ListAcls",
+                  "TestAccess",
+                  "AlterQuota",
+                  "ListQuotas"),
+              CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
+              NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
+              NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),
+              NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
+              NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
+              NODES.to(NodeReportServiceGrpc.SERVICE_NAME, "NodeReport"),
+              NODES.to(
+                  RaftGroupServiceGrpc.SERVICE_NAME,
+                  "DescribeCheckpoint",
+                  "ReadCheckpointFile",
+                  "ForgetReplica",
+                  "DescribeReplica"))
+          .flatMap(Function.identity())
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
+  private Stream<Map.Entry<String, RpcAccess>> to(String service, String... methods) {
+    return Arrays.stream(methods)
+        .map(method -> Map.entry(MethodDescriptor.generateFullMethodName(service, method), this));
+  }
+}
