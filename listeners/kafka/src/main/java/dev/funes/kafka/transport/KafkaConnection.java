@@ -251,7 +251,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         clientId = PrintableText.of(Objects.requireNonNullElse(id, ""), CLIENT_ID_LENGTH_MAX);
       }
       // Trailing bytes are ignored, as in Kafka, because some clients send them.
-      request = AbstractRequest.parseRequest(api.key(), version, reader).request;
+      request = reader.readRequest(api.key(), version);
     } catch (RequestReader.OverLimitException e) {
       return reject("its %s request %s".formatted(api.key().name, e.getMessage()));
     } catch (RuntimeException e) {

@@ -3,8 +3,10 @@ package dev.funes.kafka.transport;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,13 @@ final class RequestReader extends ByteBufferAccessor {
 
   RequestReader(ByteBuffer frame) {
     super(frame);
+  }
+
+  /** Parses the request that follows the header. */
+  AbstractRequest readRequest(ApiKeys key, short version) {
+    // Kafka calls remaining() first, which would count the header's correlation id as entries.
+    lastCount = 0;
+    return AbstractRequest.parseRequest(key, version, this).request;
   }
 
   /** Estimates the heap that the frame and the parsed request hold. */

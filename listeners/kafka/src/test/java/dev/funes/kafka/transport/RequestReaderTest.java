@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
+import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -29,6 +30,18 @@ final class RequestReaderTest {
       assertAccepted(topicsOfNinePartitions(MAX / 10), version);
       assertTooMany(topicsOfNinePartitions(MAX / 10 + 1), version);
     }
+  }
+
+  @Test
+  void aCorrelationIdIsNotACount() {
+    // Heartbeat version 0, whose header ends with the correlation id and the client id.
+    ByteBuffer frame = ByteBuffer.allocate(18).putShort(ApiKeys.HEARTBEAT.id).putInt(4, MAX + 1);
+    RequestReader reader = new RequestReader(frame.rewind());
+
+    assertThat(new RequestHeaderData(reader, (short) 1).correlationId()).isEqualTo(MAX + 1);
+    assertThat(reader.readRequest(ApiKeys.HEARTBEAT, (short) 0).apiKey())
+        .isEqualTo(ApiKeys.HEARTBEAT);
+    assertThat(reader.heapBytes()).isEqualTo(frame.capacity());
   }
 
   @Test
