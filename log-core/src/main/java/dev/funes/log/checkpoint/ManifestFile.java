@@ -99,7 +99,11 @@ final class ManifestFile {
           "%s has version %d, but this version of Funes reads version %d: upgrade the node"
               .formatted(file, version, VERSION));
     }
-    return readContent(in);
+    try {
+      return readContent(in);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CorruptLogException(file, content - in.available(), "invalid manifest: " + e);
+    }
   }
 
   private static Manifest readContent(DataInputStream in) throws IOException {
