@@ -57,8 +57,8 @@ class Cluster(ABC):
         """The client that puts this load on the cluster and prints one JSON object."""
 
     @abstractmethod
-    def fill_command(self, topic: str, partitions: int, records: int) -> tuple[list[str], Mapping[str, str]]:
-        """The client that writes so many records of 1 KiB to a topic that stays."""
+    def fill_command(self, load: Load, records: int) -> tuple[list[str], Mapping[str, str]]:
+        """The client that writes so many records of 1 KiB to a topic that stays, named after the load."""
 
     @abstractmethod
     def create_topic(self, topic: str, partitions: int) -> None: ...
@@ -190,8 +190,8 @@ class Cluster(ABC):
     def load(self, load: Load, extra: Sequence[str] = ()) -> dict[str, Any]:
         return self.result(self.start_load(load, extra), load)
 
-    def fill(self, topic: str, partitions: int, records: int) -> None:
-        self.run(self.fill_command(topic, partitions, records), f"filling {topic}")
+    def fill(self, load: Load, records: int) -> None:
+        self.run(self.fill_command(load, records), f"filling {load.name}")
 
     def await_deleted(self) -> None:
         """Waits until the topics of earlier loads have left the disk, so that no load pays for another."""

@@ -52,6 +52,7 @@ class Comparison:
     aim: Goal | None = None
     kafka_load: str | None = None  # the same one, unless said
     own_load: str | None = None  # instead of Kafka
+    target: Goal | None = None  # with the Kafka client against both
 
 
 def _throughput(scenario: str, what: str, load: str, **more) -> Comparison:
@@ -64,13 +65,15 @@ def _latency(scenario: str, what: str, load: str, percentile: str, **more) -> Co
     )
 
 
-def _not_above(load: str, scenario: str, what: str) -> tuple[Comparison, ...]:
+def _not_above(load: str, scenario: str, what: str, **more) -> tuple[Comparison, ...]:
     goals = {"must": Goal(1.0), "aim": Goal(0.5)}
-    return tuple(_latency(scenario, what, load, percentile, **goals) for percentile in ("p50", "p99"))
+    return tuple(_latency(scenario, what, load, percentile, **goals, **more) for percentile in ("p50", "p99"))
 
 
 COMPARISONS: tuple[Comparison, ...] = (
-    _throughput("P1", "Produce 1 KiB records, 6 partitions", "produce", must=Goal(1.0), aim=Goal(1.2)),
+    _throughput(
+        "P1", "Produce 1 KiB records, 6 partitions", "produce", must=Goal(1.0), aim=Goal(1.2), target=Goal(1.2)
+    ),
     _throughput(
         "P1",
         "The same, Kafka with `flush.messages=1`",
@@ -79,7 +82,7 @@ COMPARISONS: tuple[Comparison, ...] = (
         kafka_load="produce-synced",
     ),
     _throughput("P2", "Produce JSON events, default settings", "events", must=Goal(3.0), aim=Goal(5.0)),
-    _throughput("P3", "Produce 100 B records", "produce-100b", must=Goal(1.0), aim=Goal(1.3)),
+    _throughput("P3", "Produce 100 B records", "produce-100b", must=Goal(1.0), aim=Goal(1.3), target=Goal(1.0)),
     _throughput("P3", "Produce 10 KiB records", "produce-10k", must=Goal(1.0), aim=Goal(1.3)),
     _throughput("P4", "Produce, 1 partition", "one-partition", must=Goal(1.0), aim=Goal(1.3)),
     _throughput(
@@ -89,9 +92,9 @@ COMPARISONS: tuple[Comparison, ...] = (
         must=Goal(4.0),
         aim=Goal(6.0),
     ),
-    *_not_above("latency-1000", "P5", "Produce latency at 1,000 records/s"),
-    *_not_above("latency-10000", "P5", "Produce latency at 10,000 records/s"),
-    _throughput("P6", "Consume, 6 partitions", "consume-6", must=Goal(0.8), aim=Goal(1.0)),
+    *_not_above("latency-1000", "P5", "Produce latency at 1,000 records/s", target=Goal(1.0)),
+    *_not_above("latency-10000", "P5", "Produce latency at 10,000 records/s", target=Goal(1.0)),
+    _throughput("P6", "Consume, 6 partitions", "consume-6", must=Goal(0.8), aim=Goal(1.0), target=Goal(1.0)),
     _throughput("P6", "Consume, 1 partition", "consume-1", must=Goal(0.8), aim=Goal(1.0)),
     Comparison(
         "P6",
@@ -100,13 +103,14 @@ COMPARISONS: tuple[Comparison, ...] = (
         "consume-6",
         "cpu.nodes_s_per_gb",
         Better.LESS,
+        target=Goal(1.0),
     ),
     *_not_above("e2e-1000", "P7", "End-to-end latency at 1,000 records/s"),
     _latency("P7", "End-to-end latency, one record at a time", "e2e-one", "mean", must=Goal(value=3.0), aim=Goal(0.5)),
     _throughput("P8", "Produce, 1 partition", "one-partition"),
     _throughput("P8", "Produce, 10 partitions", "partitions-10"),
     _throughput("P8", "Produce, 100 partitions", "partitions-100"),
-    _throughput("P8", "Produce, 1,000 partitions", "partitions-1000", must=Goal(4.0)),
+    _throughput("P8", "Produce, 1,000 partitions", "partitions-1000", must=Goal(4.0), target=Goal(1.5)),
     _throughput(
         "P8",
         "Produce to 1,000 partitions, relative to 10",

@@ -1,4 +1,4 @@
-"""Funes: three processes of the built distribution, loaded by `funes perf`."""
+"""Funes: three processes of the built distribution, loaded by `funes perf` or by KafkaLoad."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 from typing import Mapping, Sequence
 
 from .cluster import Cluster
+from .kafka import KafkaLoad, write_client_logging
 from .loads import Batching, Load
 from .settings import CLIENT_FLAGS
 
@@ -25,7 +26,8 @@ class Funes(Cluster):
 
     def prepare(self) -> None:
         nodes = "".join(
-            f"  - {{id: {node}, host: 127.0.0.1, port: {self.port(node)}, raft-port: {self.peer_port(node)}}}\n"
+            f"  - {{id: {node}, host: 127.0.0.1, port: {self.port(node)}, raft-port: {self.peer_port(node)}"
+            f"{f', kafka-port: {self._kafka_port(node)}' if self.settings.funes_client != 'own' else ''}}}\n"
             for node in self.ids()
         )
         # The Raft log is kept for nodes that were away: by default more than a test machine has disk for.
@@ -37,6 +39,13 @@ class Funes(Cluster):
             f"limits:\n  partitions-max: {PARTITIONS_MAX}\n"
         )
         (self.home / "data").mkdir()
+        write_client_logging(self.home)
+
+    def _kafka_port(self, node: int) -> int:
+        return self.places.port_base + 5 + node
+
+    def _kafka_load(self) -> KafkaLoad:
+        return KafkaLoad(self, ",".join(f"127.0.0.1:{self._kafka_port(node)}" for node in self.ids()))
 
     def node_command(self, node: int) -> tuple[list[str], Mapping[str, str]]:
         arguments = ["server", "--config", str(self.home / "cluster.yaml"), "--node", str(node)]
@@ -61,6 +70,8 @@ class Funes(Cluster):
         return [str(self.places.funes), "perf", *arguments, "-f", "json"], self._java(*CLIENT_FLAGS)
 
     def load_command(self, load: Load, extra: Sequence[str]) -> tuple[list[str], Mapping[str, str]]:
+        if load.kafka_client:
+            return self._kafka_load().load_command(load, extra)
         arguments = [load.kind.command, "--partitions", str(load.partitions)]
         if load.events:
             arguments += ["--payload-file", str(self.places.events)]
@@ -74,9 +85,11 @@ class Funes(Cluster):
             arguments += BATCHING[load.batching]
         return self._perf(*arguments, *_with_units(extra))
 
-    def fill_command(self, topic: str, partitions: int, records: int) -> tuple[list[str], Mapping[str, str]]:
-        arguments = ["--partitions", str(partitions), "--warm-up", "0s", "--records", str(records)]
-        return self._perf("produce", topic, *arguments, *BATCHING[Batching.TUNED])
+    def fill_command(self, load: Load, records: int) -> tuple[list[str], Mapping[str, str]]:
+        if load.kafka_client:
+            return self._kafka_load().fill_command(load, records)
+        arguments = ["--partitions", str(load.partitions), "--warm-up", "0s", "--records", str(records)]
+        return self._perf("produce", load.name, *arguments, *BATCHING[Batching.TUNED])
 
     def create_topic(self, topic: str, partitions: int) -> None:
         command = self._command(

@@ -120,9 +120,7 @@ class Kafka(Cluster):
 
     def prepare(self) -> None:
         (self.home / "node-logging.properties").write_text(LOGGING.format(target="SYSTEM_OUT", level="info"))
-        (self.home / "client-logging.properties").write_text(
-            LOGGING.format(target="SYSTEM_ERR", level="error")
-        )
+        write_client_logging(self.home)
         for node in self.ids():
             self._properties(node).write_text(self._configuration(node))
         formatting = [Client(self._format_command(node)) for node in self.ids()]
@@ -155,14 +153,10 @@ auto.create.topics.enable=false
 log.segment.delete.delay.ms=1000
 """
 
-    def _java(self, kind: str, flags: Sequence[str], classpath: str, main: str, *arguments: str) -> list[str]:
-        logging = f"-Dlog4j2.configurationFile={self.home}/{kind}-logging.properties"
-        java = str(self.places.kafka_java_home / "bin" / "java")
-        return [java, *flags, logging, "-cp", classpath, main, *arguments]
-
     def _format_command(self, node: int) -> list[str]:
         arguments = ("format", "-t", CLUSTER_ID, "-c", str(self._properties(node)))
-        return self._java(
+        return _java(
+            self,
             "client",
             ["-XX:TieredStopAtLevel=1"],
             self._server_classpath(),
@@ -177,52 +171,78 @@ log.segment.delete.delay.ms=1000
         heap = self.settings.kafka_heap
         flags = [f"-Xms{heap}", f"-Xmx{heap}", *BROKER_FLAGS]
         return (
-            self._java("node", flags, self._server_classpath(), "kafka.Kafka", str(self._properties(node))),
+            _java(self, "node", flags, self._server_classpath(), "kafka.Kafka", str(self._properties(node))),
             {},
         )
 
     def await_ready(self) -> None:
         self.await_logged("Kafka Server started")
 
-    def _load(self, command: str, *arguments: str) -> tuple[list[str], Mapping[str, str]]:
-        classpath = f"{self._server_classpath()}:{_classes(self.places)}"
+    def _client(self) -> KafkaLoad:
+        return KafkaLoad(self, self.servers)
+
+    def load_command(self, load: Load, extra: Sequence[str]) -> tuple[list[str], Mapping[str, str]]:
+        return self._client().load_command(load, extra)
+
+    def fill_command(self, load: Load, records: int) -> tuple[list[str], Mapping[str, str]]:
+        return self._client().fill_command(load, records)
+
+    def create_topic(self, topic: str, partitions: int) -> None:
+        self.run(self._client().command("create", "--topic", topic, *self._client().topic(partitions)), "creating a topic")
+
+    def delete_topic(self, topic: str) -> None:
+        self.run(self._client().command("delete", "--topic", topic), "deleting a topic")
+
+    def leader(self, topic: str) -> int:
+        return json.loads(self.run(self._client().command("leader", "--topic", topic), "finding the leader"))["leader"]
+
+
+class KafkaLoad:
+    """The command lines of the Kafka client. Both systems get the same ones, except for the addresses."""
+
+    def __init__(self, cluster: Cluster, servers: str) -> None:
+        self.cluster = cluster
+        self.servers = servers
+
+    def command(self, command: str, *arguments: str) -> tuple[list[str], Mapping[str, str]]:
+        words = (command, "--servers", self.servers, *arguments)
+        classpath = f"{_libs(self.cluster.places)}/*:{_classes(self.cluster.places)}"
         return (
-            self._java(
-                "client", CLIENT_FLAGS, classpath, "KafkaLoad", command, "--servers", self.servers, *arguments
-            ),
+            _java(self.cluster, "client", CLIENT_FLAGS, classpath, "KafkaLoad", *words),
             {},
         )
 
     def load_command(self, load: Load, extra: Sequence[str]) -> tuple[list[str], Mapping[str, str]]:
-        arguments = [*self._topic(load.partitions), "--record-size", str(load.record_bytes), *extra]
+        arguments = [*self.topic(load.partitions), "--record-size", str(load.record_bytes), *extra]
         if load.rate:
             arguments += ["--rate", str(load.rate)]
         if load.events:
-            arguments += ["--payload-file", str(self.places.events)]
+            arguments += ["--payload-file", str(self.cluster.places.events)]
         if load.synced:
             arguments += ["--topic-config", "flush.messages=1"]
         if load.batching is Batching.AT_ONCE:
             arguments += ["--one-at-a-time", "true"]
         patience = IMPATIENT if load.kind is Kind.START else ()
-        return self._load(load.kind.command, *arguments, *_settings([*BATCHING[load.batching], *patience]))
+        return self.command(load.kind.command, *arguments, *_settings([*BATCHING[load.batching], *patience]))
 
-    def _topic(self, partitions: int) -> list[str]:
-        in_sync = f"min.insync.replicas={min(2, self.replication_factor)}"
-        factor = str(self.replication_factor)
+    def topic(self, partitions: int) -> list[str]:
+        in_sync = f"min.insync.replicas={min(2, self.cluster.replication_factor)}"
+        factor = str(self.cluster.replication_factor)
         return ["--partitions", str(partitions), "--replication-factor", factor, "--topic-config", in_sync]
 
-    def fill_command(self, topic: str, partitions: int, records: int) -> tuple[list[str], Mapping[str, str]]:
-        arguments = ["--topic", topic, *self._topic(partitions), "--warm-up", "0", "--records", str(records)]
-        return self._load("produce", *arguments, *_settings(BATCHING[Batching.TUNED]))
+    def fill_command(self, load: Load, records: int) -> tuple[list[str], Mapping[str, str]]:
+        arguments = ["--topic", load.name, *self.topic(load.partitions), "--warm-up", "0", "--records", str(records)]
+        return self.command("produce", *arguments, *_settings(BATCHING[Batching.TUNED]))
 
-    def create_topic(self, topic: str, partitions: int) -> None:
-        self.run(self._load("create", "--topic", topic, *self._topic(partitions)), "creating a topic")
 
-    def delete_topic(self, topic: str) -> None:
-        self.run(self._load("delete", "--topic", topic), "deleting a topic")
+def write_client_logging(home: Path) -> None:
+    (home / "client-logging.properties").write_text(LOGGING.format(target="SYSTEM_ERR", level="error"))
 
-    def leader(self, topic: str) -> int:
-        return json.loads(self.run(self._load("leader", "--topic", topic), "finding the leader"))["leader"]
+
+def _java(cluster: Cluster, kind: str, flags: Sequence[str], classpath: str, main: str, *arguments: str) -> list[str]:
+    logging = f"-Dlog4j2.configurationFile={cluster.home}/{kind}-logging.properties"
+    java = str(cluster.places.kafka_java_home / "bin" / "java")
+    return [java, *flags, logging, "-cp", classpath, main, *arguments]
 
 
 def _settings(pairs: Sequence[str]) -> list[str]:

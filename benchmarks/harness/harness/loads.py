@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 
 from .settings import SYSTEMS
@@ -70,6 +70,11 @@ class Load:
     fixed_s: float | None = None
     warm_up_share: float = 1.0  # of --client-warm-up
     systems: tuple[str, ...] = SYSTEMS
+    kafka_client: bool = False  # Funes is loaded through its Kafka listener
+
+    @property
+    def warm(self) -> bool:
+        return self.phase in (Phase.SINGLE, Phase.WARM, Phase.LATENCY)
 
     @property
     def measures_latency(self) -> bool:
@@ -91,8 +96,8 @@ def _produce(name: str, *scenarios: str, **changes) -> Load:
     return _load(Kind.PRODUCE, name, *scenarios, **changes)
 
 
-def _latency(kind: Kind, name: str, scenario: str, batching: Batching, **changes) -> Load:
-    return _load(kind, name, scenario, phase=Phase.LATENCY, batching=batching, **changes)
+def _latency(kind: Kind, name: str, scenarios: tuple[str, ...], batching: Batching, **changes) -> Load:
+    return _load(kind, name, *scenarios, phase=Phase.LATENCY, batching=batching, **changes)
 
 
 LOADS: tuple[Load, ...] = (
@@ -120,27 +125,29 @@ LOADS: tuple[Load, ...] = (
         rate=1000,
         fixed_s=12,
     ),
-    _load(Kind.CONSUME, "consume-6", "P6", fixed_s=8),
+    _load(Kind.CONSUME, "consume-6", "P6", "H", fixed_s=8),
     _load(Kind.CONSUME, "consume-1", "P6", partitions=1, fixed_s=8),
-    _produce("produce", "P1", share=1),
+    _produce("produce", "P1", "H", share=1),
     _produce("produce-synced", "P1", share=1, synced=True, systems=("kafka",)),
     _produce("events", "P2", events=True, batching=Batching.DEFAULT),
-    _produce("produce-100b", "P3", record_bytes=100),
+    _produce("produce-100b", "P3", "H", record_bytes=100),
     _produce("produce-10k", "P3", record_bytes=10240),
     _produce("one-partition", "P4", "P8", partitions=1),
     _produce("one-partition-default", "P4", partitions=1, batching=Batching.DEFAULT),
     # Long enough for many partitions to have been written to before it counts.
-    *(_produce(f"partitions-{n}", "P8", partitions=n, share=1, warm_up_share=3) for n in (10, 100, 1000)),
-    _latency(Kind.PRODUCE, "latency-10000", "P5", Batching.DEFAULT, rate=10000, share=1),
-    _latency(Kind.PRODUCE, "latency-1000", "P5", Batching.DEFAULT, rate=1000, share=1),
-    _latency(Kind.END_TO_END, "e2e-1000", "P7", Batching.DEFAULT, rate=1000, share=1),
-    _latency(Kind.END_TO_END, "e2e-one", "P7", Batching.AT_ONCE, partitions=1),
+    *(_produce(f"partitions-{n}", "P8", partitions=n, share=1, warm_up_share=3) for n in (10, 100)),
+    _produce("partitions-1000", "P8", "H", partitions=1000, share=1, warm_up_share=3),
+    _latency(Kind.PRODUCE, "latency-10000", ("P5", "H"), Batching.DEFAULT, rate=10000, share=1),
+    _latency(Kind.PRODUCE, "latency-1000", ("P5", "H"), Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.END_TO_END, "e2e-1000", ("P7",), Batching.DEFAULT, rate=1000, share=1),
+    _latency(Kind.END_TO_END, "e2e-one", ("P7",), Batching.AT_ONCE, partitions=1),
     _load(
         Kind.MANY_PARTITIONS, "partitions-10000", "P9", phase=Phase.ONCE, partitions=10000, systems=("funes",)
     ),
 )
 
 SCENARIOS: dict[str, str] = {
+    "H": "the headline: P1, P5, and one load each of P3, P6 and P8",
     "P1": "produce 1 KiB, 6 partitions (also the CPU of P10)",
     "P2": "produce events",
     "P3": "produce 100 B and 10 KiB",
@@ -154,6 +161,24 @@ SCENARIOS: dict[str, str] = {
     "P13": "the first 30 s",
     "RF1": "one node",
 }
+
+
+def kafka_client_name(name: str) -> str:
+    """The name under which a load of Funes by the Kafka client is recorded."""
+    return f"{name}-kafka-client"
+
+
+def with_kafka_client(load: Load) -> Load:
+    return replace(load, name=kafka_client_name(load.name), kafka_client=True)
+
+
+def by_client(loads: list[Load], system: str, funes_client: str) -> list[list[Load]]:
+    """The warm loads among these, as one list for each client. The Kafka client runs first."""
+    loads = [load for load in loads if load.warm]
+    if system == "kafka":
+        return [loads]
+    kafka = [with_kafka_client(load) for load in loads]
+    return {"both": [kafka, loads], "kafka": [kafka], "own": [loads]}[funes_client]
 
 
 def selected(scenarios: tuple[str, ...], system: str, pair: int) -> list[Load]:

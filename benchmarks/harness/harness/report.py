@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from statistics import median
 from typing import Any, Iterable, Mapping
 
 from .comparisons import COMPARISONS, Better, Comparison
-from .loads import SCENARIOS
+from .loads import SCENARIOS, kafka_client_name
 from .results import Results
 from .settings import KAFKA_VERSION
 
@@ -16,6 +16,9 @@ BEGIN = "<!-- table: written by benchmarks/harness/compare -->"
 END = "<!-- end of the table -->"
 HEADINGS = (
     "#", "Scenario", "Unit", f"Kafka {KAFKA_VERSION}", "Funes", "Ratio of medians", "Ratio", "Target", "Target met", "Stretch target",
+)  # fmt: skip
+KAFKA_CLIENT_HEADINGS = (
+    "#", "Scenario", "Unit", f"Kafka {KAFKA_VERSION}", "Funes", "Ratio", "Target", "Target met", "Funes with its own client", "Ratio",
 )  # fmt: skip
 
 
@@ -92,6 +95,33 @@ def _row(results: Results, comparison: Comparison) -> Row:
     return Row(comparison, base, funes)
 
 
+def _kafka_client_cells(results: Results) -> list[list[str]]:
+    """The table whose headline is the Kafka client against both systems; empty if Funes had no such load."""
+    pairs = [(_row(results, _with_kafka_client(c)), _row(results, c)) for c in COMPARISONS]
+    if not any(row.funes for row, _ in pairs):
+        return []
+    lines = []
+    for row, own in pairs:
+        c = row.comparison
+        if (row.base or own.base) if c.own_load or own.comparison.kafka_load else (row.base or row.funes or own.funes):
+            _, _, _, base, funes, _, ratio, target, reached, _ = row.cells()
+            _, _, _, _, own_funes, _, own_ratio, *_ = own.cells()
+            lines.append([c.scenario, c.what, c.unit, base, funes, ratio, target, reached, own_funes, own_ratio])
+    heaps = [results.header["settings"][name] for name in ("kafka_heap", "funes_heap")]
+    return [*lines, ["P11", "Node heap", "`-Xmx`", *heaps, "", "", "", heaps[1], ""]]
+
+
+def _with_kafka_client(c: Comparison) -> Comparison:
+    return replace(
+        c,
+        load=kafka_client_name(c.load),
+        kafka_load=c.kafka_load or c.load,
+        own_load=c.own_load and kafka_client_name(c.own_load),
+        must=c.target,
+        aim=None,
+    )
+
+
 def _ratio(funes: float, base: float) -> float | None:
     return funes / base if base else None
 
@@ -112,8 +142,12 @@ def number(value: float) -> str:
 
 
 def markdown(results: Results) -> str:
-    table = [_line(HEADINGS), _line(["---"] * len(HEADINGS)), *(_line(row.cells()) for row in rows(results))]
-    return "\n".join([*_said_before(results), "", *table, "", *_said_after(results)]) + "\n"
+    headings, cells, before = HEADINGS, [row.cells() for row in rows(results)], _said_before(results)
+    if headline := _kafka_client_cells(results):
+        headings, cells = KAFKA_CLIENT_HEADINGS, headline
+        before.append("The first two columns of figures use the same Kafka client with the same settings. Both ratios are relative to Kafka.")
+    table = [_line(headings), _line(["---"] * len(headings)), *map(_line, cells)]
+    return "\n".join([*before, "", *table, "", *_said_after(results)]) + "\n"
 
 
 def _line(cells: Iterable[str]) -> str:
@@ -134,6 +168,8 @@ def _said_after(results: Results) -> list[str]:
     header = results.header
     machine = header["machine"]
     settings = header["settings"]
+    both = settings.get("funes_client") == "both"
+    second = ". Funes' own client follows on the same nodes, with a quarter of these times" if both else ""
     lines = [
         "| Condition | Value |",
         "| --- | --- |",
@@ -141,7 +177,7 @@ def _said_after(results: Results) -> list[str]:
         f"| Disk | {machine['disk']} |",
         f"| JDK | Kafka {header['java']['kafka']}, Funes {header['java']['funes']} |",
         f"| Node heap | Kafka {settings['kafka_heap']}, Funes {settings['funes_heap']} |",
-        f"| Cluster warm-up | {settings['warm_up']:g} s of full load. P5 and P7 add the same time for their first client and a fifth of it for each later one |",
+        f"| Cluster warm-up | {settings['warm_up']:g} s of full load. P5 and P7 add the same time for their first client and a fifth of it for each later one{second} |",
         f"| Client warm-up | {settings['client_warm_up']:g} s in the other scenarios; three times that in P8 with 10 or more partitions |",
         f"| Measured time | {settings['seconds']:g} s for P1, for P5 and P7 at fixed rates, and for P8 with 10 or more partitions; a third of that for the others. P6 reads {settings['consume_mib']:,} MiB, and RF1 a quarter of that |",
         f"| Events of P2 | {header['events']} |",

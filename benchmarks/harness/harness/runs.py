@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any, Callable
 
 from .cluster import Cluster, Failed, records_of
-from .loads import Kind, Load, Phase
+from .loads import Kind, Load, Phase, with_kafka_client
 from .processes import Client
 from .settings import Settings
 
@@ -25,16 +25,17 @@ def _times(load: Load, settings: Settings) -> list[str]:
     return ["--duration", str(load.seconds(settings.seconds)), "--warm-up", str(warm_up)]
 
 
-def warm_up(cluster: Cluster, seconds: float) -> list[float]:
+def warm_up(cluster: Cluster, seconds: float, kafka_client: bool = False) -> list[float]:
     """Loads a cluster for at least so long; returns the MiB/s of each step, which tell whether it still got quicker.
 
     Each step deletes what it has written: all at once would not fit on many a disk.
     """
     until = time.monotonic() + seconds
     step = ["--duration", f"{min(WARM_UP_STEP_S, seconds):g}", "--warm-up", "0"]
+    load = with_kafka_client(WARMING) if kafka_client else WARMING
     rates = []
     while time.monotonic() < until:
-        rates.append(cluster.load(WARMING, step)["mib_per_s"])
+        rates.append(cluster.load(load, step)["mib_per_s"])
     return rates
 
 

@@ -11,6 +11,7 @@ CLIENT_FLAGS = ("-Xms512m", "-Xmx512m", "-XX:+UseG1GC")
 """Both clients' JVMs: the heap that Kafka's own performance tools have."""
 
 SYSTEMS = ("kafka", "funes")
+FUNES_CLIENTS = ("both", "kafka", "own")
 MIB = 1 << 20
 
 
@@ -26,6 +27,7 @@ class Settings:
     consume_mib: int
     kafka_heap: str
     funes_heap: str
+    funes_client: str = "both"
 
     def as_json(self) -> dict[str, Any]:
         return {**asdict(self), "scenarios": list(self.scenarios)}

@@ -11,7 +11,7 @@ from . import machine
 from .cluster import Cluster, Failed
 from .funes import Funes
 from .kafka import Kafka
-from .loads import Kind, Load, Phase, selected
+from .loads import Kind, Load, Phase, by_client, kafka_client_name, selected
 from .processes import jvm_flags
 from .results import Results, look_up
 from .runs import RUNS, records_to_read, warm_up
@@ -31,6 +31,7 @@ SHOWN = (
 
 SINGLE_SHARE = 3  # One node is warm in a third of the time.
 LATER_SHARE = 5  # The first load for latency has warmed up the nodes for the others.
+SECOND_CLIENT_SHARE = 4  # The first client has warmed up everything but the listener.
 
 # For the estimate only.
 OVERHEAD_S = 8  # of a client: its JVM, its topic, waiting for the disk
@@ -62,36 +63,38 @@ class Turn:
         except Failed as e:
             self._say(f"FAILED: {e}")
 
-    def _pending(self, *phases: Phase) -> list[Load]:
-        return [
-            load
-            for load in selected(self._settings.scenarios, self._system, self._pair)
-            if load.phase in phases and not self._results.has(self._pair, self._system, load.name)
-        ]
+    def _pending(self, loads: list[Load]) -> list[Load]:
+        return [load for load in loads if not self._results.has(self._pair, self._system, load.name)]
 
     def _phases(self, nodes: int, *phases: Phase) -> None:
-        pending = self._pending(*phases)
-        if not pending:
+        loads = [
+            load for load in selected(self._settings.scenarios, self._system, self._pair) if load.phase in phases
+        ]
+        cold = self._pending([load for load in loads if not load.warm])
+        clients = [
+            pending
+            for warm in by_client(loads, self._system, self._settings.funes_client)
+            if (pending := self._pending(warm))
+        ]
+        if not cold and not clients:
             return
         with CLUSTERS[self._system](self._places, self._settings, nodes) as cluster:
             self._add_flags(cluster)
-            cold = [load for load in pending if load.phase in (Phase.SINGLE_COLD, Phase.COLD, Phase.ONCE)]
-            warm = [load for load in pending if load not in cold]
             for load in cold:
                 self._measure(cluster, load, self._settings)
-            if warm:
-                self._warm_up(cluster)
-            for load, settings in _with_warm_ups(warm, self._settings):
-                self._measure(cluster, load, settings)
-            if nodes == 3 and warm:
-                self._add_memory()
+            for warm, of_client in _with_settings(clients, self._settings):
+                self._warm_up(cluster, of_client.warm_up, warm[0].kafka_client)
+                for load, settings in _with_warm_ups(warm, of_client):
+                    self._measure(cluster, load, settings)
+                if nodes == 3:
+                    self._add_memory(kafka_client_name("memory") if warm[0].kafka_client else "memory")
         machine.settle()
 
-    def _warm_up(self, cluster: Cluster) -> None:
+    def _warm_up(self, cluster: Cluster, seconds: float, kafka_client: bool) -> None:
         started = time.monotonic()
         try:
             cluster.revive()
-            rates = warm_up(cluster, self._settings.warm_up / (1 if cluster.size > 1 else SINGLE_SHARE))
+            rates = warm_up(cluster, seconds / (1 if cluster.size > 1 else SINGLE_SHARE), kafka_client)
         except Failed as e:
             raise Failed(f"warm-up: {e}") from e
         machine.settle()
@@ -106,7 +109,7 @@ class Turn:
             cluster.await_deleted()
             if load.kind is Kind.CONSUME:
                 # Only now: what was written minutes ago may have left the page cache.
-                cluster.fill(load.name, load.partitions, records_to_read(load, settings))
+                cluster.fill(load, records_to_read(load, settings))
                 machine.settle()
             if load.measures_latency and not machine.settle_disk(self._places.work):
                 outcome["disk_uneven"] = True
@@ -125,11 +128,12 @@ class Turn:
         self._say(_line(load, outcome))
         machine.settle()
 
-    def _add_memory(self) -> None:
+    def _add_memory(self, name: str) -> None:
         """The most that any node was seen with after any of the warm loads."""
         if self._memory:
             largest = max(self._memory, key=lambda memory: memory["rss_mib"])
-            self._results.add(self._pair, self._system, "memory", {"result": largest})
+            self._results.add(self._pair, self._system, name, {"result": largest})
+            self._memory = []
 
     def _add_flags(self, cluster: Cluster) -> None:
         """The command line of a node, where a reader would look for an unfair setting."""
@@ -151,6 +155,12 @@ def _compiling_percent(before: tuple[float, float], after: tuple[float, float]) 
     """How far from warm the nodes were: the share of their CPU that went into compiling Java."""
     used, compiling = after[0] - before[0], after[1] - before[1]
     return round(100 * max(0.0, compiling) / used, 1) if used > 0 else None
+
+
+def _with_settings(clients: list[list[Load]], settings: Settings) -> Iterator[tuple[list[Load], Settings]]:
+    """The first client of a cluster has the full warm-up, in both systems."""
+    for index, loads in enumerate(clients):
+        yield loads, replace(settings, warm_up=settings.warm_up / SECOND_CLIENT_SHARE) if index else settings
 
 
 def _with_warm_ups(loads: list[Load], settings: Settings) -> Iterator[tuple[Load, Settings]]:
@@ -183,6 +193,15 @@ def estimate_s(settings: Settings, systems: tuple[str, ...]) -> float:
 def _turn_s(settings: Settings, system: str, pair: int) -> float:
     loads = selected(settings.scenarios, system, pair)
     phases = {load.phase for load in loads}
+    clients = _with_settings(by_client(loads, system, settings.funes_client), settings)
+    cold = _loads_s([load for load in loads if not load.warm], settings)
+    once = 2 * settings.warm_up + ONCE_S if Phase.ONCE in phases else 0
+    starts = START_S * len({phase is Phase.SINGLE for phase in phases})
+    return cold + sum(_loads_s(*client) for client in clients) + once + starts
+
+
+def _loads_s(loads: list[Load], settings: Settings) -> float:
+    phases = {load.phase for load in loads}
     measured = sum(load.seconds(settings.seconds) + OVERHEAD_S for load in loads)
     measured += sum(own.client_warm_up * load.warm_up_share for load, own in _with_warm_ups(loads, settings))
     measured += machine.DISK_EVEN_S * sum(load.measures_latency for load in loads)
@@ -191,5 +210,4 @@ def _turn_s(settings: Settings, system: str, pair: int) -> float:
     )
     warming = settings.warm_up if phases & {Phase.WARM, Phase.LATENCY} else 0
     single = settings.warm_up / SINGLE_SHARE if Phase.SINGLE in phases else 0
-    once = 2 * settings.warm_up + ONCE_S if Phase.ONCE in phases else 0
-    return measured + warming + single + once + START_S * len({phase is Phase.SINGLE for phase in phases})
+    return measured + warming + single

@@ -9,7 +9,7 @@ from harness import events, runs
 from harness.cluster import Failed
 from harness.funes import Funes
 from harness.kafka import Kafka
-from harness.loads import LOADS, Kind
+from harness.loads import LOADS, Kind, with_kafka_client
 from harness.settings import CLIENT_FLAGS, Places, Settings
 from harness.turn import estimate_s
 
@@ -46,6 +46,19 @@ class CommandsTest(unittest.TestCase):
                 ("7.5", "7500ms"), (value_of(kafka, "--duration"), value_of(funes, "--duration"))
             )
 
+    def test_the_kafka_client_has_the_same_command_line_against_both_systems(self):
+        def without_places(argv):
+            return [word for word in argv if "127.0.0.1" not in word and not word.startswith("-Dlog4j2")]
+
+        for load in LOADS:
+            same = with_kafka_client(load)
+            for kafka, funes in (
+                (self.kafka.load_command(load, []), self.funes.load_command(same, [])),
+                (self.kafka.fill_command(same, 7), self.funes.fill_command(same, 7)),
+            ):
+                self.assertEqual(without_places(kafka[0]), without_places(funes[0]))
+                self.assertEqual("127.0.0.1:17006,127.0.0.1:17007,127.0.0.1:17008", value_of(funes[0], "--servers"))
+
     def test_both_clients_run_in_the_same_jvm(self):
         load = LOADS[0]
         argv, _ = self.kafka.load_command(load, [])
@@ -75,7 +88,7 @@ class CommandsTest(unittest.TestCase):
         settings = Settings(("P5", "P7"), 3, 45.0, 90, 5.0, 512, "1g", "512m")
         self.assertEqual(
             "--scenarios P5,P7 --pairs 3 --seconds 45 --warm-up 90 --client-warm-up 5"
-            " --consume-mib 512 --kafka-heap 1g --funes-heap 512m",
+            " --consume-mib 512 --kafka-heap 1g --funes-heap 512m --funes-client both",
             settings.as_options(),
         )
 

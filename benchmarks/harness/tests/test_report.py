@@ -102,6 +102,22 @@ class ReportTest(ResultsCase):
         self.assertNotIn("| P2 |", text)
         self.assertNotIn(HEADER["commit"], text)
 
+    def test_the_kafka_client_is_the_headline_and_the_own_client_a_second_column(self):
+        results = self.results(kafka=[50], funes=[100])
+        results.add(1, "funes", "produce-kafka-client", throughput(55))
+        results.add(1, "funes", "partitions-1000-kafka-client", throughput(9))
+
+        lines = [line for line in report.markdown(results).splitlines() if line.startswith("| P")]
+
+        self.assertEqual(
+            [
+                "| P1 | Produce 1 KiB records, 6 partitions | MiB/s | 50.0 | 55.0 | 1.10 | ≥ 1.2 x | no | 100 | 2.00 |",
+                "| P8 | Produce, 1,000 partitions | MiB/s |  | 9.00 |  | ≥ 1.5 x |  |  |  |",
+                "| P11 | Node heap | `-Xmx` | 1g | 512m |  |  |  | 512m |  |",
+            ],
+            lines,
+        )
+
     def test_names_what_was_disturbed_what_failed_and_what_was_lost(self):
         results = self.results()
         results.add(1, "kafka", "produce", {**throughput(1), "watch": {**QUIET, "disturbed": True}})

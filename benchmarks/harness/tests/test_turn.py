@@ -12,7 +12,7 @@ from harness.settings import SYSTEMS, Settings
 
 
 class TurnTest(unittest.TestCase):
-    def loads_of(self, system, *scenarios, warm_up=lambda *_: []):
+    def loads_of(self, system, *scenarios, warm_up=lambda *_: [], funes_client="own"):
         """Name, seconds and warm-up of each load that a cluster is given, but for its full warm-up."""
         cluster = self.cluster = mock.MagicMock(size=3)
         cluster.__enter__.return_value = cluster
@@ -20,7 +20,7 @@ class TurnTest(unittest.TestCase):
         cluster.node_times.return_value = (0, 0)
         cluster.revive.return_value = cluster.memory.return_value = []
         cluster.load.return_value = {}
-        settings = Settings(scenarios, 1, 9, 120, 5, 1, "1g", "512m")
+        settings = Settings(scenarios, 1, 9, 120, 5, 1, "1g", "512m", funes_client)
         with (
             tempfile.TemporaryDirectory() as folder,
             mock.patch.dict(turn.CLUSTERS, {system: lambda *_: cluster}),
@@ -42,8 +42,17 @@ class TurnTest(unittest.TestCase):
                 self.loads_of(system, "P2", "P5"),
             )
 
+    def test_the_kafka_client_has_the_same_warm_up_in_both_systems_and_the_own_client_follows(self):
+        warm_up = mock.Mock(return_value=[])
+        kafka = self.loads_of("kafka", "P2", "P5", warm_up=warm_up, funes_client="both")
+        funes = self.loads_of("funes", "P2", "P5", warm_up=warm_up, funes_client="both")
+
+        self.assertEqual([(f"{name}-kafka-client", *times) for name, *times in kafka], funes[:3])
+        self.assertEqual([("events", 3, 5), ("latency-10000", 9, 30), ("latency-1000", 9, 6)], funes[3:])
+        self.assertEqual([(120, False), (120, True), (30, False)], [call.args[1:] for call in warm_up.call_args_list])
+
     def test_what_is_consumed_has_just_been_written(self):
-        self.loads_of("funes", "P6", warm_up=lambda cluster, _: cluster.warm_up() and [])
+        self.loads_of("funes", "P6", warm_up=lambda cluster, *_: cluster.warm_up() and [])
 
         steps = [name for name, *_ in self.cluster.method_calls if name in ("warm_up", "fill", "load")]
         self.assertEqual(["warm_up", "fill", "load", "fill", "load"], steps)
