@@ -178,12 +178,26 @@ def _said_after(results: Results) -> list[str]:
         f"| JDK | Kafka {header['java']['kafka']}, Funes {header['java']['funes']} |",
         f"| Node heap | Kafka {settings['kafka_heap']}, Funes {settings['funes_heap']} |",
         f"| Cluster warm-up | {settings['warm_up']:g} s of full load. P5 and P7 add the same time for their first client and a fifth of it for each later one{second} |",
-        f"| Client warm-up | {settings['client_warm_up']:g} s in the other scenarios; three times that in P8 with 10 or more partitions |",
+        f"| Client warm-up | {settings['client_warm_up']:g} s in the other scenarios; three times that when consuming and in P8 with 10 or more partitions |",
         f"| Measured time | {settings['seconds']:g} s for P1, for P5 and P7 at fixed rates, and for P8 with 10 or more partitions; a third of that for the others. P6 reads {settings['consume_mib']:,} MiB, and RF1 a quarter of that |",
-        f"| Events of P2 | {header['events']} |",
+        *([f"| Events of P2 | {header['events']} |"] if "P2" in settings.get("scenarios", ()) else []),
+        *_compiling(results),
         "",
     ]
     return [*lines, *_flags(results), *_blemishes(results), f"Command: `{header['command']}`"]
+
+
+def _compiling(results: Results) -> list[str]:
+    """How far from warm the nodes were under the Kafka client."""
+    shares = {"kafka": [], "funes": []}
+    for r in results.records:
+        share = r.get("result", {}).get("compiling_percent")
+        if share is not None and (r["system"] == "kafka" or r["load"].endswith(kafka_client_name(""))):
+            shares[r["system"]].append(share)
+    if not all(shares.values()):
+        return []
+    kafka, funes = (spread(dict(enumerate(each))) for each in shares.values())
+    return [f"| Node CPU spent on JIT compilation during the loads of the Kafka client, % | Kafka {kafka}, Funes {funes} |"]
 
 
 def _flags(results: Results) -> list[str]:

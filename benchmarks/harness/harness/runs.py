@@ -50,9 +50,8 @@ def _run_load(cluster: Cluster, load: Load, settings: Settings) -> dict[str, Any
 
 def _run_consume(cluster: Cluster, load: Load, settings: Settings) -> dict[str, Any]:
     records = str(records_to_read(load, settings))
-    result = cluster.load(
-        load, ["--topic", load.name, "--records", records, "--warm-up", str(settings.client_warm_up)]
-    )
+    warm_up_s = settings.client_warm_up * load.warm_up_share
+    result = cluster.load(load, ["--topic", load.name, "--records", records, "--warm-up", str(warm_up_s)])
     with suppress(Failed):  # a topic that stays costs disk, not the result
         cluster.delete_topic(load.name)
     return result
