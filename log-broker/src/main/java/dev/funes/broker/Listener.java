@@ -33,4 +33,13 @@ public interface Listener {
    * @throws IOException if the port cannot be bound
    */
   Optional<Running> start(ListenerContext context) throws IOException;
+
+  /**
+   * Sends typical requests to a cluster that runs this listener, to train the AOT cache of a
+   * distribution. Nodes never call this.
+   *
+   * @param servers the listener's addresses, separated by commas
+   * @param topic an empty topic to write and read
+   */
+  default void warmUp(String servers, String topic) {}
 }

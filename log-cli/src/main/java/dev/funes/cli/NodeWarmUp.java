@@ -1,5 +1,6 @@
 package dev.funes.cli;
 
+import dev.funes.broker.Listener;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 
 /**
  * Runs three nodes in this process, started as {@code funes server} starts them, and has records
@@ -26,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 final class NodeWarmUp {
   private static final int NODES = 3;
   private static final int PARTITIONS = 6;
+  private static final String KAFKA = "kafka";
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
   /** It takes less than a minute on two slow processors. */
@@ -55,6 +58,11 @@ final class NodeWarmUp {
       startNode(config, node);
     }
     load(servers(ports));
+    for (Listener listener : Listener.installed()) {
+      if (listener.name().equals(KAFKA)) {
+        listener.warmUp(kafkaServers(ports), KAFKA);
+      }
+    }
     // Closes the nodes on the way, as the end of a node does.
     System.exit(0);
   }
@@ -103,6 +111,7 @@ final class NodeWarmUp {
       try (Admin admin = Admin.open(client)) {
         admin.createTopic("small", PARTITIONS, TopicSettings.DEFAULTS);
         admin.createTopic("large", PARTITIONS, TopicSettings.DEFAULTS);
+        admin.createTopic(KAFKA, PARTITIONS, TopicSettings.DEFAULTS);
         return;
       } catch (FunesException e) {
         if (System.nanoTime() > deadline) {
@@ -136,6 +145,13 @@ final class NodeWarmUp {
               .formatted(i + 1, ports.get(2 * i), ports.get(2 * i + 1), ports.get(2 * NODES + i)));
     }
     return yaml.toString();
+  }
+
+  private static String kafkaServers(List<Integer> ports) {
+    return ports.stream()
+        .skip(2 * NODES)
+        .map(port -> "127.0.0.1:" + port)
+        .collect(Collectors.joining(","));
   }
 
   private static String servers(List<Integer> ports) {

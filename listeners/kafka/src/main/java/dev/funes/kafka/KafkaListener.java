@@ -32,6 +32,11 @@ public final class KafkaListener implements Listener {
         : Optional.of(KafkaServer.start(node, address.get(), apis(node)));
   }
 
+  @Override
+  public void warmUp(String servers, String topic) {
+    KafkaWarmUp.run(servers, topic);
+  }
+
   private static List<KafkaApi> apis(ListenerContext node) {
     return Stream.of(
             ClusterApis.of(node),

@@ -1,0 +1,46 @@
+package dev.funes.kafka;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Produces and fetches with the Kafka client, so that the AOT cache covers these requests. */
+final class KafkaWarmUp {
+  private static final int RECORDS = 60_000;
+  private static final int VALUE_BYTES = 1 << 10;
+
+  private KafkaWarmUp() {}
+
+  static void run(String servers, String topic) {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", servers, "enable.metrics.push", false);
+    try (var producer =
+            new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        var consumer =
+            new KafkaConsumer<>(
+                settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+      byte[] value = new byte[VALUE_BYTES];
+      for (int i = 0; i < RECORDS; i++) {
+        var _ = producer.send(new ProducerRecord<>(topic, value));
+      }
+      producer.flush();
+      List<TopicPartition> partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(each -> new TopicPartition(topic, each.partition()))
+              .toList();
+      consumer.assign(partitions);
+      consumer.seekToBeginning(partitions);
+      long left =
+          consumer.endOffsets(partitions).values().stream().mapToLong(Long::longValue).sum();
+      while (left > 0) {
+        left -= consumer.poll(Duration.ofSeconds(1)).count();
+      }
+    }
+  }
+}
