@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.record.LogRecord;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.util.List;
 
 /**
@@ -21,6 +22,12 @@ public record FetchResult(
 
   /** A copy of complete batches. The first may begin before the requested offset. */
   public record Batches(ByteBuffer bytes) implements Content {}
+
+  /**
+   * Complete batches in a segment file, which is open until the {@link Poll} is closed. Only a poll
+   * returns this. If the segment is deleted meanwhile, the file may end before the batches do.
+   */
+  public record FileBatches(FileChannel file, long position, int sizeBytes) implements Content {}
 
   /** Decoded records. The fetch continues at {@code nextOffset}. */
   public record Records(List<LogRecord> records, long nextOffset) implements Content {}

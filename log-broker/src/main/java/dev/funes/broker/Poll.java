@@ -7,9 +7,10 @@ import java.util.concurrent.CompletableFuture;
 public interface Poll extends AutoCloseable {
   /**
    * Completes with one result per partition, in order: {@link FetchResult.Batches}, which may be
-   * empty, {@link FetchResult.OutOfRange} or {@link FetchResult.Failed}. The code of a failure is
-   * {@link ErrorCode#NOT_LEADER} unless this node is sure that it leads the partition, and {@link
-   * ErrorCode#UNAVAILABLE} if it cannot read its replica.
+   * empty, {@link FetchResult.FileBatches}, {@link FetchResult.OutOfRange} or {@link
+   * FetchResult.Failed}. The code of a failure is {@link ErrorCode#NOT_LEADER} unless this node is
+   * sure that it leads the partition, and {@link ErrorCode#UNAVAILABLE} if it cannot read its
+   * replica.
    */
   CompletableFuture<List<FetchResult>> results();
 

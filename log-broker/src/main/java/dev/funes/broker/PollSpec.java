@@ -14,16 +14,22 @@ import java.util.function.IntFunction;
  * @param waitMillisMax how long to wait, at most {@link #WAIT_MILLIS_MAX}
  * @param buffers returns a writable buffer with exactly the given capacity, for the batches of one
  *     partition. It is called by one thread at a time, and never after the poll has completed
+ * @param fromFiles true to get {@link FetchResult.FileBatches} instead of a copy, for a partition
+ *     with at least {@link #FILE_BYTES_MIN}
  */
 public record PollSpec(
     List<Partition> partitions,
     int bytesMin,
     int bytesMax,
     int waitMillisMax,
-    IntFunction<ByteBuffer> buffers) {
+    IntFunction<ByteBuffer> buffers,
+    boolean fromFiles) {
   public static final int BYTES_MAX = 8 << 20;
   public static final int WAIT_MILLIS_MAX = 60_000;
   public static final int PARTITIONS_MAX = 50_000;
+
+  /** Less is cheaper to copy. This also limits the open files of a response. */
+  public static final int FILE_BYTES_MIN = 256 << 10;
 
   /** Where to read one partition, and how much of it. */
   public record Partition(String topic, int partition, long offset, int bytesMax) {}

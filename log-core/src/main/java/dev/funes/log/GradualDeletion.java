@@ -100,11 +100,19 @@ final class GradualDeletion {
     }
   }
 
+  /**
+   * A multiple of {@link #STEP_BYTES}. Truncating within a cached page, which can have 2 MiB,
+   * zeroes the rest of it, even for a socket that is still sending that page.
+   */
+  static long nextSize(long bytes, long leftBytes) {
+    return Math.max(0, bytes - Math.max(1, leftBytes / STEPS)) / STEP_BYTES * STEP_BYTES;
+  }
+
   private static void cutOff(FileChannel content) throws IOException, InterruptedException {
     long bytes = content.size();
     try {
       while (bytes > 0) {
-        long step = Math.min(bytes, Math.max(STEP_BYTES, LEFT_BYTES.get() / STEPS));
+        long step = bytes - nextSize(bytes, LEFT_BYTES.get());
         content.truncate(bytes - step);
         bytes -= step;
         LEFT_BYTES.addAndGet(-step);

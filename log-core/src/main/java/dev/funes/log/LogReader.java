@@ -90,7 +90,8 @@ final class LogReader {
     int to = endWithin(check.index(), whole, from, bytesMax);
     long nextOffset =
         to == readable ? check.readableOffset() : RecordBatch.at(whole, to).baseOffset();
-    return new Fetch.Batches(firstOffset, whole.slice(from, to - from), nextOffset);
+    return new Fetch.Batches(
+        firstOffset, whole.slice(from, to - from), nextOffset, new BatchLocation(holder, from));
   }
 
   private static Fetch corrupt(ReadCheck check) {

@@ -56,7 +56,8 @@ public final class PartitionLog implements AutoCloseable {
      *     segment was deleted throws IllegalStateException
      * @param nextOffset where to go on
      */
-    record Batches(long firstOffset, ByteBuffer bytes, long nextOffset) implements Fetch {}
+    record Batches(long firstOffset, ByteBuffer bytes, long nextOffset, BatchLocation location)
+        implements Fetch {}
 
     /** Nothing there yet: the offset is the next one to be written. */
     record AtEnd(long endOffset) implements Fetch {}

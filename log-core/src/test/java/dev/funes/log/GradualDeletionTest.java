@@ -51,6 +51,16 @@ class GradualDeletionTest {
   }
 
   @Test
+  void truncatesOnlyAtMultiplesOfAStep() {
+    long step = GradualDeletion.STEP_BYTES;
+
+    assertThat(GradualDeletion.nextSize(3 * step + 5, 0)).isEqualTo(3 * step);
+    assertThat(GradualDeletion.nextSize(3 * step, 0)).isEqualTo(2 * step);
+    assertThat(GradualDeletion.nextSize(9 * step + 5, 1_000 * step)).isEqualTo(7 * step);
+    assertThat(GradualDeletion.nextSize(step, Long.MAX_VALUE)).isZero();
+  }
+
+  @Test
   void leavesTheContentToWhoHasItByAnotherName() throws IOException {
     Path copy = Files.createLink(directory.resolve("copy"), log);
 

@@ -189,7 +189,7 @@ class LogScrubTest {
     int corrupt = 0;
     while (offset < log.endOffset()) {
       switch (log.fetch(offset, 3_000)) {
-        case Fetch.Batches(long first, ByteBuffer bytes, long next) -> {
+        case Fetch.Batches(long first, ByteBuffer bytes, long next, var _) -> {
           Fetch.Batches right = (Fetch.Batches) peer.fetch(offset, 3_000);
           assertThat(first).as(what).isEqualTo(right.firstOffset());
           int size = Math.min(bytes.remaining(), right.bytes().remaining());

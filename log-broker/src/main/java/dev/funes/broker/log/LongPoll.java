@@ -5,13 +5,17 @@ import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.node.Replica;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +39,7 @@ final class LongPoll implements Poll {
   private final AtomicInteger wakeups = new AtomicInteger();
   private final AtomicBoolean allChanged = new AtomicBoolean();
   private final Set<PolledPartition> changed = ConcurrentHashMap.newKeySet();
+  private final Queue<FileChannel> files = new ConcurrentLinkedQueue<>();
   private volatile boolean closed;
   private long heldBytes; // Guarded by this.
 
@@ -108,6 +113,7 @@ final class LongPoll implements Poll {
       results.complete(read);
     } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
       stopListening();
+      closeFiles();
       results.completeExceptionally(e);
     }
   }
@@ -183,9 +189,12 @@ final class LongPoll implements Poll {
       FetchResult result =
           closed || exhausted
               ? partition.withoutBatches()
-              : partition.read(bytesMax - bytes, bytes == 0, spec.buffers());
+              : partition.read(bytesMax - bytes, bytes == 0, spec);
       if (result.content() instanceof FetchResult.Batches(var batches)) {
         bytes += batches.remaining();
+      } else if (result.content() instanceof FetchResult.FileBatches batches) {
+        bytes += batches.sizeBytes();
+        files.add(batches.file());
       }
       read.add(result);
     }
@@ -197,6 +206,19 @@ final class LongPoll implements Poll {
     context.bytes().released(heldBytes);
     heldBytes = closed ? 0 : bytes;
     context.bytes().stalled(heldBytes);
+    if (closed) {
+      closeFiles();
+    }
+  }
+
+  private void closeFiles() {
+    for (FileChannel file = files.poll(); file != null; file = files.poll()) {
+      try {
+        file.close();
+      } catch (IOException e) {
+        // The file was only read, so nothing is lost.
+      }
+    }
   }
 
   private void stopListening() {

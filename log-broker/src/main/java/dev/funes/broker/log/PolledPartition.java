@@ -9,12 +9,12 @@ import dev.funes.broker.PollSpec;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.log.BatchLocation;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One partition of a {@link LongPoll}. Only the thread that runs the poll calls it. */
@@ -112,7 +112,7 @@ final class PolledPartition {
    *
    * @param atLeastOne true to return the first batch even if it is larger
    */
-  FetchResult read(int responseBytesLeft, boolean atLeastOne, IntFunction<ByteBuffer> buffers) {
+  FetchResult read(int responseBytesLeft, boolean atLeastOne, PollSpec spec) {
     PartitionReader open = readable();
     int limit = Math.min(bytesMax, responseBytesLeft);
     if (open == null || (limit <= 0 && !atLeastOne)) {
@@ -126,8 +126,14 @@ final class PolledPartition {
               if (size > limit && !atLeastOne) {
                 return null;
               }
+              if (spec.fromFiles()
+                  && size >= PollSpec.FILE_BYTES_MIN) {
+                BatchLocation location = batches.location();
+                return open.result(
+                    new FetchResult.FileBatches(location.open(), location.position(), size));
+              }
               // The mapping may close before the listener has written the response.
-              ByteBuffer copy = buffers.apply(size).put(batches.bytes()).flip();
+              ByteBuffer copy = spec.buffers().apply(size).put(batches.bytes()).flip();
               return open.result(new FetchResult.Batches(copy));
             });
     return result == null ? withoutBatches() : result;

@@ -196,7 +196,7 @@ public final class OffsetLookup {
     if (fetch instanceof PartitionLog.Fetch.Corrupt(Corruption corruption)) {
       return corrupt(id, log, corruption);
     }
-    if (fetch instanceof PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long _)) {
+    if (fetch instanceof PartitionLog.Fetch.Batches(long _, ByteBuffer bytes, long _, var _)) {
       List<Found> first = new ArrayList<>(1);
       for (RecordBatch batch : RecordBatch.split(bytes)) {
         // One record at a time: a few compressed bytes can expand to many records.

@@ -23,10 +23,13 @@ public interface KafkaRequest {
 
   /**
    * Runs the action once the response has been written to the socket, or discarded. Record batches
-   * in direct buffers are sent without a copy, so they must stay valid until then. Call it at most
-   * once, from the handler method itself.
+   * in direct buffers or files are sent without a copy, so they must stay valid until then. Call it
+   * at most once, from the handler method itself.
    */
   void afterResponse(Runnable action);
+
+  /** Whether the response may contain {@link FileRecords}. False if the connection is encrypted. */
+  boolean canSendFiles();
 
   /** Closes the connection. */
   void disconnect();

@@ -4,6 +4,7 @@ import dev.funes.broker.FetchResult;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
+import dev.funes.kafka.api.FileRecords;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,8 @@ final class FetchHandler {
                 data.minBytes(),
                 data.maxBytes(),
                 data.maxWaitMs(),
-                buffers::allocate));
+                buffers::allocate,
+                request.canSendFiles()));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
     request.afterResponse(
@@ -107,15 +110,22 @@ final class FetchHandler {
             .setRecords(MemoryRecords.EMPTY);
     return switch (result.content()) {
       case FetchResult.Batches(var bytes) ->
-          data.setRecords(MemoryRecords.readableRecords(bytes))
-              .setHighWatermark(result.source().endOffset())
-              .setLastStableOffset(result.source().endOffset())
-              .setLogStartOffset(result.source().logStartOffset());
+          withRecords(data, MemoryRecords.readableRecords(bytes), result.source());
+      case FetchResult.FileBatches batches ->
+          withRecords(data, new FileRecords(batches), result.source());
       case FetchResult.OutOfRange _ -> data.setErrorCode(Errors.OFFSET_OUT_OF_RANGE.code());
       case FetchResult.Failed(var error) ->
           data.setErrorCode(PartitionErrors.ofFetch(error, version).code());
       default ->
           throw new IllegalStateException("unexpected result of a poll: " + result.content());
     };
+  }
+
+  private static PartitionData withRecords(
+      PartitionData data, BaseRecords records, FetchResult.Source source) {
+    return data.setRecords(records)
+        .setHighWatermark(source.endOffset())
+        .setLastStableOffset(source.endOffset())
+        .setLogStartOffset(source.logStartOffset());
   }
 }

@@ -63,6 +63,11 @@ final class Exchange implements KafkaRequest {
   }
 
   @Override
+  public boolean canSendFiles() {
+    return connection.writesToSocket();
+  }
+
+  @Override
   public void disconnect() {
     connection.close();
   }

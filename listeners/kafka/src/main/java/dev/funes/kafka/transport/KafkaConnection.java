@@ -122,6 +122,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return type.cast(states.computeIfAbsent(type, _ -> create.get()));
   }
 
+  /** True if no other handler, such as that of TLS, sees the bytes of a response. */
+  boolean writesToSocket() {
+    return equals(channel.pipeline().first());
+  }
+
   /** Lets the request after this one start. Any thread may call. */
   void proceed(Exchange exchange) {
     update(() -> release(exchange));
@@ -166,16 +171,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   private boolean send(Exchange exchange) {
     idle.reset();
-    ByteBuf frame = encode(exchange);
+    Responses.Frame frame = encode(exchange);
     if (frame == null) {
       exchange.finish();
       return false;
     }
-    long bytes = (long) frame.readableBytes() + OVERHEAD_BYTES;
+    long bytes = (long) frame.sizeBytes() + OVERHEAD_BYTES;
     responseMemory.add(bytes);
     var _ =
-        channel
-            .write(frame)
+        frame
+            .writeTo(channel)
             .addListener(
                 _ -> {
                   idle.reset();
@@ -185,7 +190,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  private @Nullable ByteBuf encode(Exchange exchange) {
+  private Responses.@Nullable Frame encode(Exchange exchange) {
     ApiMessage response = exchange.response();
     try {
       return response == null || !channel.isActive()

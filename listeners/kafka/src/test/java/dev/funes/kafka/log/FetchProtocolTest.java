@@ -27,7 +27,10 @@ import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,6 +43,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The timeout is below the fetches' longest wait, so a test fails if a fetch is not woken. */
@@ -81,6 +86,42 @@ class FetchProtocolTest {
       assertThat(partitions).map(PartitionData::highWatermark).containsExactly(2L, 1L, 1L);
       assertThat(partitions).map(PartitionData::lastStableOffset).containsExactly(2L, 1L, 1L);
     }
+  }
+
+  @Test
+  void everyVersionReadsBatchesFromFilesBesideCopiedOnes() {
+    String huge = "x".repeat(PollSpec.FILE_BYTES_MIN);
+    produce(socket, topic, batch("skipped"), batch("b".repeat(20_000)), batch(huge + "c"));
+    produce(socket, topic, batch(huge + "a"));
+
+    for (int version = 4; version <= FETCH_VERSION; version++) {
+      socket.send(fetchRequest(topic, NO_LIMIT, 1, 0, 0), version);
+
+      assertThat(fetched(socket, version))
+          .map(Messages::valuesOf)
+          .containsExactly(List.of(huge + "a"), List.of("b".repeat(20_000)), List.of(huge + "c"));
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aClientThatDoesNotReadHoldsTheFilesOfOneResponseUntilItDisconnects() throws IOException {
+    MemoryRecords large = batch("x".repeat(PollSpec.FILE_BYTES_MIN));
+    produce(socket, topic, large);
+
+    try (KafkaSocket stalled = fixture.socket(1)) {
+      for (int i = 0; i < 200; i++) { // More than the socket buffers take.
+        stalled.send(fetchRequest(topic, NO_LIMIT, 0), FETCH_VERSION);
+      }
+      for (int i = 0; i < 200; i++) { // Meanwhile the node could start the other fetches.
+        assertThat(error(fetch(socket, topic, 1))).isEqualTo(Errors.NONE);
+      }
+      // Background tasks may read the segment too.
+      eventually().until(() -> openSegmentFiles() > 0);
+      assertThat(openSegmentFiles()).isLessThanOrEqualTo(5);
+    }
+
+    eventually().until(() -> openSegmentFiles() == 0);
   }
 
   @Test
@@ -241,6 +282,25 @@ class FetchProtocolTest {
     var found = listOffset(socket, topic, timestamp, LIST_OFFSETS_VERSION);
     assertThat(found.errorCode()).isZero();
     return List.of(found.offset(), found.timestamp());
+  }
+
+  /** Counts the descriptors that are open for reading only. */
+  private long openSegmentFiles() throws IOException {
+    long count = 0;
+    try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+      for (Path descriptor : descriptors) {
+        try {
+          if (Files.readSymbolicLink(descriptor).toString().contains(topic)
+              && !Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS)
+                  .contains(PosixFilePermission.OWNER_WRITE)) {
+            count++;
+          }
+        } catch (NoSuchFileException e) {
+          // It was closed after the listing.
+        }
+      }
+    }
+    return count;
   }
 
   private void trim(long offset) {

@@ -57,10 +57,10 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
     }
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
     return switch (new LogScrub(log).stored(request.getOffset(), bytes)) {
-      case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _)
+      case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _, var _)
           when first == request.getOffset() ->
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
-      case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _) ->
+      case PartitionLog.Fetch.Batches(long first, ByteBuffer _, long _, var _) ->
           throw new BrokerException(
               Errors.unavailable(
                   "the batch starts at offset " + first + ", not at the requested offset"));

@@ -87,6 +87,8 @@ public final class FetchMessages {
             .setEndOffset(result.source().endOffset())
             .setFromFollower(result.source().follower());
     switch (result.content()) {
+      case FetchResult.FileBatches _ ->
+          throw new IllegalArgumentException("only a poll returns batches in a file");
       case FetchResult.Batches(ByteBuffer bytes) ->
           response.setBatches(UnsafeByteOperations.unsafeWrap(bytes));
       case FetchResult.Records(List<LogRecord> records, long next) ->
