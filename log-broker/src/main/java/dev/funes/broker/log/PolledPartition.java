@@ -126,8 +126,7 @@ final class PolledPartition {
               if (size > limit && !atLeastOne) {
                 return null;
               }
-              if (spec.fromFiles()
-                  && size >= PollSpec.FILE_BYTES_MIN) {
+              if (spec.fromFiles() && size >= PollSpec.FILE_BYTES_MIN) {
                 BatchLocation location = batches.location();
                 return open.result(
                     new FetchResult.FileBatches(location.open(), location.position(), size));
