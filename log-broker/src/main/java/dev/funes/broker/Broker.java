@@ -34,6 +34,8 @@ public interface Broker {
 
   TopologyApi topology();
 
+  SecurityApi security();
+
   BrokerLimits limits();
 
   /** {@link AuditLog#NONE} if security is off. */

@@ -20,6 +20,7 @@ public final class ClusterView {
   private final long lastTopicId;
   private final long version;
   private final int featureLevel;
+  private final SecurityView security;
   private final int partitionCount;
 
   private ClusterView(
@@ -28,13 +29,15 @@ public final class ClusterView {
       SortedMap<String, Topic> byName,
       long lastTopicId,
       long version,
-      int featureLevel) {
+      int featureLevel,
+      SecurityView security) {
     this.placement = placement;
     this.members = members;
     this.byName = Collections.unmodifiableSortedMap(byName);
     this.lastTopicId = lastTopicId;
     this.version = version;
     this.featureLevel = featureLevel;
+    this.security = security;
     Map<Long, Topic> ids = new HashMap<>();
     int partitions = 0;
     for (Topic topic : byName.values()) {
@@ -57,7 +60,13 @@ public final class ClusterView {
   /** A new cluster: no topics, version 0. */
   public static ClusterView empty(Placement placement) {
     return new ClusterView(
-        placement, ClusterMembers.NONE, new TreeMap<>(), 0, 0, FeatureLevel.BASE);
+        placement,
+        ClusterMembers.NONE,
+        new TreeMap<>(),
+        0,
+        0,
+        FeatureLevel.BASE,
+        SecurityView.EMPTY);
   }
 
   /**
@@ -71,19 +80,22 @@ public final class ClusterView {
       Collection<Topic> topics,
       long lastTopicId,
       long version,
-      int featureLevel) {
+      int featureLevel,
+      SecurityView security) {
     TreeMap<String, Topic> byName = new TreeMap<>();
     for (Topic topic : topics) {
       if (byName.put(topic.name(), topic) != null) {
         throw new IllegalArgumentException("topic " + topic.name() + " is duplicated");
       }
     }
-    return new ClusterView(placement, members, byName, lastTopicId, version, featureLevel);
+    return new ClusterView(
+        placement, members, byName, lastTopicId, version, featureLevel, security);
   }
 
   /** The next version, with this placement and these members. */
   public ClusterView with(Placement changed, ClusterMembers changedMembers) {
-    return new ClusterView(changed, changedMembers, byName, lastTopicId, version + 1, featureLevel);
+    return new ClusterView(
+        changed, changedMembers, byName, lastTopicId, version + 1, featureLevel, security);
   }
 
   /** The next version, with this topic new or in place of the one with its id. */
@@ -105,19 +117,27 @@ public final class ClusterView {
         changed,
         Math.max(lastTopicId, topic.topicId()),
         version + 1,
-        featureLevel);
+        featureLevel,
+        security);
   }
 
   /** The next version, without this topic. */
   public ClusterView without(Topic topic) {
     TreeMap<String, Topic> changed = new TreeMap<>(byName);
     changed.remove(topic.name(), topic);
-    return new ClusterView(placement, members, changed, lastTopicId, version + 1, featureLevel);
+    return new ClusterView(
+        placement, members, changed, lastTopicId, version + 1, featureLevel, security);
   }
 
   /** The next version, at this feature level. */
   public ClusterView withFeatureLevel(int level) {
-    return new ClusterView(placement, members, byName, lastTopicId, version + 1, level);
+    return new ClusterView(placement, members, byName, lastTopicId, version + 1, level, security);
+  }
+
+  /** The next version, with these users, access rules and quotas. */
+  public ClusterView with(SecurityView changed) {
+    return new ClusterView(
+        placement, members, byName, lastTopicId, version + 1, featureLevel, changed);
   }
 
   /** The cluster's {@link FeatureLevel}. It never decreases. */
@@ -127,7 +147,7 @@ public final class ClusterView {
 
   /** The users, access rules and quotas. */
   public SecurityView security() {
-    return SecurityView.EMPTY;
+    return security;
   }
 
   /** Where the raft groups should be now. */
@@ -192,7 +212,7 @@ public final class ClusterView {
     return lastTopicId;
   }
 
-  /** Grows by one with every change of the topics, the placement or the members. */
+  /** Grows by one with every change. */
   public long version() {
     return version;
   }

@@ -15,8 +15,11 @@ public final class FeatureLevel {
   /** Adds the commands behind Kafka's consumer groups, topic configs and added partitions. */
   public static final int KAFKA = 1;
 
+  /** Adds users, access rules, quotas and the owners of producer ids. */
+  public static final int SECURITY = 2;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = KAFKA;
+  public static final int SUPPORTED = SECURITY;
 
   private FeatureLevel() {}
 

@@ -4,6 +4,7 @@ import static dev.funes.cluster.TestTopics.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.security.SecurityView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,12 +55,19 @@ class ClusterViewTest {
                     List.of(topic("a", 1, 1), topic("b", 1, 1)),
                     1,
                     1,
-                    0))
+                    0,
+                    SecurityView.EMPTY))
         .hasMessage("topic id 1 is duplicated");
     assertThatThrownBy(
             () ->
                 ClusterView.of(
-                    empty.placement(), ClusterMembers.NONE, List.of(topic("a", 2, 1)), 1, 1, 0))
+                    empty.placement(),
+                    ClusterMembers.NONE,
+                    List.of(topic("a", 2, 1)),
+                    1,
+                    1,
+                    0,
+                    SecurityView.EMPTY))
         .hasMessageContaining("greater than the last assigned id");
   }
 

@@ -66,13 +66,13 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 1));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(2, 2));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 1";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 2";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -88,7 +88,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 1");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 2");
       } finally {
         channel.shutdownNow();
       }
@@ -123,11 +123,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 1));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 2));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(1);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(2);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));

@@ -15,6 +15,7 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.access.RuleAuthorizer;
@@ -32,6 +33,7 @@ import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
 import dev.funes.cluster.ClusterView;
@@ -70,6 +72,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final OffsetApi offsets;
   private final ClusterAdmin cluster;
   private final NodeReports reports;
+  private final SecurityApi securityAdmin;
   private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -113,6 +116,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.groups =
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.offsets = new OffsetOperations(routing, coordinator);
+    this.securityAdmin =
+        new SecurityAdmin(routing, peers, authorizer, security, threads.requests());
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses);
   }
@@ -182,6 +187,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ClusterApi cluster() {
     return cluster;
+  }
+
+  @Override
+  public SecurityApi security() {
+    return securityAdmin;
   }
 
   @Override

@@ -3,18 +3,22 @@ package dev.funes.replication.metadata;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.Wire;
+import dev.funes.replication.security.SecurityCodec;
+import dev.funes.replication.security.SecurityCommand;
 import java.nio.ByteBuffer;
 
 /**
  * Everything that may enter the Raft log of the metadata raft group, one an entry: {@code
  * [version:u8][type:u8][body]}. Type numbers are never used again; 5 to 19 are those of {@link
- * PlacementCommand}, and 20 and above those of {@link TopicCommand}.
+ * PlacementCommand}, and 20 to 29 those of {@link TopicCommand}.
  */
 sealed interface MetadataCommand
     permits MetadataCommand.CreateTopic,
         MetadataCommand.AlterTopic,
         MetadataCommand.DeleteTopic,
         MetadataCommand.AllocateProducerId,
+        MetadataCommand.AllocateOwnedProducerId,
+        MetadataCommand.ChangeSecurity,
         PlacementCommand,
         TopicCommand {
 
@@ -31,6 +35,11 @@ sealed interface MetadataCommand
   record DeleteTopic(String name) implements MetadataCommand {}
 
   record AllocateProducerId() implements MetadataCommand {}
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
+  record AllocateOwnedProducerId(String owner, int ownersMax) implements MetadataCommand {}
+
+  record ChangeSecurity(SecurityCommand command) implements MetadataCommand {}
 
   byte VERSION = 1;
 
@@ -56,6 +65,15 @@ sealed interface MetadataCommand
         yield out.flip();
       }
       case AllocateProducerId() -> header((byte) 4, 0).flip();
+      case AllocateOwnedProducerId(String owner, int ownersMax) -> {
+        ByteBuffer out = header((byte) 30, Wire.stringBytes(owner) + Integer.BYTES);
+        Wire.putString(out, owner);
+        yield out.putInt(ownersMax).flip();
+      }
+      case ChangeSecurity(SecurityCommand command) -> {
+        ByteBuffer body = SecurityCodec.encode(command);
+        yield header((byte) 31, body.remaining()).put(body).flip();
+      }
       case PlacementCommand _, TopicCommand _ ->
           throw new IllegalStateException("expected its own encoding");
     };
@@ -84,6 +102,8 @@ sealed interface MetadataCommand
           case 2 -> new AlterTopic(Wire.readString(in), Wire.readSettings(in));
           case 3 -> new DeleteTopic(Wire.readString(in));
           case 4 -> new AllocateProducerId();
+          case 30 -> new AllocateOwnedProducerId(Wire.readString(in), Wire.readInt(in));
+          case 31 -> new ChangeSecurity(SecurityCodec.readCommand(in));
           default -> {
             TopicCommand topic = TopicCommand.decode(type, in);
             yield topic != null ? topic : PlacementCommand.decode(type, in);

@@ -19,11 +19,16 @@ import dev.funes.raft.Submission.Rejected;
 import dev.funes.raft.Submission.Unknown;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.metadata.MetadataCommand.AllocateOwnedProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AlterTopic;
+import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
 import dev.funes.replication.propose.Batcher;
+import dev.funes.replication.security.ProducerOwners;
+import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata raft group on this node: which topics there are, which nodes, where the raft groups
- * are placed, and the next producer id.
+ * are placed, the users, access rules and quotas, and the producer ids.
  *
  * <p>Thread-safe. Futures complete on the apply thread of the raft group: what hangs on them must
  * be quick and must not block.
@@ -173,10 +178,27 @@ public final class MetadataGroup {
 
   /** A producer id that nobody was given before. */
   public CompletableFuture<ProducerIdOutcome> allocateProducerId() {
+    return allocate(new AllocateProducerId());
+  }
+
+  /**
+   * A new producer id that belongs to a principal. Requires {@link
+   * dev.funes.cluster.FeatureLevel#SECURITY}.
+   */
+  public CompletableFuture<ProducerIdOutcome> allocateProducerId(String owner) {
+    return allocate(new AllocateOwnedProducerId(owner, ProducerOwners.OWNERS_MAX));
+  }
+
+  /** The principal that owns a producer id as far as this node has applied, or null. */
+  public @Nullable String producerOwner(long producerId) {
+    return state.producerOwner(producerId);
+  }
+
+  private CompletableFuture<ProducerIdOutcome> allocate(MetadataCommand command) {
     if (!state.leads()) {
       return completedFuture(new ProducerIdOutcome.NotLeader(leader()));
     }
-    return submit(new AllocateProducerId())
+    return submit(command)
         .thenApply(
             submission ->
                 switch (submission) {
@@ -191,6 +213,31 @@ public final class MetadataGroup {
     return MetadataReply.decode(reply) instanceof MetadataReply.ProducerId(long producerId)
         ? new ProducerIdOutcome.Allocated(producerId)
         : new ProducerIdOutcome.UnknownOutcome("the response belongs to a different command");
+  }
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
+  public CompletableFuture<SecurityOutcome> changeSecurity(SecurityCommand command) {
+    if (!state.leads()) {
+      return completedFuture(new SecurityOutcome.NotLeader(leader()));
+    }
+    return submit(new ChangeSecurity(command))
+        .thenApply(
+            submission ->
+                switch (submission) {
+                  case Committed(ByteBuffer reply) -> securityOutcome(reply);
+                  case NotLeader(var leader, boolean unknown) ->
+                      unknown
+                          ? new SecurityOutcome.UnknownOutcome("leadership was lost")
+                          : new SecurityOutcome.NotLeader(leader);
+                  case Rejected _ -> new SecurityOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
+                  case Unknown(String why) -> new SecurityOutcome.UnknownOutcome(why);
+                });
+  }
+
+  private static SecurityOutcome securityOutcome(ByteBuffer reply) {
+    return MetadataReply.decode(reply) instanceof MetadataReply.OfSecurity(var outcome)
+        ? outcome
+        : new SecurityOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** Stores the placement that the founding nodes have from their configuration, once. */

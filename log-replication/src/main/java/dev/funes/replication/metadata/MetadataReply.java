@@ -11,6 +11,8 @@ import dev.funes.replication.metadata.TopicOutcome.Invalid;
 import dev.funes.replication.metadata.TopicOutcome.LimitExceeded;
 import dev.funes.replication.metadata.TopicOutcome.TopicExists;
 import dev.funes.replication.metadata.TopicOutcome.UnknownTopic;
+import dev.funes.replication.security.SecurityCodec;
+import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 
 /**
@@ -27,6 +29,8 @@ sealed interface MetadataReply {
   /** To a change of the placement; the same rule. */
   record OfPlacement(PlacementOutcome outcome) implements MetadataReply {}
 
+  record OfSecurity(SecurityOutcome.Applied outcome) implements MetadataReply {}
+
   byte CREATED = 1;
   byte ALTERED = 2;
   byte DELETED = 3;
@@ -39,12 +43,17 @@ sealed interface MetadataReply {
   byte NOT_PLACED = 10;
   byte MOVED = 11;
   byte NOT_YET = 12;
+  byte SECURITY = 13;
 
   default ByteBuffer encode() {
     return switch (this) {
       case ProducerId(long producerId) ->
           allocate(PRODUCER_ID, Long.BYTES).putLong(producerId).flip();
       case OfPlacement(PlacementOutcome outcome) -> placement(outcome);
+      case OfSecurity(SecurityOutcome.Applied outcome) -> {
+        ByteBuffer body = SecurityCodec.encode(outcome);
+        yield allocate(SECURITY, body.remaining()).put(body).flip();
+      }
       case OfTopic(TopicOutcome outcome) ->
           switch (outcome) {
             case Created(Topic topic) -> topic(CREATED, topic);
@@ -153,6 +162,7 @@ sealed interface MetadataReply {
           new OfPlacement(new PlacementOutcome.Invalid(Wire.readString(in), Wire.readString(in)));
       case MOVED -> new OfPlacement(new PlacementOutcome.Moved(PlacementWire.readIds(in)));
       case NOT_YET -> new OfPlacement(new PlacementOutcome.Busy(Wire.readLong(in)));
+      case SECURITY -> new OfSecurity(SecurityCodec.readOutcome(in));
       default -> throw new MalformedEntryException("metadata reply type " + type);
     };
   }

@@ -9,6 +9,9 @@ import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.Wire;
 import dev.funes.replication.disk.Disk;
+import dev.funes.replication.security.ProducerOwners;
+import dev.funes.replication.security.SecurityCodec;
+import dev.funes.security.SecurityView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -18,6 +21,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Version 3 is version 2 followed by sections, {@code [tag:u8][body]} each, up to the end of the
  * file. It is written only above {@link FeatureLevel#BASE}, so that older builds can read the
- * snapshot until the cluster is upgraded.
+ * snapshot until the cluster is upgraded. A section that would be empty is omitted.
+ *
+ * @param placement null if it is not stored yet
  */
 record MetadataSnapshot(
     TermIndexed at,
@@ -38,7 +45,9 @@ record MetadataSnapshot(
     Collection<Topic> topics,
     @Nullable Placement placement,
     ClusterMembers members,
-    int featureLevel) {
+    int featureLevel,
+    SecurityView security,
+    ProducerOwners producerOwners) {
 
   static final String FILE = "metadata";
 
@@ -55,34 +64,17 @@ record MetadataSnapshot(
   /** The section with the configs of every topic, in the order of the topics. */
   private static final byte SECTION_TOPIC_CONFIGS = 2;
 
+  /** The section with the users, access rules and quotas. */
+  private static final byte SECTION_SECURITY = 3;
+
+  private static final byte SECTION_PRODUCER_OWNERS = 4;
+
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
       Short.BYTES + Wire.PARTITION_BYTES + Wire.SETTINGS_BYTES;
 
-  /**
-   * A snapshot.
-   *
-   * @param placement null when it is not stored yet
-   */
-  MetadataSnapshot(
-      TermIndexed at,
-      long timeMillis,
-      long viewVersion,
-      long lastTopicId,
-      long nextProducerId,
-      Collection<Topic> topics,
-      @Nullable Placement placement,
-      ClusterMembers members,
-      int featureLevel) {
-    this.at = at;
-    this.timeMillis = timeMillis;
-    this.viewVersion = viewVersion;
-    this.lastTopicId = lastTopicId;
-    this.nextProducerId = nextProducerId;
-    this.topics = List.copyOf(topics);
-    this.placement = placement;
-    this.members = members;
-    this.featureLevel = featureLevel;
+  MetadataSnapshot {
+    topics = List.copyOf(topics);
   }
 
   /** Replaces the file; a crash at any step leaves the old one or the new one, whole. */
@@ -146,6 +138,14 @@ record MetadataSnapshot(
       size += Byte.BYTES;
       size += topics.stream().mapToInt(each -> TopicCommand.configsBytes(each.configs())).sum();
     }
+    SortedMap<Byte, ByteBuffer> sections = new TreeMap<>();
+    if (!security.equals(SecurityView.EMPTY)) {
+      sections.put(SECTION_SECURITY, SecurityCodec.encode(security));
+    }
+    if (!producerOwners.isEmpty()) {
+      sections.put(SECTION_PRODUCER_OWNERS, producerOwners.encode());
+    }
+    size += sections.values().stream().mapToInt(body -> Byte.BYTES + body.remaining()).sum();
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
     out.putLong(viewVersion).putLong(lastTopicId).putLong(nextProducerId);
@@ -163,6 +163,7 @@ record MetadataSnapshot(
       out.put(SECTION_TOPIC_CONFIGS);
       topics.forEach(topic -> TopicCommand.putConfigs(out, topic.configs()));
     }
+    sections.forEach((tag, body) -> out.put(tag).put(body));
     return out.flip()
         .put(0, hasSections ? VERSION : VERSION_WITHOUT_SECTIONS)
         .putInt(Byte.BYTES, checksum(out));
@@ -196,14 +197,21 @@ record MetadataSnapshot(
       placement = Wire.readFlag(in) ? PlacementWire.readPlacement(in) : null;
     }
     int featureLevel = FeatureLevel.BASE;
+    SecurityView security = SecurityView.EMPTY;
+    ProducerOwners producerOwners = new ProducerOwners();
     while (version == VERSION && in.hasRemaining()) {
       byte tag = Wire.readByte(in);
       if (tag == SECTION_FEATURE_LEVEL) {
         featureLevel = PlacementWire.readFeatureLevel(in);
       } else if (tag == SECTION_TOPIC_CONFIGS) {
         topics.replaceAll(topic -> topic.with(topic.settings(), TopicCommand.readConfigs(in)));
+      } else if (tag == SECTION_SECURITY) {
+        security = SecurityCodec.readView(in);
+      } else if (tag == SECTION_PRODUCER_OWNERS) {
+        producerOwners = ProducerOwners.read(in);
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_TOPIC_CONFIGS);
+        throw new UnknownCommandException(
+            "section", tag, "sections 1 to " + SECTION_PRODUCER_OWNERS);
       }
     }
     Wire.readEnd(in);
@@ -216,7 +224,9 @@ record MetadataSnapshot(
         topics,
         placement,
         members,
-        featureLevel);
+        featureLevel,
+        security,
+        producerOwners);
   }
 
   private static int checksum(ByteBuffer file) {

@@ -15,10 +15,16 @@ import dev.funes.replication.checkpoint.RaftLogKeeping;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.disk.Disk;
+import dev.funes.replication.metadata.MetadataCommand.AllocateOwnedProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AlterTopic;
+import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.metadata.MetadataCommand.DeleteTopic;
+import dev.funes.replication.security.ProducerOwners;
+import dev.funes.replication.security.SecurityApplier;
+import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the metadata raft group has applied on this node: the topics, the placement with its nodes,
- * and the next producer id.
+ * the users, access rules and quotas, and the producer ids.
  */
 public final class MetadataState implements GroupStateMachine {
 
@@ -48,6 +54,7 @@ public final class MetadataState implements GroupStateMachine {
   private volatile ClusterView view;
   private volatile TermIndexed latest = TermIndexed.NONE;
   private volatile boolean leads;
+  private volatile ProducerOwners producerOwners = new ProducerOwners();
 
   private long nextProducerId; // apply thread only, as all below
   private volatile TermIndexed applied = TermIndexed.NONE; // read on any thread
@@ -83,7 +90,9 @@ public final class MetadataState implements GroupStateMachine {
             snapshot.topics(),
             snapshot.lastTopicId(),
             snapshot.viewVersion(),
-            snapshot.featureLevel());
+            snapshot.featureLevel(),
+            snapshot.security());
+    producerOwners = snapshot.producerOwners();
     nextProducerId = snapshot.nextProducerId();
     applied = snapshot.at();
     latest = applied;
@@ -152,6 +161,10 @@ public final class MetadataState implements GroupStateMachine {
     return view;
   }
 
+  @Nullable String producerOwner(long producerId) {
+    return producerOwners.ownerOf(producerId);
+  }
+
   boolean leads() {
     return leads;
   }
@@ -167,7 +180,7 @@ public final class MetadataState implements GroupStateMachine {
     int sizeBytes = command.remaining();
     ByteBuffer reply;
     try {
-      reply = apply(MetadataCommand.decode(command)).encode();
+      reply = apply(MetadataCommand.decode(command), index).encode();
     } catch (MalformedEntryException e) {
       // Total: every replica has the same bytes, and none of them does anything.
       LOG.error("metadata raft group: skipping malformed entry {}", index, e);
@@ -184,11 +197,15 @@ public final class MetadataState implements GroupStateMachine {
     return reply;
   }
 
-  private MetadataReply apply(MetadataCommand command) {
+  private MetadataReply apply(MetadataCommand command, long index) {
     return switch (command) {
       case CreateTopic _, AlterTopic _, DeleteTopic _, TopicCommand _ ->
           new MetadataReply.OfTopic(changeTopic(command));
       case AllocateProducerId _ -> new MetadataReply.ProducerId(nextProducerId++);
+      case AllocateOwnedProducerId(String owner, int ownersMax) ->
+          new MetadataReply.ProducerId(producerOwners.allocate(owner, nextProducerId++, ownersMax));
+      case ChangeSecurity(SecurityCommand change) ->
+          new MetadataReply.OfSecurity(changeSecurity(change, index));
       case PlacementCommand change -> new MetadataReply.OfPlacement(place(change));
     };
   }
@@ -206,6 +223,14 @@ public final class MetadataState implements GroupStateMachine {
     PlacementApplier.Result result = PlacementApplier.apply(view, change);
     if (result.view() != view) {
       publish(result.view());
+    }
+    return result.outcome();
+  }
+
+  private SecurityOutcome.Applied changeSecurity(SecurityCommand change, long index) {
+    SecurityApplier.Result result = SecurityApplier.apply(view.security(), change, index);
+    if (!result.view().equals(view.security())) {
+      publish(view.with(result.view()));
     }
     return result.outcome();
   }
@@ -251,7 +276,9 @@ public final class MetadataState implements GroupStateMachine {
             now.topics(),
             now.members().founded() ? now.placement() : null,
             now.members(),
-            now.featureLevel())
+            now.featureLevel(),
+            now.security(),
+            producerOwners)
         .write(directory);
     latest = applied;
     keeping.add(applied, snapshotMillis, appliedBytes);

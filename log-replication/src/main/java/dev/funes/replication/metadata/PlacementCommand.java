@@ -124,7 +124,7 @@ sealed interface PlacementCommand extends MetadataCommand {
           throw new UnknownCommandException(
               "metadata command type",
               type,
-              "1 to %d and %d to %d"
+              "1 to %d, %d to %d, 30 and 31"
                   .formatted(SET_LEVEL, TopicCommand.CREATE, TopicCommand.DELETE));
     };
   }

@@ -42,7 +42,10 @@ final class TopicApplier {
           find(view, grow.name(), grow.topicId(), topic -> grow(view, topic, grow));
       case DeleteTopic(String name) -> find(view, name, ANY_ID, Deleted::new);
       case DeleteTopicById(String name, long topicId) -> find(view, name, topicId, Deleted::new);
-      case AllocateProducerId _, PlacementCommand _ ->
+      case AllocateProducerId _,
+          MetadataCommand.AllocateOwnedProducerId _,
+          MetadataCommand.ChangeSecurity _,
+          PlacementCommand _ ->
           throw new IllegalArgumentException("expected a topic command, was " + command);
     };
   }

@@ -29,6 +29,7 @@ import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
+import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.security.Principal;
 import dev.funes.server.grpc.transport.ErrorMapping;
@@ -62,6 +63,7 @@ public final class GrpcPeerClient implements PeerClient {
               OffsetServiceGrpc.getServiceDescriptor(),
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
+              SecurityServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),
               AddressServiceGrpc.getServiceDescriptor(),

@@ -98,6 +98,7 @@ public final class GrpcListener implements Listener {
             new LogService(
                 broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
             new TopicService(broker.topics(), unary),
+            new SecurityService(broker.security(), unary),
             new OffsetService(broker.offsets(), unary),
             new GroupService(broker.groups(), unary, context.executor()),
             new ClusterService(broker.cluster(), unary),

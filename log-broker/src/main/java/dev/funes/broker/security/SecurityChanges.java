@@ -1,0 +1,146 @@
+package dev.funes.broker.security;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.AclFilter;
+import dev.funes.proto.v1.ListAclsRequest;
+import dev.funes.proto.v1.ListAclsResponse;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.security.SecurityApplier;
+import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityOutcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** Commits a command on the metadata leader, and waits until the nodes have applied it. */
+final class SecurityChanges {
+  private static final String OPERATION = "changing users, access rules or quotas";
+
+  /** Bounded, so that a node that is down does not block changes. */
+  private static final int PROPAGATION_MILLIS_MAX = 2_000;
+
+  /** Matches no rule. A node responds to it after a read barrier. */
+  private static final ListAclsRequest BARRIER =
+      ListAclsRequest.newBuilder().setFilter(AclFilter.newBuilder().setPrincipal("")).build();
+
+  private final Replica replica;
+  private final Barriers barriers;
+  private final FeatureGate features;
+  private final PeerClient peers;
+  private final Executor executor;
+
+  SecurityChanges(Routing routing, PeerClient peers, Executor executor) {
+    this.replica = routing.replica();
+    this.barriers = routing.barriers();
+    this.features = routing.features();
+    this.peers = peers;
+    this.executor = executor;
+  }
+
+  /**
+   * Makes a change.
+   *
+   * @param respond converts the outcome of a successful command
+   * @param forwarded the request to send if another node is the leader
+   */
+  <R extends Message> CompletableFuture<R> commit(
+      RequestContext context,
+      SecurityCommand command,
+      Function<SecurityOutcome, R> respond,
+      Message forwarded,
+      Class<R> responseType) {
+    return features
+        .require(FeatureLevel.SECURITY, OPERATION)
+        .thenCompose(_ -> replica.metadata().changeSecurity(command))
+        .thenComposeAsync(
+            outcome ->
+                outcome instanceof SecurityOutcome.NotLeader(NodeId leader)
+                        && leader != null
+                        && !leader.equals(replica.self())
+                        && !context.forwarded()
+                    ? context.peers().write(leader, forwarded, responseType)
+                    : completedFuture(respond.apply(requireDone(outcome))),
+            executor)
+        .thenCompose(
+            response ->
+                context.forwarded()
+                    ? completedFuture(response)
+                    : propagate().thenApply(_ -> response));
+  }
+
+  /** Returns the outcome that the command would have now, and changes nothing. */
+  CompletableFuture<SecurityOutcome> predict(SecurityCommand command) {
+    return features
+        .require(FeatureLevel.SECURITY, OPERATION)
+        .thenCompose(_ -> barriers.view())
+        .thenApply(view -> SecurityApplier.apply(view.security(), command, 0).outcome())
+        .thenApply(this::requireDone);
+  }
+
+  /** Never fails. */
+  private CompletableFuture<Void> propagate() {
+    return CompletableFuture.allOf(
+        replica.placement().nodes().stream()
+            .map(NodeEndpoint::id)
+            .map(this::awaitApplied)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<?> awaitApplied(NodeId node) {
+    return node.equals(replica.self())
+        ? barriers.viewOrStale()
+        : peers
+            .call(
+                node, BARRIER, ListAclsResponse.class, PROPAGATION_MILLIS_MAX, Errors::unavailable)
+            .exceptionally(_ -> ListAclsResponse.getDefaultInstance());
+  }
+
+  private SecurityOutcome requireDone(SecurityOutcome outcome) {
+    BrokerError error =
+        switch (outcome) {
+          case SecurityOutcome.UserChanged _,
+              SecurityOutcome.AclsChanged _,
+              SecurityOutcome.QuotaChanged _ ->
+              null;
+          case SecurityOutcome.UserExists(String name) ->
+              Errors.of(ErrorCode.USER_EXISTS, "user " + name + " already exists")
+                  .withField("name");
+          case SecurityOutcome.UnknownUser(String name) ->
+              Errors.of(ErrorCode.UNKNOWN_USER, "user " + name + " does not exist")
+                  .withField("name");
+          case SecurityOutcome.UnknownCredential(String name, var mechanism) ->
+              Errors.of(
+                      ErrorCode.UNKNOWN_USER,
+                      "user %s has no %s credential".formatted(name, mechanism.saslName()))
+                  .withField("remove");
+          case SecurityOutcome.LimitExceeded(String what, int limit) ->
+              Errors.of(
+                      ErrorCode.LIMIT_EXCEEDED,
+                      "the cluster would have more than %d %s".formatted(limit, what))
+                  .withLimit(limit);
+          case SecurityOutcome.NotLeader(var leader) ->
+              Errors.notLeader(replica.placement(), leader);
+          case SecurityOutcome.Busy(long retryAfterMillis) ->
+              Errors.retry("the cluster metadata cannot be changed right now", retryAfterMillis);
+          case SecurityOutcome.UnknownOutcome(String why) -> Errors.unknownOutcome(why);
+        };
+    if (error != null) {
+      throw new BrokerException(error);
+    }
+    return outcome;
+  }
+}

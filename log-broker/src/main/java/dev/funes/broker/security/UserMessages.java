@@ -1,0 +1,189 @@
+package dev.funes.broker.security;
+
+import static dev.funes.broker.security.Requests.invalid;
+import static dev.funes.broker.security.Requests.known;
+
+import com.google.protobuf.ByteString;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.CredentialInfo;
+import dev.funes.proto.v1.CredentialMechanism;
+import dev.funes.proto.v1.HashedPassword;
+import dev.funes.proto.v1.UserCondition;
+import dev.funes.proto.v1.UserInfo;
+import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.security.Principal;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import dev.funes.security.User;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts users and credentials. Throws {@code BrokerException} for an invalid request, and never
+ * quotes a secret.
+ */
+final class UserMessages {
+  private static final int PASSWORD_LENGTH_MIN = 8;
+  private static final int PASSWORD_LENGTH_MAX = 1_024;
+  private static final int SALT_BYTES_MAX = 64;
+
+  private static final Map<CredentialMechanism, ScramMechanism> MECHANISMS =
+      Map.of(
+          CredentialMechanism.CREDENTIAL_MECHANISM_SCRAM_SHA_256, ScramMechanism.SHA_256,
+          CredentialMechanism.CREDENTIAL_MECHANISM_SCRAM_SHA_512, ScramMechanism.SHA_512);
+  private static final Map<UserCondition, Condition> CONDITIONS =
+      Map.of(
+          UserCondition.USER_CONDITION_UNSPECIFIED, Condition.NONE,
+          UserCondition.USER_CONDITION_ABSENT, Condition.ABSENT,
+          UserCondition.USER_CONDITION_PRESENT, Condition.PRESENT);
+
+  private UserMessages() {}
+
+  /** Validates a request and hashes its password, which takes milliseconds of CPU time. */
+  static SecurityCommand.AlterUser toCommand(
+      RequestContext context, AlterUserRequest request, int usersMax) {
+    String name = Requests.name("name", request.getName());
+    Condition condition = known("condition", CONDITIONS, request.getCondition());
+    boolean hasPassword = !request.getPassword().isEmpty();
+    if (hasPassword == (request.getSetCount() + request.getRemoveCount() > 0)) {
+      throw invalid("password", "give either a password, or credentials to set or remove");
+    }
+    List<ScramMechanism> remove =
+        request.getRemoveList().stream().map(each -> known("remove", MECHANISMS, each)).toList();
+    List<ScramMechanism> named =
+        Stream.concat(remove.stream(), request.getSetList().stream().map(UserMessages::mechanism))
+            .toList();
+    if (named.stream().distinct().count() < named.size()) {
+      throw invalid("mechanism", "a request may name each mechanism only once");
+    }
+    List<ScramCredential> set =
+        hasPassword
+            ? hash(context, request.getPassword())
+            : request.getSetList().stream().map(each -> toCredential(context, each)).toList();
+    return new SecurityCommand.AlterUser(name, condition, set, remove, usersMax);
+  }
+
+  /** Returns the request for the leader. It contains nothing that suffices to log in. */
+  static AlterUserRequest toForwarded(AlterUserRequest request, List<ScramCredential> set) {
+    return request.toBuilder()
+        .clearPassword()
+        .clearSet()
+        .addAllSet(set.stream().map(UserMessages::toProto).toList())
+        .setForwarded(true)
+        .build();
+  }
+
+  /** The user is null if it does not exist. */
+  static UserInfo toInfo(String name, @Nullable User user, int aclCount) {
+    UserInfo.Builder info = UserInfo.newBuilder().setName(name).setAclCount(aclCount);
+    if (user != null) {
+      for (ScramCredential credential : new TreeMap<>(user.credentials()).values()) {
+        info.addCredentials(
+            CredentialInfo.newBuilder()
+                .setMechanism(toProto(credential.mechanism()))
+                .setIterations(credential.iterations()));
+      }
+    }
+    return info.build();
+  }
+
+  private static List<ScramCredential> hash(RequestContext context, String password) {
+    requireTls(context, "password");
+    int length = password.codePointCount(0, password.length());
+    if (length < PASSWORD_LENGTH_MIN || length > PASSWORD_LENGTH_MAX) {
+      throw invalid(
+          "password",
+          "a password must have %d to %d characters"
+              .formatted(PASSWORD_LENGTH_MIN, PASSWORD_LENGTH_MAX));
+    }
+    if (password.chars().anyMatch(Character::isISOControl)) {
+      throw invalid("password", "a password must not contain control characters");
+    }
+    return Arrays.stream(ScramMechanism.values())
+        .map(each -> ScramCredential.ofPassword(each, ScramCredential.ITERATIONS_MIN, password))
+        .toList();
+  }
+
+  private static ScramCredential toCredential(RequestContext context, HashedPassword hashed) {
+    ScramMechanism mechanism = mechanism(hashed);
+    int iterations = hashed.getIterations();
+    if (iterations < ScramCredential.ITERATIONS_MIN
+        || iterations > ScramCredential.ITERATIONS_MAX) {
+      throw invalid(
+          "iterations",
+          "iterations must be %d to %d, was %d"
+              .formatted(
+                  ScramCredential.ITERATIONS_MIN, ScramCredential.ITERATIONS_MAX, iterations));
+    }
+    byte[] salt = hashed.getSalt().toByteArray();
+    if (salt.length == 0 || salt.length > SALT_BYTES_MAX) {
+      throw invalid(
+          "salt", "salt must have 1 to %d bytes, has %d".formatted(SALT_BYTES_MAX, salt.length));
+    }
+    if (hashed.getStoredKey().isEmpty() && hashed.getServerKey().isEmpty()) {
+      requireTls(context, "salted_password");
+      return ScramCredential.ofSaltedPassword(
+          mechanism,
+          iterations,
+          salt,
+          digest("salted_password", mechanism, hashed.getSaltedPassword()));
+    }
+    if (!hashed.getSaltedPassword().isEmpty()) {
+      throw invalid("salted_password", "give either salted_password, or stored_key and server_key");
+    }
+    return new ScramCredential(
+        mechanism,
+        iterations,
+        salt,
+        digest("stored_key", mechanism, hashed.getStoredKey()),
+        digest("server_key", mechanism, hashed.getServerKey()));
+  }
+
+  private static byte[] digest(String field, ScramMechanism mechanism, ByteString bytes) {
+    int expected =
+        switch (mechanism) {
+          case SHA_256 -> 32;
+          case SHA_512 -> 64;
+        };
+    if (bytes.size() != expected) {
+      throw invalid(
+          field,
+          "%s must have %d bytes for %s, has %d"
+              .formatted(field, expected, mechanism.saslName(), bytes.size()));
+    }
+    return bytes.toByteArray();
+  }
+
+  /** Only a plaintext connection is anonymous. */
+  private static void requireTls(RequestContext context, String field) {
+    if (context.principal().kind() == Principal.Kind.ANONYMOUS) {
+      throw invalid(
+          field,
+          "a password is accepted only over TLS; switch security on, at least with 'tls-mode: allowed', and connect with TLS");
+    }
+  }
+
+  private static ScramMechanism mechanism(HashedPassword hashed) {
+    return known("mechanism", MECHANISMS, hashed.getMechanism());
+  }
+
+  private static HashedPassword toProto(ScramCredential credential) {
+    return HashedPassword.newBuilder()
+        .setMechanism(toProto(credential.mechanism()))
+        .setIterations(credential.iterations())
+        .setSalt(ByteString.copyFrom(credential.salt()))
+        .setStoredKey(ByteString.copyFrom(credential.storedKey()))
+        .setServerKey(ByteString.copyFrom(credential.serverKey()))
+        .build();
+  }
+
+  private static CredentialMechanism toProto(ScramMechanism mechanism) {
+    return CredentialMechanism.valueOf("CREDENTIAL_MECHANISM_SCRAM_" + mechanism.name());
+  }
+}

@@ -1,0 +1,143 @@
+package dev.funes.replication.security;
+
+import dev.funes.replication.security.SecurityCommand.AddAcls;
+import dev.funes.replication.security.SecurityCommand.AlterQuota;
+import dev.funes.replication.security.SecurityCommand.AlterUser;
+import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.replication.security.SecurityCommand.DeleteUser;
+import dev.funes.replication.security.SecurityCommand.RemoveAcls;
+import dev.funes.replication.security.SecurityOutcome.AclsChanged;
+import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
+import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.replication.security.SecurityOutcome.UnknownCredential;
+import dev.funes.replication.security.SecurityOutcome.UnknownUser;
+import dev.funes.replication.security.SecurityOutcome.UserChanged;
+import dev.funes.replication.security.SecurityOutcome.UserExists;
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.Quota;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import dev.funes.security.SecurityView;
+import dev.funes.security.User;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the effect of a {@link SecurityCommand}. Deterministic, and without side effects. */
+public final class SecurityApplier {
+  /** The view is the same instance as before if the command changed nothing. */
+  public record Result(SecurityView view, SecurityOutcome.Applied outcome) {}
+
+  private SecurityApplier() {}
+
+  /** The index of the command's Raft entry becomes the version of a new password. */
+  public static Result apply(SecurityView view, SecurityCommand command, long index) {
+    return switch (command) {
+      case AlterUser alter -> alterUser(view, alter, index);
+      case DeleteUser(String name) ->
+          view.users().containsKey(name)
+              ? withUser(view, name, null)
+              : new Result(view, new UnknownUser(name));
+      case AddAcls add -> addAcls(view, add);
+      case RemoveAcls(List<AclSelector> selectors) -> removeAcls(view, selectors);
+      case AlterQuota alter -> alterQuota(view, alter);
+    };
+  }
+
+  private static Result alterUser(SecurityView view, AlterUser command, long index) {
+    String name = command.name();
+    User before = view.users().get(name);
+    if (before != null && command.condition() == Condition.ABSENT) {
+      return new Result(view, new UserExists(name));
+    }
+    if (before == null && command.condition() == Condition.PRESENT) {
+      return new Result(view, new UnknownUser(name));
+    }
+    Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
+    if (before != null) {
+      credentials.putAll(before.credentials());
+    }
+    for (ScramMechanism mechanism : command.remove()) {
+      if (credentials.remove(mechanism) == null) {
+        return new Result(view, new UnknownCredential(name, mechanism));
+      }
+    }
+    command.set().forEach(credential -> credentials.put(credential.mechanism(), credential));
+    if (before == null && view.users().size() >= command.usersMax()) {
+      return new Result(view, new LimitExceeded("users", command.usersMax()));
+    }
+    // Adding a mechanism must not end the sessions that logged in with another one.
+    long version =
+        before != null && credentials.entrySet().containsAll(before.credentials().entrySet())
+            ? before.credentialVersion()
+            : index;
+    return withUser(
+        view, name, credentials.isEmpty() ? null : new User(name, credentials, version));
+  }
+
+  private static Result withUser(SecurityView view, String name, @Nullable User user) {
+    Map<String, User> users = new HashMap<>(view.users());
+    users.compute(name, (_, _) -> user);
+    return new Result(
+        users.equals(view.users()) ? view : new SecurityView(users, view.acls(), view.quotas()),
+        new UserChanged());
+  }
+
+  private static Result addAcls(SecurityView view, AddAcls command) {
+    Set<Acl> acls = new LinkedHashSet<>(view.acls());
+    List<Acl> added = new ArrayList<>();
+    for (Acl acl : command.acls()) {
+      if (acls.add(acl)) {
+        added.add(acl);
+      }
+    }
+    return !added.isEmpty() && acls.size() > command.aclsMax()
+        ? new Result(view, new LimitExceeded("access rules", command.aclsMax()))
+        : withAcls(view, List.copyOf(acls), added);
+  }
+
+  private static Result removeAcls(SecurityView view, List<AclSelector> selectors) {
+    List<Acl> kept = new ArrayList<>();
+    List<Acl> removed = new ArrayList<>();
+    for (Acl acl : view.acls()) {
+      (AclSelector.firstMatch(selectors, acl) < 0 ? kept : removed).add(acl);
+    }
+    return withAcls(view, kept, removed);
+  }
+
+  private static Result withAcls(SecurityView view, List<Acl> acls, List<Acl> changed) {
+    return new Result(
+        changed.isEmpty() ? view : new SecurityView(view.users(), acls, view.quotas()),
+        new AclsChanged(changed));
+  }
+
+  private static Result alterQuota(SecurityView view, AlterQuota command) {
+    Quota before = view.quotas().getOrDefault(command.principal(), Quota.NONE);
+    Quota values = command.values();
+    Quota after =
+        new Quota(
+            altered(before.produceBytesPerSecond(), values.produceBytesPerSecond()),
+            altered(before.fetchBytesPerSecond(), values.fetchBytesPerSecond()),
+            (int) altered(before.connections(), values.connections()));
+    if (after.equals(before)) {
+      return new Result(view, new QuotaChanged(before, after));
+    }
+    if (before.equals(Quota.NONE) && view.quotas().size() >= command.quotasMax()) {
+      return new Result(view, new LimitExceeded("quotas", command.quotasMax()));
+    }
+    Map<String, Quota> quotas = new HashMap<>(view.quotas());
+    quotas.compute(command.principal(), (_, _) -> after.equals(Quota.NONE) ? null : after);
+    return new Result(
+        new SecurityView(view.users(), view.acls(), quotas), new QuotaChanged(before, after));
+  }
+
+  private static long altered(long before, long value) {
+    return value == AlterQuota.KEEP ? before : value;
+  }
+}

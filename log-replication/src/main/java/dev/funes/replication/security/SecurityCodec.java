@@ -1,0 +1,176 @@
+package dev.funes.replication.security;
+
+import static dev.funes.replication.security.ValueCodec.CONDITIONS;
+import static dev.funes.replication.security.ValueCodec.MECHANISMS;
+import static dev.funes.replication.security.ValueCodec.readAll;
+import static dev.funes.replication.security.ValueCodec.readQuota;
+import static dev.funes.replication.security.ValueCodec.requireNew;
+
+import dev.funes.replication.command.MalformedEntryException;
+import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.command.Wire;
+import dev.funes.replication.security.SecurityCommand.AddAcls;
+import dev.funes.replication.security.SecurityCommand.AlterQuota;
+import dev.funes.replication.security.SecurityCommand.AlterUser;
+import dev.funes.replication.security.SecurityCommand.DeleteUser;
+import dev.funes.replication.security.SecurityCommand.RemoveAcls;
+import dev.funes.replication.security.SecurityOutcome.AclsChanged;
+import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
+import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.replication.security.SecurityOutcome.UnknownCredential;
+import dev.funes.replication.security.SecurityOutcome.UnknownUser;
+import dev.funes.replication.security.SecurityOutcome.UserChanged;
+import dev.funes.replication.security.SecurityOutcome.UserExists;
+import dev.funes.security.Acl;
+import dev.funes.security.Quota;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import dev.funes.security.SecurityView;
+import dev.funes.security.User;
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Encodes commands, their outcomes and the stored state. The layouts of commands and of the state
+ * are permanent: a different layout needs a new command type or snapshot section, at a new feature
+ * level. Outcomes are never stored.
+ *
+ * <p>Decoding throws {@link MalformedEntryException}, or {@link UnknownCommandException} for a code
+ * that this build does not know.
+ */
+public final class SecurityCodec {
+  private static final byte ALTER_USER = 1;
+  private static final byte DELETE_USER = 2;
+  private static final byte ADD_ACLS = 3;
+  private static final byte REMOVE_ACLS = 4;
+  private static final byte ALTER_QUOTA = 5;
+
+  private static final byte USER_CHANGED = 1;
+  private static final byte ACLS_CHANGED = 2;
+  private static final byte QUOTA_CHANGED = 3;
+  private static final byte USER_EXISTS = 4;
+  private static final byte UNKNOWN_USER = 5;
+  private static final byte UNKNOWN_CREDENTIAL = 6;
+  private static final byte LIMIT_EXCEEDED = 7;
+
+  private SecurityCodec() {}
+
+  /** Returns {@code [type:u8]} and the command's fields in their order. */
+  public static ByteBuffer encode(SecurityCommand command) {
+    Output out = new Output();
+    switch (command) {
+      case AlterUser alter -> {
+        CONDITIONS.put(out.putByte(ALTER_USER).putString(alter.name()), alter.condition());
+        out.putAll(alter.set(), ValueCodec::putCredential)
+            .putAll(alter.remove(), MECHANISMS::put)
+            .putInt(alter.usersMax());
+      }
+      case DeleteUser(String name) -> out.putByte(DELETE_USER).putString(name);
+      case AddAcls(List<Acl> acls, int aclsMax) ->
+          out.putByte(ADD_ACLS).putAll(acls, ValueCodec::putAcl).putInt(aclsMax);
+      case RemoveAcls(var selectors) ->
+          out.putByte(REMOVE_ACLS).putAll(selectors, ValueCodec::putSelector);
+      case AlterQuota(String principal, Quota values, int quotasMax) -> {
+        ValueCodec.putQuota(out.putByte(ALTER_QUOTA).putString(principal), values);
+        out.putInt(quotasMax);
+      }
+    }
+    return out.finish();
+  }
+
+  public static SecurityCommand readCommand(ByteBuffer in) {
+    byte type = Wire.readByte(in);
+    return switch (type) {
+      case ALTER_USER ->
+          new AlterUser(
+              Wire.readString(in),
+              CONDITIONS.read(in),
+              readAll(in, ValueCodec::readCredential),
+              readAll(in, MECHANISMS::read),
+              Wire.readInt(in));
+      case DELETE_USER -> new DeleteUser(Wire.readString(in));
+      case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), Wire.readInt(in));
+      case REMOVE_ACLS -> new RemoveAcls(readAll(in, ValueCodec::readSelector));
+      case ALTER_QUOTA -> new AlterQuota(Wire.readString(in), readQuota(in), Wire.readInt(in));
+      default ->
+          throw new UnknownCommandException("security command", type, "types 1 to " + ALTER_QUOTA);
+    };
+  }
+
+  public static ByteBuffer encode(SecurityOutcome.Applied outcome) {
+    Output out = new Output();
+    switch (outcome) {
+      case UserChanged() -> out.putByte(USER_CHANGED);
+      case AclsChanged(List<Acl> acls) ->
+          out.putByte(ACLS_CHANGED).putAll(acls, ValueCodec::putAcl);
+      case QuotaChanged(Quota previous, Quota current) -> {
+        ValueCodec.putQuota(out.putByte(QUOTA_CHANGED), previous);
+        ValueCodec.putQuota(out, current);
+      }
+      case UserExists(String name) -> out.putByte(USER_EXISTS).putString(name);
+      case UnknownUser(String name) -> out.putByte(UNKNOWN_USER).putString(name);
+      case UnknownCredential(String name, ScramMechanism mechanism) ->
+          MECHANISMS.put(out.putByte(UNKNOWN_CREDENTIAL).putString(name), mechanism);
+      case LimitExceeded(String what, int limit) ->
+          out.putByte(LIMIT_EXCEEDED).putString(what).putInt(limit);
+    }
+    return out.finish();
+  }
+
+  public static SecurityOutcome.Applied readOutcome(ByteBuffer in) {
+    byte type = Wire.readByte(in);
+    return switch (type) {
+      case USER_CHANGED -> new UserChanged();
+      case ACLS_CHANGED -> new AclsChanged(readAll(in, ValueCodec::readAcl));
+      case QUOTA_CHANGED -> new QuotaChanged(readQuota(in), readQuota(in));
+      case USER_EXISTS -> new UserExists(Wire.readString(in));
+      case UNKNOWN_USER -> new UnknownUser(Wire.readString(in));
+      case UNKNOWN_CREDENTIAL -> new UnknownCredential(Wire.readString(in), MECHANISMS.read(in));
+      case LIMIT_EXCEEDED -> new LimitExceeded(Wire.readString(in), Wire.readInt(in));
+      default -> throw new MalformedEntryException("security outcome type " + type);
+    };
+  }
+
+  /** Returns three lists: the users by name, the rules in their order, and the quotas by name. */
+  public static ByteBuffer encode(SecurityView view) {
+    return new Output()
+        .putAll(new TreeMap<>(view.users()).values(), SecurityCodec::putUser)
+        .putAll(view.acls(), ValueCodec::putAcl)
+        .putAll(
+            new TreeMap<>(view.quotas()).entrySet(),
+            (out, quota) -> ValueCodec.putQuota(out.putString(quota.getKey()), quota.getValue()))
+        .finish();
+  }
+
+  public static SecurityView readView(ByteBuffer in) {
+    Map<String, User> users = new HashMap<>();
+    for (User user : readAll(in, SecurityCodec::readUser)) {
+      requireNew(users.put(user.name(), user), "user");
+    }
+    List<Acl> acls = readAll(in, ValueCodec::readAcl);
+    Map<String, Quota> quotas = new HashMap<>();
+    for (int left = Wire.readCount(in, Byte.BYTES); left > 0; left--) {
+      requireNew(quotas.put(Wire.readString(in), readQuota(in)), "quota");
+    }
+    return new SecurityView(users, acls, quotas);
+  }
+
+  private static void putUser(Output out, User user) {
+    out.putString(user.name())
+        .putAll(new TreeMap<>(user.credentials()).values(), ValueCodec::putCredential)
+        .putLong(user.credentialVersion());
+  }
+
+  private static User readUser(ByteBuffer in) {
+    String name = Wire.readString(in);
+    Map<ScramMechanism, ScramCredential> credentials = new EnumMap<>(ScramMechanism.class);
+    for (ScramCredential credential : readAll(in, ValueCodec::readCredential)) {
+      requireNew(credentials.put(credential.mechanism(), credential), "credential");
+    }
+    return new User(name, credentials, Wire.readLong(in));
+  }
+}

@@ -1,0 +1,49 @@
+package dev.funes.replication.security;
+
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.Quota;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import java.util.List;
+
+/**
+ * A change to the users, access rules or quotas. Requires {@link
+ * dev.funes.cluster.FeatureLevel#SECURITY}.
+ *
+ * <p>The proposer validates names, because the rules for them depend on the JDK's Unicode tables. A
+ * command carries its limit, so that a build with other limits applies it the same way.
+ */
+public sealed interface SecurityCommand {
+  /** Whether the user must exist before a change. */
+  enum Condition {
+    NONE,
+    ABSENT,
+    PRESENT
+  }
+
+  /** Sets some credentials and removes others. A user without credentials is deleted. */
+  record AlterUser(
+      String name,
+      Condition condition,
+      List<ScramCredential> set,
+      List<ScramMechanism> remove,
+      int usersMax)
+      implements SecurityCommand {}
+
+  record DeleteUser(String name) implements SecurityCommand {}
+
+  record AddAcls(List<Acl> acls, int aclsMax) implements SecurityCommand {}
+
+  /** Removes the rules that any of the selectors matches. */
+  record RemoveAcls(List<AclSelector> selectors) implements SecurityCommand {}
+
+  /**
+   * Changes the limits of a principal.
+   *
+   * @param values {@link #KEEP} leaves a limit unchanged, and 0 removes it
+   */
+  record AlterQuota(String principal, Quota values, int quotasMax) implements SecurityCommand {
+    public static final int KEEP = -1;
+  }
+}

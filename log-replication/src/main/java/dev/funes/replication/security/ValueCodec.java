@@ -1,0 +1,181 @@
+package dev.funes.replication.security;
+
+import dev.funes.replication.command.MalformedEntryException;
+import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.command.Wire;
+import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.Operation;
+import dev.funes.security.Quota;
+import dev.funes.security.ResourceType;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The stored layout of the values that commands and snapshots share. */
+final class ValueCodec {
+  /** Stores a constant as its position in a list, so the lists below may only be appended to. */
+  record Codes<E extends Enum<E>>(String name, List<E> constants) {
+    void put(Output out, E constant) {
+      int code = constants.indexOf(constant);
+      if (code < 0) {
+        throw new IllegalArgumentException("the " + name + " " + constant + " has no code");
+      }
+      out.putByte(code);
+    }
+
+    E read(ByteBuffer in) {
+      byte code = Wire.readByte(in);
+      if (code < 0 || code >= constants.size()) {
+        throw new UnknownCommandException(name, code, "codes 0 to " + (constants.size() - 1));
+      }
+      return constants.get(code);
+    }
+  }
+
+  static final Codes<ScramMechanism> MECHANISMS =
+      new Codes<>("mechanism", List.of(ScramMechanism.SHA_256, ScramMechanism.SHA_512));
+
+  static final Codes<Condition> CONDITIONS =
+      new Codes<>("condition", List.of(Condition.NONE, Condition.ABSENT, Condition.PRESENT));
+
+  private static final Codes<ResourceType> RESOURCE_TYPES =
+      new Codes<>(
+          "resource type",
+          List.of(
+              ResourceType.CLUSTER,
+              ResourceType.TOPIC,
+              ResourceType.GROUP,
+              ResourceType.TRANSACTIONAL_ID));
+
+  private static final Codes<Acl.Pattern> PATTERNS =
+      new Codes<>("pattern", List.of(Acl.Pattern.LITERAL, Acl.Pattern.PREFIX));
+
+  private static final Codes<AclSelector.Names> NAMES =
+      new Codes<>(
+          "name selection",
+          List.of(
+              AclSelector.Names.ANY_PATTERN,
+              AclSelector.Names.LITERAL,
+              AclSelector.Names.PREFIX,
+              AclSelector.Names.MATCH));
+
+  private static final Codes<Operation> OPERATIONS =
+      new Codes<>(
+          "operation",
+          List.of(
+              Operation.ALL,
+              Operation.READ,
+              Operation.WRITE,
+              Operation.CREATE,
+              Operation.DELETE,
+              Operation.ALTER,
+              Operation.DESCRIBE,
+              Operation.DESCRIBE_CONFIGS,
+              Operation.ALTER_CONFIGS,
+              Operation.CLUSTER_ACTION,
+              Operation.IDEMPOTENT_WRITE));
+
+  private static final Codes<Acl.Effect> EFFECTS =
+      new Codes<>("effect", List.of(Acl.Effect.ALLOW, Acl.Effect.DENY));
+
+  private ValueCodec() {}
+
+  static void putCredential(Output out, ScramCredential credential) {
+    MECHANISMS.put(out, credential.mechanism());
+    out.putInt(credential.iterations())
+        .putBytes(credential.salt())
+        .putBytes(credential.storedKey())
+        .putBytes(credential.serverKey());
+  }
+
+  static ScramCredential readCredential(ByteBuffer in) {
+    return new ScramCredential(
+        MECHANISMS.read(in), Wire.readInt(in), readBytes(in), readBytes(in), readBytes(in));
+  }
+
+  static void putAcl(Output out, Acl acl) {
+    out.putString(acl.principal()).putString(acl.host());
+    RESOURCE_TYPES.put(out, acl.resourceType());
+    out.putString(acl.resourceName());
+    PATTERNS.put(out, acl.pattern());
+    OPERATIONS.put(out, acl.operation());
+    EFFECTS.put(out, acl.effect());
+  }
+
+  static Acl readAcl(ByteBuffer in) {
+    return new Acl(
+        Wire.readString(in),
+        Wire.readString(in),
+        RESOURCE_TYPES.read(in),
+        Wire.readString(in),
+        PATTERNS.read(in),
+        OPERATIONS.read(in),
+        EFFECTS.read(in));
+  }
+
+  static void putSelector(Output out, AclSelector selector) {
+    putOptional(out, selector.principal(), Output::putString);
+    putOptional(out, selector.host(), Output::putString);
+    putOptional(out, selector.resourceType(), RESOURCE_TYPES::put);
+    putOptional(out, selector.resourceName(), Output::putString);
+    NAMES.put(out, selector.names());
+    putOptional(out, selector.operation(), OPERATIONS::put);
+    putOptional(out, selector.effect(), EFFECTS::put);
+  }
+
+  static AclSelector readSelector(ByteBuffer in) {
+    return new AclSelector(
+        Wire.readFlag(in) ? Wire.readString(in) : null,
+        Wire.readFlag(in) ? Wire.readString(in) : null,
+        Wire.readFlag(in) ? RESOURCE_TYPES.read(in) : null,
+        Wire.readFlag(in) ? Wire.readString(in) : null,
+        NAMES.read(in),
+        Wire.readFlag(in) ? OPERATIONS.read(in) : null,
+        Wire.readFlag(in) ? EFFECTS.read(in) : null);
+  }
+
+  static void putQuota(Output out, Quota quota) {
+    out.putLong(quota.produceBytesPerSecond())
+        .putLong(quota.fetchBytesPerSecond())
+        .putInt(quota.connections());
+  }
+
+  static Quota readQuota(ByteBuffer in) {
+    return new Quota(Wire.readLong(in), Wire.readLong(in), Wire.readInt(in));
+  }
+
+  static <T> List<T> readAll(ByteBuffer in, Function<ByteBuffer, T> reader) {
+    List<T> elements = new ArrayList<>();
+    for (int left = Wire.readCount(in, Byte.BYTES); left > 0; left--) {
+      elements.add(reader.apply(in));
+    }
+    return elements;
+  }
+
+  /** Throws if a key was already present, which no encoder writes. */
+  static void requireNew(@Nullable Object previous, String what) {
+    if (previous != null) {
+      throw new MalformedEntryException("duplicate " + what);
+    }
+  }
+
+  private static <T> void putOptional(Output out, @Nullable T value, BiConsumer<Output, T> writer) {
+    out.putByte(value == null ? 0 : 1);
+    if (value != null) {
+      writer.accept(out, value);
+    }
+  }
+
+  private static byte[] readBytes(ByteBuffer in) {
+    byte[] bytes = new byte[Wire.readCount(in, Byte.BYTES)];
+    in.get(bytes);
+    return bytes;
+  }
+}
