@@ -39,6 +39,11 @@
       <artifactId>netty-transport</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+      <version>${netty.version}</version>
+    </dependency>
+    <dependency>
       <groupId>dev.funes</groupId>
       <artifactId>log-server</artifactId>
       <scope>test</scope>

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,12 +24,18 @@ public final class KafkaSocket implements AutoCloseable {
   /** Small, so that a response which is not read stays on the node. */
   private static final int RECEIVE_BUFFER_BYTES = 32 << 10;
 
-  private final Socket socket = new Socket();
+  private final Socket socket;
   private int sent;
   private int received;
 
   /** Connects to {@code host:port}. */
   public KafkaSocket(String address) {
+    this(new Socket(), address);
+  }
+
+  /** Connects the given socket, which may use TLS. */
+  public KafkaSocket(Socket unconnected, String address) {
+    this.socket = unconnected;
     int colon = address.lastIndexOf(':');
     try {
       socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -102,7 +109,7 @@ public final class KafkaSocket implements AutoCloseable {
   public void assertClosed() throws IOException {
     try {
       assertThat(socket.getInputStream().read()).as("the first byte of a response").isEqualTo(-1);
-    } catch (SocketException e) {
+    } catch (SocketException | SSLException e) {
       // A connection that is closed with unread bytes is reset.
     }
   }

@@ -34,6 +34,12 @@ public final class NodeTls {
 
   public static final int HANDSHAKE_MILLIS_MAX = 10_000;
 
+  /**
+   * The shortest session lifetime that the JDK allows. A resumed session carries the certificates
+   * of its first handshake, which may have been replaced since.
+   */
+  public static final int SESSION_SECONDS = 1;
+
   /** The first byte that a TLS client sends. */
   public static final int HANDSHAKE_BYTE = 0x16;
 

@@ -1,6 +1,7 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.api.KafkaRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,11 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** The APIs that the listener serves, including ApiVersions, which advertises them. */
+/** The APIs that the listener serves, including ApiVersions, which advertises them, and SASL. */
 final class ApiTable {
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
@@ -24,6 +27,22 @@ final class ApiTable {
             4,
             ApiVersionsRequestData.class,
             (_, _) -> CompletableFuture.completedFuture(versions(Errors.NONE))));
+    add(
+        KafkaApi.of(
+            ApiKeys.SASL_HANDSHAKE,
+            0,
+            1,
+            SaslHandshakeRequestData.class,
+            (request, data) ->
+                CompletableFuture.completedFuture(
+                    login(request).handshake(request, data.mechanism()))));
+    add(
+        KafkaApi.of(
+            ApiKeys.SASL_AUTHENTICATE,
+            0,
+            2,
+            SaslAuthenticateRequestData.class,
+            (request, data) -> login(request).authenticate(request, data.authBytes())));
     apis.forEach(this::add);
   }
 
@@ -46,6 +65,10 @@ final class ApiTable {
                   .setMaxVersion((short) api.maxVersion()));
     }
     return response;
+  }
+
+  private static Login login(KafkaRequest request) {
+    return ((Exchange) request).login();
   }
 
   private void add(KafkaApi api) {

@@ -44,7 +44,7 @@ final class Exchange implements KafkaRequest {
 
   @Override
   public RequestContext context() {
-    return connection.context();
+    return login().context();
   }
 
   @Override
@@ -75,6 +75,10 @@ final class Exchange implements KafkaRequest {
   @Override
   public <T extends AutoCloseable> T state(Class<T> type, Supplier<T> create) {
     return connection.state(type, create);
+  }
+
+  Login login() {
+    return connection.login();
   }
 
   void complete(@Nullable ApiMessage message) {

@@ -1,11 +1,8 @@
 package dev.funes.kafka.transport;
 
-import dev.funes.broker.Connection;
 import dev.funes.broker.PrintableText;
-import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
-import dev.funes.security.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -51,7 +48,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   private final Channel channel;
   private final Transport transport;
-  private final RequestContext context;
+  private final Login login;
   private final MemoryBudget.Share requestMemory;
   private final MemoryBudget.Share responseMemory;
   private final IdleTimer idle;
@@ -67,10 +64,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   private boolean pumping;
 
-  KafkaConnection(Channel channel, Transport transport, Connection connection) {
+  /** A TLS channel stays active until it has sent its closing alert. */
+  private volatile boolean closing;
+
+  KafkaConnection(Channel channel, Transport transport, Login login) {
     this.channel = channel;
     this.transport = transport;
-    this.context = RequestContext.ofClient(Principal.ANONYMOUS, connection);
+    this.login = login;
     this.requestMemory = transport.requests().open(() -> evict("requests", "in-flight-bytes-max"));
     this.responseMemory = transport.responses().open(() -> evict("responses", "fetch-bytes-max"));
     this.idle = new IdleTimer(channel, () -> !inFlight.isEmpty() || admission == Admission.WAITING);
@@ -111,11 +111,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         fail(e);
       }
     }
-    context.connection().close();
+    login.connection().close();
   }
 
-  RequestContext context() {
-    return context;
+  Login login() {
+    return login;
   }
 
   <T extends AutoCloseable> T state(Class<T> type, Supplier<T> create) {
@@ -134,6 +134,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   /** Any thread may call. */
   void close() {
+    closing = true;
     var _ = channel.close();
   }
 
@@ -145,7 +146,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     try {
       do {
         sendCompleted();
-      } while (channel.isActive() && startNext());
+      } while (!closing && channel.isActive() && startNext());
       channel
           .config()
           .setAutoRead(frames.header() == null || !(isBusy() || admission == Admission.WAITING));
@@ -208,6 +209,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
       return false;
     }
     String problem = header.problem(transport.apis());
+    problem = problem == null ? login.problem(header) : problem;
     if (problem != null) {
       return reject(problem);
     }
@@ -229,7 +231,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   private boolean isAdmitted(FrameHeader header) {
     if (admission == Admission.NOT_REQUESTED && header.apiKey() == ApiKeys.PRODUCE.id) {
       admission = Admission.WAITING;
-      context
+      login
           .connection()
           .quota()
           .whenCapacity(header.length(), () -> update(() -> admission = Admission.GRANTED));
@@ -333,14 +335,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   }
 
   private boolean reject(String reason) {
-    transport.log().closed(context.connection().host(), clientId, reason, null);
+    transport.log().closed(login.connection().host(), clientId, reason, null);
     close();
     return false;
   }
 
   private void fail(Throwable cause) {
     if (!(cause instanceof IOException)) {
-      transport.log().closed(context.connection().host(), clientId, "internal error", cause);
+      transport.log().closed(login.connection().host(), clientId, "internal error", cause);
     }
     close();
   }

@@ -5,6 +5,7 @@ import dev.funes.broker.Connection;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.NodeSecurity;
 import dev.funes.cluster.HostPort;
 import dev.funes.kafka.api.KafkaApi;
 import io.netty.bootstrap.ServerBootstrap;
@@ -21,6 +22,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Accepts Kafka connections on one port. */
 public final class KafkaServer implements Listener.Running {
@@ -48,6 +50,13 @@ public final class KafkaServer implements Listener.Running {
       ListenerContext node, ListenerAddress address, List<KafkaApi> apis) throws IOException {
     Broker broker = node.broker();
     Transport transport = Transport.of(new ApiTable(apis), broker.limits(), node.clock());
+    Consumer<SocketChannel> plaintext =
+        channel -> acceptPlaintext(broker, address.listener(), transport, channel);
+    NodeSecurity security = broker.nodeSecurity().orElse(null);
+    Consumer<SocketChannel> acceptor =
+        security == null
+            ? plaintext
+            : new SecurePort(node, security.tls(), transport, plaintext)::accept;
     KafkaServer server = new KafkaServer();
     ServerBootstrap bootstrap =
         new ServerBootstrap()
@@ -63,7 +72,7 @@ public final class KafkaServer implements Listener.Running {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    accept(broker, address.listener(), transport, channel);
+                    acceptor.accept(channel);
                   }
                 });
     for (String host : address.bindHosts()) {
@@ -79,18 +88,26 @@ public final class KafkaServer implements Listener.Running {
     return server;
   }
 
-  private static void accept(
+  static String host(SocketChannel channel) {
+    return channel.remoteAddress().getAddress().getHostAddress();
+  }
+
+  static String noFreeSlot(Broker broker) {
+    return "connections-max (%d) is reached".formatted(broker.limits().connectionsMax());
+  }
+
+  private static void acceptPlaintext(
       Broker broker, String listener, Transport transport, SocketChannel channel) {
-    Connection connection =
-        broker.connect(listener, channel.remoteAddress().getAddress().getHostAddress());
+    Connection connection = broker.connect(listener, host(channel));
     if (!connection.quota().admit(false)) {
-      String reason = "connections-max (%d) is reached".formatted(broker.limits().connectionsMax());
-      transport.log().closed(connection.host(), "", reason, null);
+      transport.log().closed(connection.host(), "", noFreeSlot(broker), null);
       connection.close();
       var _ = channel.close();
       return;
     }
-    channel.pipeline().addLast(new KafkaConnection(channel, transport, connection));
+    channel
+        .pipeline()
+        .addLast(new KafkaConnection(channel, transport, Login.anonymous(connection)));
   }
 
   /** The Kafka protocol has no way to announce a shutdown. */

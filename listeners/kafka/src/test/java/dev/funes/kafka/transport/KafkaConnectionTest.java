@@ -303,7 +303,8 @@ final class KafkaConnectionTest {
             new KafkaConnection(
                 channel,
                 transport,
-                new Connection("kafka", "host", new ConnectionQuota(load), noPeers)));
+                Login.anonymous(
+                    new Connection("kafka", "host", new ConnectionQuota(load), noPeers))));
     channels.add(channel);
     return channel;
   }

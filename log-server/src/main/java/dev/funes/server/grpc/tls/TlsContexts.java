@@ -11,12 +11,6 @@ import javax.net.ssl.SSLException;
 
 /** Creates the TLS contexts of a node's gRPC traffic. They follow a reload of the TLS files. */
 public final class TlsContexts {
-  /**
-   * The shortest lifetime that the JDK allows. A resumed session carries the certificates of its
-   * first handshake, which may have been replaced since.
-   */
-  private static final int SESSION_SECONDS = 1;
-
   private TlsContexts() {}
 
   /** For channels to other nodes. */
@@ -42,7 +36,7 @@ public final class TlsContexts {
       return GrpcSslContexts.configure(builder, SslProvider.JDK)
           .protocols(protocols)
           .ciphers(NodeTls.CIPHER_SUITES)
-          .sessionTimeout(SESSION_SECONDS)
+          .sessionTimeout(NodeTls.SESSION_SECONDS)
           .build();
     } catch (SSLException e) {
       throw new IllegalStateException("the JDK cannot create a TLS context", e);
