@@ -10,6 +10,7 @@ import dev.funes.proto.v1.StoredOffset;
 import dev.funes.proto.v1.Topic;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import java.time.Instant;
 
 /** Turns messages of the API into values of this package. */
 final class FromProto {
@@ -84,7 +85,15 @@ final class FromProto {
   }
 
   private static NodeDetails nodeDetails(Node node) {
-    return new NodeDetails(node(node), node.getSupportedFeatureLevel(), node.getListenersMap());
+    return new NodeDetails(
+        node(node),
+        node.getSupportedFeatureLevel(),
+        node.getListenersMap(),
+        node.getTlsMode(),
+        node.hasCertificateExpiryMillis()
+            ? Instant.ofEpochMilli(node.getCertificateExpiryMillis())
+            : null,
+        node.getWarningsList());
   }
 
   private static ClusterDescription cluster(DescribeClusterResponse response) {

@@ -1,19 +1,38 @@
 package dev.funes.client;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A node, as returned by {@link ClusterDetails#nodes}. Immutable. */
 public final class NodeDetails {
   private final NodeDescription description;
   private final int supportedFeatureLevel;
   private final Map<String, String> listeners;
+  private final String tlsMode;
+  private final @Nullable Instant certificateExpiry;
+  private final List<String> warnings;
 
   /** Copies the map. */
   public NodeDetails(
       NodeDescription description, int supportedFeatureLevel, Map<String, String> listeners) {
+    this(description, supportedFeatureLevel, listeners, "", null, List.of());
+  }
+
+  NodeDetails(
+      NodeDescription description,
+      int supportedFeatureLevel,
+      Map<String, String> listeners,
+      String tlsMode,
+      @Nullable Instant certificateExpiry,
+      List<String> warnings) {
     this.description = description;
     this.supportedFeatureLevel = supportedFeatureLevel;
     this.listeners = Map.copyOf(listeners);
+    this.tlsMode = tlsMode;
+    this.certificateExpiry = certificateExpiry;
+    this.warnings = List.copyOf(warnings);
   }
 
   /** Returns the node's address and runtime status. */
@@ -32,5 +51,24 @@ public final class NodeDetails {
    */
   public Map<String, String> listeners() {
     return listeners;
+  }
+
+  /**
+   * Returns {@code off} for a node without security; otherwise {@code allowed}, {@code preferred}
+   * or {@code required}. Returns an empty string if the node is unreachable or too old to report
+   * its mode.
+   */
+  public String tlsMode() {
+    return tlsMode;
+  }
+
+  /** Returns when the node's certificate expires, or null if it has none or is unreachable. */
+  public @Nullable Instant certificateExpiry() {
+    return certificateExpiry;
+  }
+
+  /** Returns what an operator should act on. Warnings do not affect the cluster's health. */
+  public List<String> warnings() {
+    return warnings;
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
@@ -9,6 +10,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
+import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.grpc.transport.PeerDialer;
@@ -78,6 +80,7 @@ public final class FunesNode implements AutoCloseable {
       NodeConfig config, FatalHandler fatal, int contactMillis, UnaryOperator<RaftSettings> raft) {
     NodeEndpoint endpoint = config.endpoint();
     NodeSecurity security = config.security() == null ? null : config.security().load();
+    NodeTls tls = security == null ? null : security.tls();
     PeerDialer dialer = PeerDialer.of(security);
     DataDirectory directory = DataDirectory.open(config.data());
     TlsReloader reloader = new TlsReloader();
@@ -87,13 +90,16 @@ public final class FunesNode implements AutoCloseable {
       ListenChecks.requireInstalledListeners(config);
       ListenChecks.requireFreePorts(config);
       ListenChecks.loopbackWarning(config).ifPresent(LOG::warn);
+      SecurityStatus securityStatus =
+          new SecurityStatus(config.self(), tls, ListenChecks.exposedHost(config));
+      securityStatus.warnings().forEach(LOG::warn);
       NodeIdentity identity = StartupCheck.identity(config, contactMillis, dialer);
       directory.add(config.raftData());
       RaftData.claim(config, identity);
       if (security != null) {
         DataDirectory.makePrivate(config.data());
         DataDirectory.makePrivate(config.raftData());
-        reloader.start(security.tls());
+        reloader.start(security.tls(), securityStatus);
       }
       replica =
           Replica.start(
@@ -107,7 +113,7 @@ public final class FunesNode implements AutoCloseable {
               raft.apply(RaftSettings.in(config.raftData()))
                   .withEntriesPort(config.entriesPort())
                   .withBindHost(config.raftBindHost())
-                  .withTls(security == null ? null : security.tls()),
+                  .withTls(tls),
               fatal);
       if (!identity.started()) {
         identity.asStarted().write(config.data());
@@ -121,6 +127,7 @@ public final class FunesNode implements AutoCloseable {
               replica,
               brokerLimits(config.limits()),
               security,
+              securityStatus,
               config.listeners(),
               new GrpcPeerNetwork(replica, dialer),
               InstantSource.system(),

@@ -8,9 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks at startup the addresses that a node listens on. May block on name lookups. */
 final class ListenChecks {
@@ -57,6 +60,17 @@ final class ListenChecks {
             peer ->
                 "node %s listens on the loopback address %s, where node %s at %s cannot reach it; set 'bind' to 0.0.0.0 or to an external address of this machine"
                     .formatted(config.self(), bound.getHostAddress(), peer.id(), peer.host()));
+  }
+
+  /** Returns a host beyond loopback on which the node listens, or null if there is none. */
+  static @Nullable String exposedHost(NodeConfig config) {
+    List<String> hosts = new ArrayList<>(config.apiAddresses().bindHosts());
+    hosts.add(config.raftBindHost());
+    config.listeners().forEach(listener -> hosts.addAll(listener.bindHosts()));
+    return hosts.stream()
+        .filter(host -> !resolve(config, host).isLoopbackAddress())
+        .findFirst()
+        .orElse(null);
   }
 
   private static boolean isLocal(String host) {

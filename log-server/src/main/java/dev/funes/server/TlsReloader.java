@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.security.tls.NodeTls;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -8,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reloads a node's TLS files when they change. It has its own thread, as a read may block. */
+/**
+ * Reloads a node's TLS files when they change, and repeats its security warnings once a day. It has
+ * its own thread, because a read may block.
+ */
 final class TlsReloader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TlsReloader.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -17,9 +21,12 @@ final class TlsReloader implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("funes-tls-reload").daemon().factory());
 
-  void start(NodeTls tls) {
+  void start(NodeTls tls, SecurityStatus status) {
     long millis = INTERVAL.toMillis();
     var _ = thread.scheduleWithFixedDelay(() -> reload(tls), millis, millis, TimeUnit.MILLISECONDS);
+    var _ =
+        thread.scheduleWithFixedDelay(
+            () -> status.warnings().forEach(LOG::warn), 1, 1, TimeUnit.DAYS);
   }
 
   private static void reload(NodeTls tls) {

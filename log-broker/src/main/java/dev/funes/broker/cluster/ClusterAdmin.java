@@ -50,10 +50,14 @@ public final class ClusterAdmin implements ClusterApi {
   private final PeerClient nodePeers;
 
   public ClusterAdmin(
-      Routing routing, PeerClient peers, String version, List<ListenerAddress> listeners) {
+      Routing routing,
+      PeerClient peers,
+      String version,
+      List<ListenerAddress> listeners,
+      SecurityStatus security) {
     this.replica = routing.replica();
     this.features = routing.features();
-    this.node = new NodeStatus(replica, version, listeners, features::initialLevel);
+    this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(replica, routing.barriers());
     this.upgrade = new ClusterUpgrade(replica.metadata(), routing.barriers(), cluster, changes);

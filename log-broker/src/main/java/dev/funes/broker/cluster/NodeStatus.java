@@ -33,12 +33,14 @@ final class NodeStatus {
   private final String version;
   private final Map<String, String> listeners;
   private final IntSupplier initialFeatureLevel;
+  private final SecurityStatus security;
 
   NodeStatus(
       Replica replica,
       String version,
       List<ListenerAddress> listeners,
-      IntSupplier initialFeatureLevel) {
+      IntSupplier initialFeatureLevel,
+      SecurityStatus security) {
     this.replica = replica;
     this.version = version;
     this.listeners =
@@ -46,6 +48,7 @@ final class NodeStatus {
             .collect(
                 Collectors.toMap(ListenerAddress::listener, each -> each.advertised().toString()));
     this.initialFeatureLevel = initialFeatureLevel;
+    this.security = security;
   }
 
   /** This node alone, and the raft groups that it replicates with this replica of each. */
@@ -86,8 +89,9 @@ final class NodeStatus {
   private Node node() {
     Runtime runtime = Runtime.getRuntime();
     DiskReserve.State disk = replica.diskReserve().own();
-    return Node.newBuilder()
-        .setAddress(address())
+    Node.Builder node = Node.newBuilder();
+    security.describe(node);
+    return node.setAddress(address())
         .setReachable(true)
         .setVersion(version)
         .putAllListeners(listeners)

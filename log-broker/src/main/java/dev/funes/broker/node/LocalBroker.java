@@ -23,6 +23,7 @@ import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
+import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.group.GroupOperations;
 import dev.funes.broker.group.OffsetOperations;
@@ -86,6 +87,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
       Replica replica,
       BrokerLimits limits,
       @Nullable NodeSecurity security,
+      SecurityStatus securityStatus,
       List<ListenerAddress> addresses,
       PeerNetwork network,
       InstantSource clock,
@@ -119,7 +121,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.securityAdmin =
         new SecurityAdmin(routing, peers, authorizer, security, threads.requests());
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
-    this.cluster = new ClusterAdmin(routing, peers, version(), addresses);
+    this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.RaftReplicaDescription;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +42,15 @@ final class ClusterJson {
       json.writeString(problem);
     }
     json.writeEndArray();
+    json.writeArrayFieldStart("warnings");
+    for (String warning : warnings(details)) {
+      json.writeString(warning);
+    }
+    json.writeEndArray();
+  }
+
+  static List<String> warnings(ClusterDetails cluster) {
+    return cluster.nodes().stream().flatMap(node -> node.warnings().stream()).toList();
   }
 
   static long reachable(ClusterDescription cluster) {
@@ -64,6 +74,10 @@ final class ClusterJson {
       json.writeNumberField("dataFreeBytes", node.dataFreeBytes());
       json.writeNumberField("diskReserveBytes", node.diskReserveBytes());
       json.writeBooleanField("diskShort", node.diskShort());
+      json.writeStringField("tlsMode", details.tlsMode());
+      Instant expiry = details.certificateExpiry();
+      JsonOut.number(
+          "certificateExpiryMillis", expiry == null ? null : expiry.toEpochMilli(), json);
       writeScrub(node.scrub(), json);
       json.writeObjectFieldStart("listeners");
       for (Map.Entry<String, String> listener : new TreeMap<>(details.listeners()).entrySet()) {

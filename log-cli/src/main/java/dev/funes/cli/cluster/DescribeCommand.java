@@ -18,6 +18,12 @@ import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.RaftReplicaDescription;
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -78,41 +84,53 @@ final class DescribeCommand implements Callable<Integer> {
   private static Table nodes(ClusterDetails cluster) {
     ListenerColumns listeners =
         new ListenerColumns(cluster.nodes().stream().map(NodeDetails::listeners).toList());
-    Table table =
-        listeners.table(
-            "NODE", "ADDRESS", "STATE", "VERSION", "UP", "HEAP", "DIRECT", "DISK FREE", "DAMAGED");
+    boolean secure = cluster.nodes().stream().anyMatch(node -> node.certificateExpiry() != null);
+    List<String> headers =
+        new ArrayList<>(
+            List.of(
+                "NODE",
+                "ADDRESS",
+                "STATE",
+                "VERSION",
+                "UP",
+                "HEAP",
+                "DIRECT",
+                "DISK FREE",
+                "DAMAGED"));
+    if (secure) {
+      headers.addAll(List.of("TLS", "CERT EXPIRES"));
+    }
+    Table table = listeners.table(headers.toArray(String[]::new));
     for (NodeDetails details : cluster.nodes()) {
       NodeDescription node = details.description();
       NodeAddress address = node.address();
+      List<Object> cells =
+          new ArrayList<>(
+              List.of(address.nodeId(), address.server(), state(cluster.description(), node)));
       if (node.reachable()) {
-        listeners.row(
-            table,
-            details.listeners(),
-            address.nodeId(),
-            address.server(),
-            state(cluster.description(), node),
-            node.version(),
-            Times.printDuration(node.uptimeMillis() / 1_000 * 1_000),
-            Sizes.print(node.heapUsedBytes()),
-            Sizes.print(node.directUsedBytes()),
-            Sizes.print(node.dataFreeBytes()),
-            damaged(node.scrub()));
-      } else {
-        listeners.row(
-            table,
-            details.listeners(),
-            address.nodeId(),
-            address.server(),
-            state(cluster.description(), node),
-            "-",
-            "-",
-            "-",
-            "-",
-            "-",
-            "-");
+        cells.addAll(
+            List.of(
+                node.version(),
+                Times.printDuration(node.uptimeMillis() / 1_000 * 1_000),
+                Sizes.print(node.heapUsedBytes()),
+                Sizes.print(node.directUsedBytes()),
+                Sizes.print(node.dataFreeBytes()),
+                damaged(node.scrub())));
+        if (secure) {
+          cells.addAll(security(details));
+        }
       }
+      cells.addAll(Collections.nCopies(headers.size() - cells.size(), "-"));
+      listeners.row(table, details.listeners(), cells.toArray());
     }
     return table;
+  }
+
+  private static List<String> security(NodeDetails node) {
+    Instant expiry = node.certificateExpiry();
+    return expiry == null
+        ? List.of("off", "-")
+        : List.of(node.tlsMode(), LocalDate.ofInstant(expiry, ZoneOffset.UTC).toString());
   }
 
   /** Batches that were found damaged, and how many of them are not repaired. */

@@ -37,7 +37,7 @@ final class StatusCommand implements Callable<Integer> {
     return health.exitCode(cluster.description());
   }
 
-  /** One line of summary, and a line for each problem. */
+  /** One line of summary, and a line for each problem and warning. */
   static void print(ClusterDetails details, PrintWriter out) {
     ClusterDescription cluster = details.description();
     long leaders = cluster.raftGroups().stream().filter(group -> group.leader() != null).count();
@@ -52,6 +52,7 @@ final class StatusCommand implements Callable<Integer> {
                 cluster.raftGroups().size(),
                 details.featureLevel()));
     cluster.problems().forEach(problem -> out.println("  " + problem));
+    ClusterJson.warnings(details).forEach(warning -> out.println("  warning: " + warning));
     out.flush();
   }
 

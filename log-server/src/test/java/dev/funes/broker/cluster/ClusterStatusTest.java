@@ -30,8 +30,7 @@ class ClusterStatusTest {
   void isNotHealthyWhileAVoterHasNoReplica() {
     Replica replica = CLUSTER.node(1).replica();
     try (PeerClient peers = new GrpcPeerNetwork(replica, PeerDialer.PLAINTEXT).newClient()) {
-      ClusterStatus status =
-          new ClusterStatus(replica, new NodeStatus(replica, "test", List.of(), () -> 0), peers);
+      ClusterStatus status = new ClusterStatus(replica, nodeStatus(replica), peers);
       await()
           .atMost(Duration.ofSeconds(60))
           .untilAsserted(() -> assertThat(status.merge(answers(0)).getProblemsList()).isEmpty());
@@ -45,13 +44,17 @@ class ClusterStatusTest {
     }
   }
 
+  private static NodeStatus nodeStatus(Replica replica) {
+    return new NodeStatus(
+        replica, "test", List.of(), () -> 0, new SecurityStatus(replica.self(), null, null));
+  }
+
   /** What each node says of itself, but for one that does not know of the raft group. */
   private static Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers(
       int without) {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> answers = new TreeMap<>();
     for (FunesNode node : CLUSTER.nodes()) {
-      DescribeClusterResponse.Builder said =
-          new NodeStatus(node.replica(), "test", List.of(), () -> 0).describe().toBuilder();
+      DescribeClusterResponse.Builder said = nodeStatus(node.replica()).describe().toBuilder();
       NodeId id = node.config().self();
       if (id.value() == without) {
         for (int i = said.getRaftGroupsCount() - 1; i >= 0; i--) {
