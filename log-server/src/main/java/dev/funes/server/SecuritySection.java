@@ -59,6 +59,7 @@ final class SecuritySection {
             file("key"),
             TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)),
             section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"));
+    section.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
     SecurityConfig config =
         new SecurityConfig(
             tls,
