@@ -3,6 +3,7 @@ package dev.funes.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Producer;
 import dev.funes.client.RecordPosition;
@@ -27,7 +28,7 @@ final class Load implements AutoCloseable {
   private static final long PAUSE_NANOS = 1_000_000; // at most 1,000 events a second
   private static final String PREFIX = "event ";
 
-  private final String servers;
+  private final ClientConfig config;
   private final String topic;
   private final int partitions;
   private final Producer producer;
@@ -38,17 +39,25 @@ final class Load implements AutoCloseable {
   private volatile boolean stopped;
   private volatile int sent;
 
-  private Load(String servers, String topic, int partitions) {
-    this.servers = servers;
+  private Load(ClientConfig config, String topic, int partitions) {
+    this.config = config;
     this.topic = topic;
     this.partitions = partitions;
-    this.producer = Producer.open(TestClients.config(servers));
+    this.producer = Producer.open(config);
   }
 
   static Load start(String servers, String topic, int partitions) {
-    Load load = new Load(servers, topic, partitions);
+    return start(TestClients.config(servers), topic, partitions);
+  }
+
+  static Load start(ClientConfig config, String topic, int partitions) {
+    Load load = new Load(config, topic, partitions);
     load.writer.start();
     return load;
+  }
+
+  int acknowledgedCount() {
+    return acknowledged.size();
   }
 
   /** Waits until that many more events have been acknowledged. */
@@ -71,7 +80,7 @@ final class Load implements AutoCloseable {
   void assertAllIsThereOnce() {
     List<TopicPartition> all =
         IntStream.range(0, partitions).mapToObj(i -> new TopicPartition(topic, i)).toList();
-    List<ConsumedRecord> read = TestClients.consume(servers, all);
+    List<ConsumedRecord> read = TestClients.consume(config, all);
 
     assertThat(read).hasSize(acknowledged.size());
     Map<Integer, Integer> last = new HashMap<>();

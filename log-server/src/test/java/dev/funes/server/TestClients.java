@@ -40,7 +40,11 @@ final class TestClients {
 
   /** Everything in the partitions, up to where they end now. */
   static List<ConsumedRecord> consume(String servers, Collection<TopicPartition> partitions) {
-    try (Consumer consumer = Consumer.open(config(servers), null)) {
+    return consume(config(servers), partitions);
+  }
+
+  static List<ConsumedRecord> consume(ClientConfig config, Collection<TopicPartition> partitions) {
+    try (Consumer consumer = Consumer.open(config, null)) {
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       consumer.stopAtEnd();

@@ -148,7 +148,8 @@ class TlsPortTest {
   @Test
   void aSilentConnectionAndAnUnfinishedHandshakeAreClosed() throws Exception {
     Server port = barePort(security(), Duration.ofMillis(200));
-    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port.getPort());
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port.getPort());
     try (SocketChannel silent = SocketChannel.open(address);
         SocketChannel slow = SocketChannel.open(address)) {
       slow.write(ByteBuffer.wrap(new byte[] {NodeTls.HANDSHAKE_BYTE, 3}));
@@ -180,7 +181,9 @@ class TlsPortTest {
           .hasMessageStartingWith("UNAUTHENTICATED");
 
       for (int i = 0; i < CONNECTIONS_MAX + 50; i++) {
-        idle.add(SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), nodes.port(1))));
+        idle.add(
+            SocketChannel.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), nodes.port(1))));
       }
 
       // The lifetime must not be what closes them.
