@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * is full or when one of those in flight is answered: so entries grow with the load, by themselves.
  * When a full entry's worth of bytes is in flight, only small commands follow: more would not make
  * the raft group quicker, and whoever comes next would wait for all of it. The {@link CommandQueue}
- * says whose turn it is.
+ * says whose turn it is. Under bulk load, {@link RefillWait} makes entries fewer and larger.
  *
  * <p>The raft groups of a node share its disk and its processors. So while others append little,
  * large appends hold back: {@link BulkThrottle}.
@@ -65,6 +65,7 @@ public final class Batcher implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final CommandQueue queue = new CommandQueue();
   private final BulkThrottle bulkThrottle;
+  private final RefillWait refill;
   private long pendingBytes; // Invariant: those of the queue and of the entries in flight.
   private int entriesInFlight;
   private boolean sending; // by one thread at a time, which keeps the order
@@ -79,6 +80,17 @@ public final class Batcher implements AutoCloseable {
       InstantSource clock,
       ReplicaLimits limits,
       BulkThrottle bulkThrottle) {
+    this(name, proposals, clock, limits, bulkThrottle, new RefillWait(System::nanoTime));
+  }
+
+  Batcher(
+      String name,
+      Proposals proposals,
+      InstantSource clock,
+      ReplicaLimits limits,
+      BulkThrottle bulkThrottle,
+      RefillWait refill) {
+    this.refill = refill;
     this.proposals = proposals;
     this.clock = clock;
     this.limits = limits;
@@ -177,7 +189,18 @@ public final class Batcher implements AutoCloseable {
       return queue.hasSmall() && !smallFollowed;
     }
     return !queue.isEmpty()
-        && (entriesInFlight == 0 || answeredSinceSent || queue.bytes() >= entryBytesMax());
+        && (queue.bytes() >= entryBytesMax()
+            || ((entriesInFlight == 0 || answeredSinceSent) && !awaitsRefill()));
+  }
+
+  private boolean awaitsRefill() {
+    return !queue.hasSmall() && refill.remainingNanos(queue.bytes()) > 0;
+  }
+
+  /** For how long a timer may hold back the next entry; 0 or less if none does. */
+  private long pauseNanos() {
+    long throttled = bulkThrottle.pauseNanos();
+    return throttled > 0 ? throttled : refill.remainingNanos(0);
   }
 
   private boolean onlySmallMayFollow() {
@@ -212,7 +235,7 @@ public final class Batcher implements AutoCloseable {
     try {
       while (!closed) {
         // Read before isDue reads it again: nobody signals the end of the pause.
-        long pauseNanos = bulkThrottle.pauseNanos();
+        long pauseNanos = pauseNanos();
         if (isDue()) {
           return;
         }
@@ -258,6 +281,7 @@ public final class Batcher implements AutoCloseable {
     }
     if (!gathered.isEmpty()) {
       sending = true;
+      refill.sent();
       entriesInFlight++;
       answeredSinceSent = false;
       smallFollowed = smallOnly;
@@ -299,9 +323,11 @@ public final class Batcher implements AutoCloseable {
       smallFollowed = false;
       long bytes = gathered.stream().mapToLong(Pending::sizeBytes).sum();
       pendingBytes -= bytes;
-      bulkThrottle.answered(bytes, System.nanoTime() - sentNanos);
+      long tookNanos = System.nanoTime() - sentNanos;
+      bulkThrottle.answered(bytes, tookNanos);
+      refill.completed(gathered.size(), bytes, queue.bytes(), tookNanos);
       // In a pause the sender has to learn how long it is.
-      if (isDue() || bulkThrottle.pauseNanos() > 0) {
+      if (pauseNanos() > 0 || isDue()) {
         changed.signalAll();
       }
     } finally {

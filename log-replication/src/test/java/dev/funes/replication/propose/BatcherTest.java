@@ -20,12 +20,14 @@ import dev.funes.replication.command.Outcome.UnknownOutcome;
 import dev.funes.replication.command.Reply;
 import dev.funes.replication.propose.BulkThrottle.Others;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,7 @@ class BatcherTest {
   private final List<Batcher> batchers = new ArrayList<>();
   private volatile Others others = Others.NOWHERE;
   private volatile long nanos;
+  private RefillWait refill = new RefillWait(System::nanoTime);
 
   @AfterEach
   void close() {
@@ -84,6 +87,46 @@ class BatcherTest {
 
     // Not each time: the second may be late on a busy machine.
     assertThat(raft.sent).hasSizeLessThan(300);
+  }
+
+  @Test
+  void anEntryWaitsForTheBatchThatReplacesAnAcknowledgedOne() {
+    Batcher batcher = waitingForARefill();
+
+    propose(batcher, append(3, 100 * KIB));
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void theWaitForARefillEndsByItself() {
+    var _ = waitingForARefill();
+
+    nanos = TimeUnit.SECONDS.toNanos(1);
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactly(1, 2);
+  }
+
+  @Test
+  void aSmallAppendDoesNotWaitForARefill() {
+    propose(waitingForARefill(), append(OTHER, 3, 10));
+
+    raft.awaitSent(2);
+    assertThat(raft.numbers(1)).containsExactlyInAnyOrder(1, 2, 3);
+  }
+
+  /** One large append is acknowledged and two are queued. The clock stands still. */
+  private Batcher waitingForARefill() {
+    refill = new RefillWait(() -> nanos);
+    Batcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    for (int number = 0; number < 3; number++) {
+      propose(batcher, append(number, 100 * KIB));
+    }
+    raft.commit(0);
+    await().during(Duration.ofMillis(30)).until(() -> raft.sent.size() == 1);
+    return batcher;
   }
 
   @Test
@@ -375,7 +418,7 @@ class BatcherTest {
     ReplicaLimits limits =
         ReplicaLimits.DEFAULTS.withProposals(pendingBytes, entryBytes, inFlight, millis);
     BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
-    Batcher batcher = new Batcher("test", raft, clock, limits, bulkThrottle);
+    Batcher batcher = new Batcher("test", raft, clock, limits, bulkThrottle, refill);
     batchers.add(batcher);
     return batcher;
   }

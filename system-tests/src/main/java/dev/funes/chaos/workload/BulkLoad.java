@@ -9,7 +9,7 @@ package dev.funes.chaos.workload;
  * @param batchBytesMax of the values in one batch, from {@link #BATCH_BYTES_MIN} to 2 MiB
  */
 public record BulkLoad(String topic, int bytesPerSecond, int batchBytesMax) {
-  /** The default of {@code direct-append-bytes}. */
+  /** At least the {@code direct-append-bytes} of every scenario. */
   public static final int BATCH_BYTES_MIN = 256 << 10;
 
   /** Leaves a wide margin to the nodes' {@code batch-bytes-max}. */
