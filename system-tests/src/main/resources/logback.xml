@@ -7,6 +7,7 @@
     </encoder>
   </appender>
   <logger name="dev.funes" level="${funes.chaos.log:-ERROR}"/>
+  <logger name="org.apache.kafka" level="${funes.chaos.log:-ERROR}"/>
   <root level="ERROR">
     <appender-ref ref="stderr"/>
   </root>

@@ -2,6 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.KafkaPlan;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.Outcome;
@@ -16,7 +17,8 @@ import java.util.function.Predicate;
 /**
  * C12: while writes are wanted, some are acknowledged: the longest time in which none was, in each
  * partition, without a fault, with one, and after one. And a producer that sends again until it
- * knows hides all of it.
+ * knows hides all of it. Native and Kafka producers are measured separately, so that neither hides
+ * a stall of the other.
  */
 final class Availability implements Check {
   /** How soon after the loss of a majority each partition is written to, to notice it. */
@@ -48,9 +50,13 @@ final class Availability implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     List<Op.Fault> faults = history.all(Op.Fault.class);
-    List<Gap> gaps = gaps(history);
+    KafkaPlan kafka = history.info().kafka();
+    List<Gap> gaps = gaps(history, write -> !kafka.performed(write));
     for (Gap gap : gaps) {
-      judge(gap, faults, history, verdict);
+      judge(gap, "", faults, history, verdict);
+    }
+    for (Gap gap : gaps(history, kafka::performed)) {
+      judge(gap, "Kafka: ", faults, history, verdict);
     }
     takeovers("fault", _ -> true, gaps, faults, verdict);
     long afterKills =
@@ -78,11 +84,11 @@ final class Availability implements Check {
   }
 
   /** The acknowledgements in order, and how long each was waited for since the one before. */
-  private static List<Gap> gaps(History history) {
+  private static List<Gap> gaps(History history, Predicate<Op.Write> wanted) {
     long stop = Op.NEVER;
     Map<Integer, List<Op.Write>> parts = new HashMap<>();
     for (Op op : history.ops()) {
-      if (op instanceof Op.Write write) {
+      if (op instanceof Op.Write write && wanted.test(write)) {
         parts.computeIfAbsent(write.part(), _ -> new ArrayList<>()).add(write);
       } else if (op instanceof Op.Mark mark && mark.name().equals("unload")) {
         stop = mark.invokedNanos();
@@ -133,7 +139,7 @@ final class Availability implements Check {
   }
 
   private static void judge(
-      Gap gap, List<Op.Fault> faults, History history, Verdict.Builder verdict) {
+      Gap gap, String prefix, List<Op.Fault> faults, History history, Verdict.Builder verdict) {
     Limits limits = history.info().limits();
     long recoveryNanos = TimeUnit.MILLISECONDS.toNanos(limits.recoveryMillis());
     Impact impact = Impact.NONE;
@@ -162,25 +168,27 @@ final class Availability implements Check {
           case MAJORITY -> gap.toNanos() <= majorityEnd ? Long.MAX_VALUE : limits.faultGapMillis();
         };
     verdict.most(
-        switch (impact) {
-          case NONE -> "longest gap without a fault, ms";
-          case MINORITY -> "longest gap with a majority, ms";
-          case MAJORITY -> "longest gap around the loss of a majority, ms";
-        },
+        prefix
+            + switch (impact) {
+              case NONE -> "longest gap without a fault, ms";
+              case MINORITY -> "longest gap with a majority, ms";
+              case MAJORITY -> "longest gap around the loss of a majority, ms";
+            },
         gap.millis());
     if (gap.millis() > allowedMillis) {
       verdict.red(
           gap.fromNanos(),
-          "%s had no acknowledgement for %d ms %s; the limit is %d ms"
-              .formatted(
-                  history.info().partitionName(gap.part()),
-                  gap.millis(),
-                  switch (impact) {
-                    case NONE -> "without a fault";
-                    case MINORITY -> "while a majority was available";
-                    case MAJORITY -> "and did not recover in time after a majority was back";
-                  },
-                  allowedMillis));
+          prefix
+              + "%s had no acknowledgement for %d ms %s; the limit is %d ms"
+                  .formatted(
+                      history.info().partitionName(gap.part()),
+                      gap.millis(),
+                      switch (impact) {
+                        case NONE -> "without a fault";
+                        case MINORITY -> "while a majority was available";
+                        case MAJORITY -> "and did not recover in time after a majority was back";
+                      },
+                      allowedMillis));
     }
   }
 

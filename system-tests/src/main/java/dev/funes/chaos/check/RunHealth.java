@@ -63,6 +63,7 @@ final class RunHealth implements Check {
       }
     }
     watchers(history, verdict);
+    KafkaProgress.check(history, verdict);
     return verdict.count("partitions", parts).done();
   }
 
@@ -72,6 +73,9 @@ final class RunHealth implements Check {
     List.of(READS, DELIVERIES, ENDS, COMMITS, LOOKS).forEach(kind -> latest.put(kind, 0L));
     long unload = 0;
     for (Op op : history.ops()) {
+      if (history.info().kafka().performed(op)) {
+        continue; // It must not hide that a native client has stopped.
+      }
       String kind =
           switch (op) {
             case Op.Read read when read.reader() == Op.Reader.FREE -> READS;

@@ -112,7 +112,7 @@ public final class ChaosCluster implements AutoCloseable {
   private ImageDisk imageDisk(Path home) {
     Path image = home.resolve("disk.img");
     FaultyDevice device =
-        options.faultyDevices() && FaultyDevice.isAvailable()
+        options.has(ClusterOptions.Feature.FAULTY_DEVICES) && FaultyDevice.isAvailable()
             ? new FaultyDevice(image, home, leftovers)
             : null;
     return new ImageDisk(image, home.resolve("disk"), options.diskMib(), leftovers, device);
@@ -136,9 +136,11 @@ public final class ChaosCluster implements AutoCloseable {
     yaml.append("nodes:\n");
     for (ChaosNode node : nodes.values()) {
       NodeNetwork.NodeAddress address = node.address();
+      String kafka =
+          options.has(ClusterOptions.Feature.KAFKA) ? ", kafka-port: " + address.kafkaPort() : "";
       yaml.append(
-          "  - {id: %d, host: %s, port: %d, raft-port: %d}%n"
-              .formatted(node.id(), address.host(), address.port(), address.raftPort()));
+          "  - {id: %d, host: %s, port: %d, raft-port: %d%s}%n"
+              .formatted(node.id(), address.host(), address.port(), address.raftPort(), kafka));
     }
     Files.writeString(directory.resolve("cluster.yaml"), yaml);
   }
@@ -200,6 +202,13 @@ public final class ChaosCluster implements AutoCloseable {
   /** Addresses of all nodes, as clients take them. */
   public String servers() {
     return nodes().stream().map(ChaosNode::server).collect(Collectors.joining(","));
+  }
+
+  /** The {@code bootstrap.servers} of Kafka clients. */
+  public String kafkaServers() {
+    return nodes().stream()
+        .map(node -> node.address().host() + ":" + node.address().kafkaPort())
+        .collect(Collectors.joining(","));
   }
 
   /** A client's settings, with short timeouts. */

@@ -1,9 +1,11 @@
 package dev.funes.chaos.cluster;
 
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How a cluster is made.
@@ -17,8 +19,7 @@ import java.util.Map;
  * @param environment for each node process, beside the prover's own; {home} stands for the
  *     directory of the node in the run's directory
  * @param classPathFront what is put in front of the class path of the nodes; normally nothing
- * @param faultyDevices whether the disks are behind devices that can have errors, where the machine
- *     has what that takes
+ * @param features what the cluster has beyond the minimum
  */
 public record ClusterOptions(
     Path funes,
@@ -29,11 +30,20 @@ public record ClusterOptions(
     Map<String, String> settings,
     Map<String, String> environment,
     List<Path> classPathFront,
-    boolean faultyDevices) {
+    Set<Feature> features) {
+  /** An optional part of a cluster. */
+  public enum Feature {
+    /** The disks are behind block devices that can fail, if the machine has the tools. */
+    FAULTY_DEVICES,
+    /** The nodes serve Kafka clients. */
+    KAFKA
+  }
+
   public ClusterOptions {
     settings = Map.copyOf(settings);
     environment = Map.copyOf(environment);
     classPathFront = List.copyOf(classPathFront);
+    features = Set.copyOf(features);
   }
 
   /**
@@ -48,64 +58,46 @@ public record ClusterOptions(
     settings.put("direct-append-bytes", "600");
     // Retention has to finish before the cluster counts as quiescent and its replicas are compared.
     settings.put("retention-check-millis", "1000");
-    return new ClusterOptions(funes, 3, 3, 3, 768, settings, Map.of(), List.of(), false);
+    return new ClusterOptions(funes, 3, 3, 3, 768, settings, Map.of(), List.of(), Set.of());
   }
 
   public ClusterOptions withNodesMax(int count) {
     return new ClusterOptions(
-        funes,
-        nodes,
-        count,
-        raftGroups,
-        diskMib,
-        settings,
-        environment,
-        classPathFront,
-        faultyDevices);
+        funes, nodes, count, raftGroups, diskMib, settings, environment, classPathFront, features);
   }
 
   public ClusterOptions withDiskMib(int mib) {
     return new ClusterOptions(
-        funes,
-        nodes,
-        nodesMax,
-        raftGroups,
-        mib,
-        settings,
-        environment,
-        classPathFront,
-        faultyDevices);
+        funes, nodes, nodesMax, raftGroups, mib, settings, environment, classPathFront, features);
   }
 
   public ClusterOptions withSetting(String key, String value) {
     Map<String, String> more = new LinkedHashMap<>(settings);
     more.put(key, value);
     return new ClusterOptions(
-        funes,
-        nodes,
-        nodesMax,
-        raftGroups,
-        diskMib,
-        more,
-        environment,
-        classPathFront,
-        faultyDevices);
+        funes, nodes, nodesMax, raftGroups, diskMib, more, environment, classPathFront, features);
   }
 
   public ClusterOptions withEnvironment(Map<String, String> variables) {
     Map<String, String> more = new LinkedHashMap<>(environment);
     more.putAll(variables);
     return new ClusterOptions(
-        funes, nodes, nodesMax, raftGroups, diskMib, settings, more, classPathFront, faultyDevices);
+        funes, nodes, nodesMax, raftGroups, diskMib, settings, more, classPathFront, features);
   }
 
-  public ClusterOptions withFaultyDevices() {
+  public ClusterOptions with(Feature feature) {
+    Set<Feature> more = EnumSet.of(feature);
+    more.addAll(features);
     return new ClusterOptions(
-        funes, nodes, nodesMax, raftGroups, diskMib, settings, environment, classPathFront, true);
+        funes, nodes, nodesMax, raftGroups, diskMib, settings, environment, classPathFront, more);
+  }
+
+  public boolean has(Feature feature) {
+    return features.contains(feature);
   }
 
   public ClusterOptions withClassPathFront(List<Path> front) {
     return new ClusterOptions(
-        funes, nodes, nodesMax, raftGroups, diskMib, settings, environment, front, faultyDevices);
+        funes, nodes, nodesMax, raftGroups, diskMib, settings, environment, front, features);
   }
 }

@@ -17,6 +17,7 @@ public sealed interface NodeNetwork permits Loopback, Bridge {
    *
    * @param port for clients
    * @param raftPort for the other nodes
+   * @param kafkaPort for Kafka clients, if the cluster serves them
    */
-  record NodeAddress(String host, int port, int raftPort) {}
+  record NodeAddress(String host, int port, int raftPort, int kafkaPort) {}
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What a run is about; {@code run.json} of its history.
@@ -15,6 +16,7 @@ import java.util.Map;
  * @param startedMillis since 1970-01-01 UTC
  * @param topics in the order that numbers the partitions
  * @param idempotent the ids of the producers whose sends are de-duplicated
+ * @param kafka the Kafka clients
  * @param limits what the checks allow
  * @param repeat the command that repeats it
  */
@@ -25,11 +27,26 @@ public record RunInfo(
     long startedMillis,
     List<TopicPlan> topics,
     List<Integer> idempotent,
+    KafkaPlan kafka,
     Limits limits,
     String repeat) {
   public RunInfo {
     topics = List.copyOf(topics);
     idempotent = List.copyOf(idempotent);
+    kafka = Objects.requireNonNullElse(kafka, KafkaPlan.NONE); // Older histories lack the field.
+  }
+
+  /** A run without Kafka clients. */
+  public RunInfo(
+      int runId,
+      long seed,
+      String name,
+      long startedMillis,
+      List<TopicPlan> topics,
+      List<Integer> idempotent,
+      Limits limits,
+      String repeat) {
+    this(runId, seed, name, startedMillis, topics, idempotent, KafkaPlan.NONE, limits, repeat);
   }
 
   /**

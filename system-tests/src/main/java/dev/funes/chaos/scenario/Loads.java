@@ -2,6 +2,7 @@ package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.history.RunInfo.TopicPlan;
 import dev.funes.chaos.workload.BulkLoad;
+import dev.funes.chaos.workload.KafkaLoad;
 import dev.funes.chaos.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
@@ -20,10 +21,18 @@ final class Loads {
 
   private static final BulkLoad LIGHT_BULK = new BulkLoad(BULK_TOPIC, 256 * KIB, 512 * KIB);
 
+  /** Kafka clients with every group protocol. */
+  static final KafkaLoad KAFKA = new KafkaLoad(2, 400, List.of(KafkaLoad.Protocol.values()));
+
+  private static final KafkaLoad LIGHT_KAFKA =
+      new KafkaLoad(1, 100, List.of(KafkaLoad.Protocol.EAGER, KafkaLoad.Protocol.CONSUMER));
+
   /** Well below what two CPU cores can take, so that a run shows faults and not overload. */
   static final WorkloadSettings STANDARD =
       standard(
           BULK, TopicPlan.of("chaos-a", 4, 2 * MIB), TopicPlan.of("chaos-b", 4, 0), bulkTopic(32));
+
+  static final WorkloadSettings WITH_KAFKA = STANDARD.withKafka(KAFKA);
 
   /** Retention trims all topics within minutes, so that disk use levels off before C13 looks. */
   static final WorkloadSettings SHORT_RETENTION =
@@ -46,7 +55,8 @@ final class Loads {
 
   /** For CI, where the cluster and the harness share two CPU cores. */
   static final WorkloadSettings LIGHT =
-      fewClients(400, LIGHT_BULK, TopicPlan.of("chaos-a", 3, MIB), bulkTopic(32));
+      fewClients(400, LIGHT_BULK, TopicPlan.of("chaos-a", 3, MIB), bulkTopic(32))
+          .withKafka(LIGHT_KAFKA);
 
   /**
    * Rolls the Raft log of one raft group every two seconds. Small records are rare, so that the
@@ -76,12 +86,32 @@ final class Loads {
 
   private static WorkloadSettings standard(BulkLoad bulk, TopicPlan... topics) {
     return new WorkloadSettings(
-        List.of(topics), 4, 4, 2_000, 1_024, bulk, 2, 3, true, Duration.ofMinutes(5));
+        List.of(topics),
+        4,
+        4,
+        2_000,
+        1_024,
+        bulk,
+        2,
+        3,
+        true,
+        Duration.ofMinutes(5),
+        KafkaLoad.NONE);
   }
 
   private static WorkloadSettings fewClients(
       int recordsPerSecond, BulkLoad bulk, TopicPlan... topics) {
     return new WorkloadSettings(
-        List.of(topics), 2, 1, recordsPerSecond, 512, bulk, 1, 2, true, Duration.ofMinutes(3));
+        List.of(topics),
+        2,
+        1,
+        recordsPerSecond,
+        512,
+        bulk,
+        1,
+        2,
+        true,
+        Duration.ofMinutes(3),
+        KafkaLoad.NONE);
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.Report;
+import dev.funes.chaos.workload.KafkaLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,13 @@ public final class RunCommand implements Callable<Integer> {
           "Small records per second; the bulk load stays the same. Default: the scenario's.")
   private @Nullable Integer rate;
 
+  @Option(
+      names = "--kafka",
+      negatable = true,
+      description =
+          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition and short.")
+  private @Nullable Boolean kafka;
+
   @Mixin private Places places;
 
   @SuppressWarnings("NullAway.Init") // picocli fills the fields.
@@ -77,6 +85,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
+    }
+    if (kafka != null && kafka != chosen.load().kafka().isEnabled()) {
+      chosen = chosen.withLoad(chosen.load().withKafka(kafka ? Loads.KAFKA : KafkaLoad.NONE));
     }
     long usedSeed = seed == null ? Math.floorMod(System.nanoTime(), 1_000_000_000L) : seed;
     int count =
@@ -109,6 +120,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (rate != null) {
       command.append(" --rate ").append(rate);
+    }
+    if (kafka != null) {
+      command.append(kafka ? " --kafka" : " --no-kafka");
     }
     return command + (places.plain() ? " --plain" : "");
   }

@@ -77,11 +77,15 @@ final class ScenarioRun {
             clock.originMillis(),
             scenario.load().topics(),
             scenario.load().idempotent(),
+            scenario.load().kafkaPlan(),
             scenario.limits(),
             plan.repeat());
     History.begin(history, info);
     ClusterOptions options =
         scenario.options().apply(ClusterOptions.of(plan.funes())).withClassPathFront(plan.front());
+    if (scenario.load().kafka().isEnabled()) {
+      options = options.with(ClusterOptions.Feature.KAFKA);
+    }
     Path work = plan.directory().resolve("cluster");
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
@@ -98,7 +102,13 @@ final class ScenarioRun {
     Exits exits = new Exits(cluster, journal, nemesis);
     try (sampling;
         Workload load =
-            Workload.start(addresses(cluster), plan.scenario().load(), info, history, clock)) {
+            Workload.start(
+                addresses(cluster),
+                cluster::kafkaServers,
+                plan.scenario().load(),
+                info,
+                history,
+                clock)) {
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
       sampling.atRestNow();
       sampling.start();

@@ -61,31 +61,34 @@ final class Scenarios {
     add(
         all,
         scenario(
-            "kill",
-            "kill -9 of one, two or all nodes",
-            20,
-            0,
-            6_000,
-            List.of(KILL_ONE, KILL_ONE, KILL_ONE, KILL_ONE, KILL_TWO, KILL_ALL)));
+                "kill",
+                "kill -9 of one, two or all nodes",
+                20,
+                0,
+                6_000,
+                List.of(KILL_ONE, KILL_ONE, KILL_ONE, KILL_ONE, KILL_TWO, KILL_ALL))
+            .withLoad(Loads.WITH_KAFKA));
     add(
         all,
         scenario(
-            "power-loss",
-            "unsynced data is lost on one node, on all nodes, or on one while others are paused",
-            15,
-            0,
-            6_000,
-            List.of(POWER_ONE, POWER_ALL, POWER_PAUSES)));
+                "power-loss",
+                "unsynced data is lost on one node, on all nodes, or on one while others are paused",
+                15,
+                0,
+                6_000,
+                List.of(POWER_ONE, POWER_ALL, POWER_PAUSES))
+            .withLoad(Loads.WITH_KAFKA));
     add(
         all,
         scenario(
-            "partition",
-            "network partitions, packet loss and slow links",
-            15,
-            15_000,
-            6_000,
-            join(CUTS, LINKS),
-            Scenarios::withRoomAndShortRaftLogs));
+                "partition",
+                "network partitions, packet loss and slow links",
+                15,
+                15_000,
+                6_000,
+                join(CUTS, LINKS),
+                Scenarios::withRoomAndShortRaftLogs)
+            .withLoad(Loads.WITH_KAFKA));
     add(
         all,
         scenario(
@@ -157,7 +160,7 @@ final class Scenarios {
             0,
             6_000,
             List.of(new DeviceErrors("device-write-fails")),
-            ClusterOptions::withFaultyDevices));
+            options -> options.with(ClusterOptions.Feature.FAULTY_DEVICES)));
     add(
         all,
         scenario(
@@ -266,7 +269,7 @@ final class Scenarios {
         0,
         1_000,
         LIMITS,
-        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.STANDARD.withRecordsPerSecond(1_500),
+        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.WITH_KAFKA.withRecordsPerSecond(1_500),
         bulkOnly ? Scenarios::bulkOnlyDirect : UnaryOperator.identity());
   }
 

@@ -8,6 +8,8 @@ import org.slf4j.LoggerFactory;
 abstract class Client {
   private static final Logger LOG = LoggerFactory.getLogger(Client.class);
 
+  private static final long RECOVERY_PAUSE_MILLIS = 500;
+
   /** What it does. Closed when it has ended. */
   final WorkLog log;
 
@@ -41,6 +43,20 @@ abstract class Client {
   final boolean await(long millis) throws InterruptedException {
     thread.join(Math.max(1, millis));
     return !thread.isAlive();
+  }
+
+  /** Fails the run if this is an error that no fault should cause. */
+  final void reportIfFatal(RuntimeException failure) {
+    if (Outcomes.isFatal(failure)) {
+      LOG.error("workload client {} got a fatal error", name(), failure);
+      log.red("%s got a fatal error: %s".formatted(name(), failure));
+    }
+  }
+
+  /** Call after an error, before the client reconnects. */
+  final void recover(RuntimeException failure) throws InterruptedException {
+    reportIfFatal(failure);
+    Thread.sleep(RECOVERY_PAUSE_MILLIS);
   }
 
   private void guarded() {

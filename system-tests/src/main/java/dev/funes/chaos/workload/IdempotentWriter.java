@@ -3,25 +3,20 @@ package dev.funes.chaos.workload;
 import dev.funes.chaos.history.Outcome;
 import dev.funes.chaos.history.RecordKey;
 import dev.funes.chaos.history.RecordValue;
-import dev.funes.client.ClientConfig;
-import dev.funes.client.Producer;
-import dev.funes.client.ProducerRecord;
-import dev.funes.client.RecordPosition;
 import dev.funes.client.TopicPartition;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * A producer as a program has it: sends with de-duplication, repeated by the client until they are
  * known to be done. Now and then it is closed, and its next epoch opened.
  */
 final class IdempotentWriter extends Client {
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final long LIFE_MILLIS_MIN = 30_000;
   private static final long LIFE_MILLIS_MAX = 120_000;
   private static final long IDLE_NANOS = 1_000_000;
@@ -30,11 +25,25 @@ final class IdempotentWriter extends Client {
   private final int producer;
   private final SplittableRandom random;
   private final Bursts bursts;
+  private final Supplier<Sender> senders;
   private final AtomicIntegerArray inFlight;
   private final long[] seqs;
 
-  IdempotentWriter(Shared shared, int producer, Bursts bursts) {
-    super(shared, "producer-" + producer);
+  static IdempotentWriter ofNative(Shared shared, int producer, Bursts bursts) {
+    return new IdempotentWriter(
+        shared, "producer-" + producer, producer, bursts, () -> new NativeSender(shared, bursts));
+  }
+
+  static IdempotentWriter ofKafka(Shared shared, int producer, Bursts bursts) {
+    String name = "kafka-producer-" + producer;
+    return new IdempotentWriter(
+        shared, name, producer, bursts, () -> new KafkaSender(shared, name));
+  }
+
+  private IdempotentWriter(
+      Shared shared, String name, int producer, Bursts bursts, Supplier<Sender> senders) {
+    super(shared, name);
+    this.senders = senders;
     this.shared = shared;
     this.producer = producer;
     this.random = new SplittableRandom(shared.info.seed() * 31 + producer);
@@ -55,15 +64,7 @@ final class IdempotentWriter extends Client {
     long life = random.nextLong(LIFE_MILLIS_MIN, LIFE_MILLIS_MAX);
     long end =
         epoch == RecordKey.EPOCH_MAX ? Long.MAX_VALUE : shared.clock.nanos() + life * 1_000_000;
-    ClientConfig config =
-        bursts
-            .configure(ClientConfig.builder())
-            .servers(shared.servers())
-            .requestTimeout(REQUEST_TIMEOUT)
-            .deliveryTimeout(shared.settings.deliveryTimeout())
-            .maxBlock(shared.settings.deliveryTimeout())
-            .build();
-    try (Producer open = Producer.open(config)) {
+    try (Sender open = senders.get()) {
       while (!isStopped() && shared.clock.nanos() < end) {
         int part = bursts.nextPartition(random);
         if (inFlight.get(part) >= bursts.inFlightMax()) {
@@ -75,39 +76,35 @@ final class IdempotentWriter extends Client {
     }
   }
 
-  private void send(Producer open, int part, int epoch, int[] valueSizes) {
+  private void send(Sender open, int part, int epoch, int[] valueSizes) {
     long first = seqs[part];
     seqs[part] += valueSizes.length;
     // Encoded first, so that the producer gets the burst at once and makes one batch of it.
-    List<ProducerRecord> records = new ArrayList<>(valueSizes.length);
+    List<byte[]> values = new ArrayList<>(valueSizes.length);
     for (int i = 0; i < valueSizes.length; i++) {
-      records.add(record(part, epoch, first + i, valueSizes[i]));
+      values.add(
+          new RecordValue(shared.info.runId(), producer, epoch, part, first + i)
+              .encode(valueSizes[i]));
     }
+    TopicPartition partition = shared.partitions.get(part);
     inFlight.incrementAndGet(part);
-    long id = log.writing(part, producer, epoch, first, records.size());
-    List<CompletableFuture<RecordPosition>> sent = records.stream().map(open::send).toList();
+    long id = log.writing(part, producer, epoch, first, values.size());
+    List<CompletableFuture<Long>> sent =
+        values.stream().map(value -> open.send(partition, value)).toList();
     var _ =
         CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
             .whenComplete(
                 (_, _) -> {
                   inFlight.decrementAndGet(part);
-                  note(id, first, sent);
+                  note(id, part, first, sent);
                 });
   }
 
-  private ProducerRecord record(int part, int epoch, long seq, int valueBytes) {
-    TopicPartition partition = shared.partitions.get(part);
-    byte[] value =
-        new RecordValue(shared.info.runId(), producer, epoch, part, seq).encode(valueBytes);
-    return new ProducerRecord(
-        partition.topic(), partition.partition(), null, value, List.of(), ProducerRecord.NOW);
-  }
-
   /** Notes the ends of a burst, in pieces that ended alike and lie next to each other. */
-  private void note(long id, long first, List<CompletableFuture<RecordPosition>> sent) {
+  private void note(long id, int part, long first, List<CompletableFuture<Long>> sent) {
     int from = 0;
     while (from < sent.size()) {
-      CompletableFuture<RecordPosition> begin = sent.get(from);
+      CompletableFuture<Long> begin = sent.get(from);
       int to = from + 1;
       while (to < sent.size() && follows(begin, sent.get(to), to - from)) {
         to++;
@@ -117,20 +114,21 @@ final class IdempotentWriter extends Client {
         Outcome outcome = Outcomes.of(failure);
         log.notWritten(id, outcome, first + from, to - from, Outcomes.text(failure));
       } else {
-        log.written(id, first + from, to - from, begin.join().offset());
+        log.written(id, first + from, to - from, begin.join());
         shared.acknowledged.addAndGet(to - from);
+        shared.kafkaLag.acknowledged(producer, part, begin.join() + to - from);
       }
       from = to;
     }
   }
 
   private static boolean follows(
-      CompletableFuture<RecordPosition> begin, CompletableFuture<RecordPosition> next, int by) {
+      CompletableFuture<Long> begin, CompletableFuture<Long> next, int by) {
     if (begin.isCompletedExceptionally() || next.isCompletedExceptionally()) {
       return begin.isCompletedExceptionally()
           && next.isCompletedExceptionally()
           && Outcomes.text(begin.exceptionNow()).equals(Outcomes.text(next.exceptionNow()));
     }
-    return next.join().offset() == begin.join().offset() + by;
+    return next.join() == begin.join() + by;
   }
 }

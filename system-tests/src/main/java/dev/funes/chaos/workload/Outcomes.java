@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What a failure says about a write. The list of those that say "surely not done" is closed, and
  * short: a node that does not lead, has no room or does not answer may have passed the write on, or
  * an earlier try may have got through. To note a failure where the truth is unknown is the usual
- * mistake of checkers.
+ * mistake of checkers. No error of a Kafka client counts as certain, because it retries internally.
  */
 final class Outcomes {
   private Outcomes() {}
@@ -37,6 +37,11 @@ final class Outcomes {
       case INVALID_ARGUMENT, RECORD_TOO_LARGE, BATCH_TOO_LARGE, CORRUPT_BATCH -> Outcome.FAIL;
       default -> Outcome.UNKNOWN;
     };
+  }
+
+  /** Whether an application would have to treat this error of a consumer as permanent. */
+  static boolean isFatal(RuntimeException failure) {
+    return !(failure instanceof FunesException) && !KafkaClients.isTransient(failure);
   }
 
   /** The code, or the kind, of a failure. */

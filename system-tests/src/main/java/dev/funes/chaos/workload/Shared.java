@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** What the processes of a workload have in common. Thread-safe. */
 final class Shared {
@@ -25,9 +26,22 @@ final class Shared {
   final AtomicLong acknowledged = new AtomicLong();
   final AtomicLong delivered = new AtomicLong();
 
+  final Supplier<String> kafkaServers;
+  final KafkaLag kafkaLag;
+
+  /** Set once the producers have stopped. Consumers then catch up without disturbing themselves. */
+  volatile boolean draining;
+
   Shared(
-      List<NodeAddress> nodes, WorkloadSettings settings, RunInfo info, Path dir, RunClock clock) {
+      List<NodeAddress> nodes,
+      Supplier<String> kafkaServers,
+      WorkloadSettings settings,
+      RunInfo info,
+      Path dir,
+      RunClock clock) {
     this.nodes = new CopyOnWriteArrayList<>(nodes);
+    this.kafkaServers = kafkaServers;
+    this.kafkaLag = new KafkaLag(settings.kafkaPlan());
     this.settings = settings;
     this.info = info;
     this.dir = dir;
@@ -38,6 +52,15 @@ final class Shared {
 
   List<ServerAddress> servers() {
     return nodes.stream().map(NodeAddress::server).toList();
+  }
+
+  /** The number by which the history names a partition. */
+  int number(TopicPartition partition) {
+    Integer number = numbers.get(partition);
+    if (number == null) {
+      throw new IllegalStateException(partition + " is not a partition of this run");
+    }
+    return number;
   }
 
   WorkLog log(String process) {

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 
 /**
  * The clients of a run: they write, read and commit until they are stopped, and note all of it. One
@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 public final class Workload implements AutoCloseable {
   private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(60);
   private static final long STOP_MILLIS_MAX = 60_000;
+  private static final long CATCH_UP_POLL_MILLIS = 100;
 
   private final Shared shared;
   private final List<Client> writers = new ArrayList<>();
@@ -37,15 +38,27 @@ public final class Workload implements AutoCloseable {
    * dev.funes.chaos.history.History#begin}), with the topics of the settings.
    *
    * @param nodes that clients are told of, and that are read from
+   * @param kafkaServers the current {@code bootstrap.servers}; used only with a Kafka load
    * @param dir where the history goes
    * @throws FunesException when the topics cannot be made within a minute
    */
   public static Workload start(
-      List<NodeAddress> nodes, WorkloadSettings settings, RunInfo info, Path dir, RunClock clock) {
-    Workload workload = new Workload(new Shared(nodes, settings, info, dir, clock));
+      List<NodeAddress> nodes,
+      Supplier<String> kafkaServers,
+      WorkloadSettings settings,
+      RunInfo info,
+      Path dir,
+      RunClock clock) {
+    Workload workload = new Workload(new Shared(nodes, kafkaServers, settings, info, dir, clock));
     workload.createTopics();
     workload.startClients();
     return workload;
+  }
+
+  /** Starts a workload that has no Kafka clients. */
+  public static Workload start(
+      List<NodeAddress> nodes, WorkloadSettings settings, RunInfo info, Path dir, RunClock clock) {
+    return start(nodes, () -> "", settings, info, dir, clock);
   }
 
   private void createTopics() {
@@ -78,7 +91,7 @@ public final class Workload implements AutoCloseable {
     for (int i = 0; i < producers; i++) {
       writers.add(
           i < settings.idempotentProducers()
-              ? new IdempotentWriter(
+              ? IdempotentWriter.ofNative(
                   shared,
                   i,
                   new SmallBursts(shared.partitions.size(), settings.valueBytesMax(), rate))
@@ -86,22 +99,43 @@ public final class Workload implements AutoCloseable {
     }
     if (settings.bulk().isEnabled()) {
       Bursts bulk = new BulkBursts(settings.bulk(), shared.partitions);
-      writers.add(new IdempotentWriter(shared, settings.bulkProducer(), bulk));
+      writers.add(IdempotentWriter.ofNative(shared, settings.bulkProducer(), bulk));
     }
-    List<String> groups =
-        IntStream.range(0, settings.groups()).mapToObj(i -> "group-" + i).toList();
-    for (String group : groups) {
+    List<String> groups = new ArrayList<>(settings.kafkaPlan().groups());
+    for (int number = 0; number < settings.groups(); number++) {
+      String group = "group-" + number;
+      groups.add(group);
       for (int i = 0; i < settings.membersPerGroup(); i++) {
-        readers.add(new Member(shared, group, i));
+        readers.add(new Member(shared, group, i, id -> new NativeSource(shared, group, id)));
       }
     }
     if (!groups.isEmpty()) {
       readers.add(new StoredWatcher(shared, groups));
     }
+    if (settings.kafka().isEnabled()) {
+      addKafkaClients(settings.kafka());
+    }
     writers.forEach(Client::start);
     readers.forEach(Client::start);
     if (settings.nodeReaders()) {
       shared.nodes.forEach(this::watch);
+    }
+  }
+
+  private void addKafkaClients(KafkaLoad load) {
+    double rate = (double) load.recordsPerSecond() / load.producers();
+    for (int producer : shared.settings.kafkaPlan().producers()) {
+      Bursts bursts =
+          new SmallBursts(shared.partitions.size(), shared.settings.valueBytesMax(), rate);
+      writers.add(IdempotentWriter.ofKafka(shared, producer, bursts));
+    }
+    readers.add(new KafkaReader(shared));
+    for (KafkaLoad.Protocol protocol : load.groups()) {
+      for (int i = 0; i < KafkaLoad.MEMBERS_PER_GROUP; i++) {
+        readers.add(
+            new Member(
+                shared, protocol.groupId(), i, id -> KafkaSource.member(shared, protocol, id)));
+      }
     }
   }
 
@@ -141,19 +175,28 @@ public final class Workload implements AutoCloseable {
 
   /**
    * Lets what is under way end, for the delivery timeout and a minute at most, then stops readers,
-   * too.
+   * too. Kafka consumers first get time to catch up, which C0 requires of them.
    *
    * @throws IllegalStateException when a client does not stop: what it writes is not known
    */
   public void stop() {
     try {
       stop(writers, shared.settings.deliveryTimeout().toMillis() + STOP_MILLIS_MAX);
+      shared.draining = true;
       Thread.sleep(TimeUnit.SECONDS.toMillis(1)); // so that readers see the last of it
+      awaitKafkaConsumers();
       stop(readers, STOP_MILLIS_MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       shared.channels.close();
+    }
+  }
+
+  private void awaitKafkaConsumers() throws InterruptedException {
+    long end = shared.clock.nanos() + TimeUnit.SECONDS.toNanos(shared.info.limits().healSeconds());
+    while (!readers.isEmpty() && !shared.kafkaLag.isCaughtUp() && shared.clock.nanos() < end) {
+      Thread.sleep(CATCH_UP_POLL_MILLIS);
     }
   }
 

@@ -1,9 +1,11 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.chaos.history.KafkaPlan;
 import dev.funes.chaos.history.RunInfo.TopicPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * How much the clients of a run do.
@@ -18,6 +20,7 @@ import java.util.stream.IntStream;
  * @param membersPerGroup at the same time; some leave, crash and come back
  * @param nodeReaders whether each node has a reader that reads only that node's replicas
  * @param deliveryTimeout of the idempotent producers
+ * @param kafka the Kafka clients that run beside the native ones
  */
 public record WorkloadSettings(
     List<TopicPlan> topics,
@@ -29,7 +32,8 @@ public record WorkloadSettings(
     int groups,
     int membersPerGroup,
     boolean nodeReaders,
-    Duration deliveryTimeout) {
+    Duration deliveryTimeout,
+    KafkaLoad kafka) {
 
   public WorkloadSettings {
     topics = List.copyOf(topics);
@@ -50,13 +54,41 @@ public record WorkloadSettings(
         groups,
         membersPerGroup,
         nodeReaders,
-        deliveryTimeout);
+        deliveryTimeout,
+        kafka);
+  }
+
+  /** The same with other Kafka clients. */
+  public WorkloadSettings withKafka(KafkaLoad other) {
+    return new WorkloadSettings(
+        topics,
+        idempotentProducers,
+        plainProducers,
+        recordsPerSecond,
+        valueBytesMax,
+        bulk,
+        groups,
+        membersPerGroup,
+        nodeReaders,
+        deliveryTimeout,
+        other);
+  }
+
+  /**
+   * The ids and names of the Kafka clients. Their producer ids follow that of the bulk producer.
+   */
+  public KafkaPlan kafkaPlan() {
+    return new KafkaPlan(
+        IntStream.rangeClosed(1, kafka.producers()).mapToObj(i -> bulkProducer() + i).toList(),
+        kafka.isEnabled() ? List.of(KafkaReader.NAME) : List.of(),
+        kafka.groups().stream().map(KafkaLoad.Protocol::groupId).toList());
   }
 
   /** The ids of the producers whose sends are deduplicated. */
   public List<Integer> idempotent() {
     IntStream bulkIds = bulk.isEnabled() ? IntStream.of(bulkProducer()) : IntStream.empty();
-    return IntStream.concat(IntStream.range(0, idempotentProducers), bulkIds).boxed().toList();
+    IntStream nativeIds = IntStream.concat(IntStream.range(0, idempotentProducers), bulkIds);
+    return Stream.concat(nativeIds.boxed(), kafkaPlan().producers().stream()).toList();
   }
 
   /** The id of the bulk producer; it follows those of the idempotent and plain producers. */

@@ -39,7 +39,8 @@ final class BulkLoadTest {
           1,
           1,
           true,
-          Duration.ofMinutes(2));
+          Duration.ofMinutes(2),
+          KafkaLoad.NONE);
 
   @RegisterExtension static final FunesCluster cluster = FunesCluster.ofNodes(3);
 

@@ -22,7 +22,8 @@ final class ClientTest {
     RunInfo info = Runs.info(settings, 1);
     History.begin(dir, info);
     Client client =
-        new Client(new Shared(List.of(), settings, info, dir, RunClock.started()), "one") {
+        new Client(
+            new Shared(List.of(), () -> "", settings, info, dir, RunClock.started()), "one") {
           @Override
           void run() {
             if (throwing) {

@@ -32,7 +32,8 @@ final class Runs {
         1,
         2,
         true,
-        Duration.ofMinutes(2));
+        Duration.ofMinutes(2),
+        KafkaLoad.NONE);
   }
 
   static RunInfo info(WorkloadSettings settings, long seed) {
@@ -43,6 +44,7 @@ final class Runs {
         System.currentTimeMillis(),
         settings.topics(),
         settings.idempotent(),
+        settings.kafkaPlan(),
         new Limits(30_000, 30_000, 30_000, 10, 60), // a slow machine is no violation here
         "");
   }
