@@ -23,8 +23,10 @@ final class KafkaSource implements Source {
   private static final int MEMBER_FETCH_BYTES_MIN = 64 << 10;
 
   private final KafkaConsumer<byte[], byte[]> consumer;
+  private final boolean consumerProtocol;
 
   private KafkaSource(Map<String, Object> config) {
+    consumerProtocol = "consumer".equals(config.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG));
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MILLIS);
@@ -114,6 +116,12 @@ final class KafkaSource implements Source {
   @Override
   public long generation() {
     return consumer.groupMetadata().generationId();
+  }
+
+  /** With KIP-848, a background thread queues the callbacks, and leaves and rejoins by itself. */
+  @Override
+  public boolean reportsStaleAssignments() {
+    return consumerProtocol;
   }
 
   @Override

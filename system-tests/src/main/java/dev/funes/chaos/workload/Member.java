@@ -8,8 +8,10 @@ import dev.funes.client.TopicPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -37,6 +39,7 @@ final class Member extends Client {
   private final Positions positions;
   private int lives;
   private String member = "";
+  private boolean stalled;
 
   /**
    * @param sources opens a consumer with the given client id
@@ -63,6 +66,7 @@ final class Member extends Client {
 
   private void live() throws InterruptedException {
     member = name() + "." + ++lives;
+    stalled = false;
     positions.clear();
     long end = shared.clock.nanos() + random.nextLong(LIFE_NANOS_MIN, LIFE_NANOS_MAX);
     try (Source source = sources.apply(member)) {
@@ -91,6 +95,7 @@ final class Member extends Client {
   }
 
   private void stall() throws InterruptedException {
+    stalled = true;
     long end = shared.clock.nanos() + STALL_NANOS;
     while (!shared.draining && shared.clock.nanos() < end) {
       Thread.sleep(STALL_STEP_MILLIS);
@@ -134,12 +139,20 @@ final class Member extends Client {
   private final class Changes implements Source.Rebalances {
     private final Source source;
 
+    /** Assigned by a callback that proves no ownership. The member does not commit for them. */
+    private final Set<TopicPartition> unconfirmed = new HashSet<>();
+
     Changes(Source source) {
       this.source = source;
     }
 
     @Override
     public void assigned(Collection<TopicPartition> partitions) {
+      if (stalled && source.reportsStaleAssignments()) {
+        unconfirmed.addAll(partitions);
+        lost(partitions);
+        return;
+      }
       for (TopicPartition partition : partitions) {
         long position = source.position(partition);
         positions.set(partition, position);
@@ -151,6 +164,7 @@ final class Member extends Client {
     public void revoked(Collection<TopicPartition> partitions) {
       Map<TopicPartition, Long> offsets = positions.all();
       offsets.keySet().retainAll(partitions);
+      offsets.keySet().removeAll(unconfirmed);
       // One time in four it does not commit, so that its last records are delivered again.
       boolean owned = random.nextInt(4) != 0 && commit(source, offsets);
       // Without a successful commit, its session may have expired and another member may own them.

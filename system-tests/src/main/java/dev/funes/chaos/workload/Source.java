@@ -37,6 +37,14 @@ interface Source extends AutoCloseable {
   /** The generation or member epoch. */
   long generation();
 
+  /**
+   * Whether the first poll after an eviction may report an assignment from before it, together with
+   * the new generation.
+   */
+  default boolean reportsStaleAssignments() {
+    return false;
+  }
+
   @Override
   void close();
 }
