@@ -44,6 +44,7 @@ final class Connections implements AutoCloseable {
   private static final class Node {
     int failures;
     boolean connectionRefused;
+    boolean handshakeFailed;
     // Read against the clock only while failures > 0.
     long pausedUntilNanos;
   }
@@ -163,6 +164,7 @@ final class Connections implements AutoCloseable {
     if (node != null) {
       node.failures = 0;
       node.connectionRefused = false;
+      node.handshakeFailed = false;
     }
   }
 
@@ -200,6 +202,16 @@ final class Connections implements AutoCloseable {
     }
   }
 
+  /**
+   * Records a TLS failure that a retry will not fix, and returns whether no other node can help.
+   * Until a node has responded, that includes the nodes that refuse connections.
+   */
+  synchronized boolean handshakeFailed(ServerAddress address) {
+    nodes.computeIfAbsent(address, added -> new Node()).handshakeFailed = true;
+    return nodes.values().stream()
+        .allMatch(node -> node.handshakeFailed || (!metNode && node.connectionRefused));
+  }
+
   /** True once a node has answered. */
   synchronized boolean hasMetNode() {
     return metNode;
@@ -224,7 +236,7 @@ final class Connections implements AutoCloseable {
     if (tls == null) {
       builder.usePlaintext();
     } else {
-      builder.sslContext(tls.context());
+      builder.sslContext(tls.context()).intercept(new TlsFailureInterceptor(address, security, this));
       if (security.credentials() != null) {
         builder.intercept(new CredentialsInterceptor(security.credentials()));
       }

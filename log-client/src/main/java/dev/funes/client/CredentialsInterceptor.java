@@ -5,17 +5,32 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Adds the credentials to each call. */
+/**
+ * Adds the credentials to each call. If a node rejects a token that has been renewed since, the
+ * call ends with a transient failure, so that it is retried with the new token. Thread-safe.
+ */
 final class CredentialsInterceptor implements ClientInterceptor {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
+  /** Ends the retries with a supplier that returns a different invalid token every time. */
+  private static final int REJECTED_TOKENS_MAX = 3;
+
+  /** A stream that stayed open for this long had a valid token at first, even if it was idle. */
+  private static final long ACCEPTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Credentials credentials;
+  private String lastRejected = "";
+  private int rejectedInARow;
 
   CredentialsInterceptor(Credentials credentials) {
     this.credentials = credentials;
@@ -24,20 +39,88 @@ final class CredentialsInterceptor implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-    return next.newCall(method, options.withCallCredentials(new Attempt()));
+    Attempt attempt = new Attempt();
+    return new SimpleForwardingClientCall<>(
+        next.newCall(method, options.withCallCredentials(attempt))) {
+      @Override
+      public void start(Listener<R> listener, Metadata headers) {
+        super.start(
+            new SimpleForwardingClientCallListener<>(listener) {
+              @Override
+              public void onHeaders(Metadata received) {
+                accepted();
+                super.onHeaders(received);
+              }
+
+              @Override
+              public void onClose(Status status, Metadata trailers) {
+                if (status.getCode() == Status.Code.UNAUTHENTICATED && attempt.isOutdated()) {
+                  super.onClose(retry(method), new Metadata());
+                } else {
+                  super.onClose(status, trailers);
+                }
+              }
+            },
+            headers);
+      }
+    };
   }
 
+  /** The requests that were in flight on a stream may have been executed. */
+  private static Status retry(MethodDescriptor<?, ?> method) {
+    String message = "the token has expired";
+    return method.getType().clientSendsOneMessage()
+        ? Status.UNAVAILABLE.withCause(new NotAcceptedException(message, null))
+        : Status.UNAVAILABLE.withDescription(message);
+  }
+
+  private synchronized void accepted() {
+    rejectedInARow = 0;
+  }
+
+  /** Returns whether another token is worth trying. */
+  private synchronized boolean rejected(String header) {
+    if (!header.equals(lastRejected)) {
+      lastRejected = header;
+      rejectedInARow++;
+    }
+    return rejectedInARow < REJECTED_TOKENS_MAX;
+  }
+
+  /** The credentials of one call. gRPC asks for them after the node has been verified. */
   private final class Attempt extends CallCredentials {
+    private volatile @Nullable String sent;
+    private volatile long sentNanos;
+
     @Override
     public void applyRequestMetadata(RequestInfo info, Executor executor, MetadataApplier applier) {
-      Metadata headers = new Metadata();
+      String header;
       try {
-        headers.put(AUTHORIZATION, credentials.header());
+        header = credentials.header();
       } catch (IllegalStateException e) {
-        applier.fail(Status.UNAUTHENTICATED.withDescription(e.getMessage()));
+        applier.fail(Status.UNAUTHENTICATED.withCause(e));
         return;
       }
+      sentNanos = System.nanoTime();
+      sent = header;
+      Metadata headers = new Metadata();
+      headers.put(AUTHORIZATION, header);
       applier.apply(headers);
+    }
+
+    boolean isOutdated() {
+      String header = sent;
+      if (header == null) {
+        return false;
+      }
+      if (System.nanoTime() - sentNanos >= ACCEPTED_NANOS) {
+        accepted();
+      }
+      try {
+        return rejected(header) && !header.equals(credentials.header());
+      } catch (IllegalStateException e) {
+        return false;
+      }
     }
   }
 }

@@ -115,6 +115,7 @@ record Failure(
   private static boolean isConnectFailure(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException
+          || cause instanceof NotAcceptedException
           || cause instanceof UnknownHostException
           || cause instanceof UnresolvedAddressException) {
         return true;
@@ -171,6 +172,15 @@ record Failure(
       case NOT_LEADER, RETRY, DISK_FULL, UNAVAILABLE, UNKNOWN_OUTCOME, UNREACHABLE, TIMEOUT -> true;
       default -> false;
     };
+  }
+
+  /** True when the client's identity or its permissions were rejected. */
+  boolean isDenial() {
+    return isDenial(code);
+  }
+
+  static boolean isDenial(ErrorCode code) {
+    return code == ErrorCode.UNAUTHENTICATED || code == ErrorCode.PERMISSION_DENIED;
   }
 
   /** True when the request may have been carried out although there was no answer to say so. */

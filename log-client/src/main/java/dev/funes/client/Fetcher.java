@@ -382,7 +382,7 @@ final class Fetcher implements FetchStream.Events {
         streams.remove(from).stream().filter(positions::isUnread).toList();
     routes.invalidate(unread);
     mayMissStreams = true;
-    if (failure.fromNode() && !failure.isTransient()) {
+    if (failure.isDenial() || (failure.fromNode() && !failure.isTransient())) {
       throw failure.exception();
     }
     connections.failed(from.address);

@@ -4,6 +4,7 @@ import dev.funes.record.RecordBatchBuilder;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -318,6 +319,18 @@ final class PartitionSender {
       if (!unsettled.isEmpty()) {
         recover(0, nowNanos);
       }
+    }
+  }
+
+  /** Fails the batches that wait to be sent, or sent again. */
+  void failWaiting(FunesException failure, long nowNanos) {
+    for (ProducerBatch batch : List.copyOf(unsettled)) {
+      if (!batch.appended && !batch.inFlight) {
+        giveUp(batch, failure);
+      }
+    }
+    if (!unsettled.isEmpty()) {
+      recover(0, nowNanos);
     }
   }
 

@@ -56,6 +56,7 @@ final class ProduceStream {
   private long lastCorrelationId;
   private ProduceRequest.@Nullable Builder last; // not handed to the network yet
   private boolean sendingTogether;
+  private boolean responded;
 
   private ProduceStream(ServerAddress address, Channel channel, Events events) {
     this.address = address;
@@ -94,6 +95,11 @@ final class ProduceStream {
       first.waitsForStream = false;
     }
     return first;
+  }
+
+  /** True once the node has responded to a batch, which shows that it accepted the stream. */
+  boolean hasResponded() {
+    return responded;
   }
 
   /** True while answers are awaited. */
@@ -138,6 +144,7 @@ final class ProduceStream {
 
   /** The request that this answers; null when there is none. */
   @Nullable Request take(long correlationId) {
+    responded = true;
     Request request = requests.remove(correlationId);
     if (request != null) {
       inFlightBytes -= request.sizeBytes();

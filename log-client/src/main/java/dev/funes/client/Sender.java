@@ -58,7 +58,7 @@ final class Sender implements ProduceStream.Events {
     this.nanoClock = nanoClock;
     this.buffer = new RecordBuffer(config, nanoClock, this::wake);
     this.streams = new ProduceStreams(connections, routes, channels, this);
-    this.ids = new ProducerIds(allocateIdentity, this::post, this::identified, failures::add);
+    this.ids = new ProducerIds(allocateIdentity, this::post, this::identified, this::notIdentified);
     thread.setDaemon(true);
   }
 
@@ -108,8 +108,13 @@ final class Sender implements ProduceStream.Events {
 
   @Override
   public void ended(ProduceStream stream, Failure failure) {
-    // Whatever ends the stream is no fault of the batches on it: they go again.
-    post(() -> end(stream, failure.isTransient() ? failure : Failure.lost(failure.message())));
+    post(
+        () -> {
+          // The batches are resent unless the node denied the stream from the start. After a
+          // revocation, the next stream shows whether the client still has access.
+          boolean keep = failure.isTransient() || (failure.isDenial() && !stream.hasResponded());
+          end(stream, keep ? failure : Failure.lost(failure.message()));
+        });
   }
 
   @Override
@@ -322,13 +327,26 @@ final class Sender implements ProduceStream.Events {
     failures.add(failure.exception());
     long now = nanoClock.getAsLong();
     for (ProduceStream.Request request : stream.takeAll()) {
+      request.batch().maybeWritten |= failure.isDenial(); // It may have preceded a revocation.
       request.partition().failed(request.batch(), failure, now);
       queue.add(request.partition());
     }
     onResponse(stream);
     PartitionSender waiting;
     while ((waiting = stream.pollWaiting()) != null) {
+      if (failure.isDenial()) {
+        failWaiting(waiting, failure.exception());
+      }
       queue.add(waiting);
+    }
+  }
+
+  private void failWaiting(PartitionSender partition, FunesException denial) {
+    long now = nanoClock.getAsLong();
+    partition.failWaiting(denial, now);
+    ProducerBatch unsent;
+    while ((unsent = buffer.takeCreatedBy(partition.lane, now)) != null) {
+      settle(unsent, denial);
     }
   }
 
@@ -351,6 +369,18 @@ final class Sender implements ProduceStream.Events {
   private void identified() {
     failures.clear();
     active.forEach(queue::add);
+  }
+
+  private void notIdentified(FunesException failure) {
+    failures.add(failure);
+    if (Failure.isDenial(failure.code())) {
+      for (PartitionSender partition : active) {
+        if (partition.needsIdentity()) {
+          failWaiting(partition, failure);
+          queue.add(partition);
+        }
+      }
+    }
   }
 
   private void settle(ProducerBatch batch, @Nullable FunesException failure) {
