@@ -4,7 +4,18 @@ import java.util.Set;
 
 /** Finds the command among the arguments without parsing them. bin/funes does the same. */
 final class CommandWord {
-  private static final Set<String> TAKE_NEXT_WORD = Set.of("-s", "--server", "--timeout");
+  private static final Set<String> TAKE_NEXT_WORD =
+      Set.of(
+          "-s",
+          "--server",
+          "--timeout",
+          "--profile",
+          "--tls-ca",
+          "--tls-cert",
+          "--tls-key",
+          "--auth-user",
+          "--auth-password-file",
+          "--auth-token-file");
 
   private CommandWord() {}
 
@@ -19,6 +30,9 @@ final class CommandWord {
 
   private static boolean isGlobalOption(String word) {
     String name = word.split("=", 2)[0];
-    return TAKE_NEXT_WORD.contains(name) || name.startsWith("-s") || name.equals("--verbose");
+    return TAKE_NEXT_WORD.contains(name)
+        || name.startsWith("-s")
+        || name.equals("--verbose")
+        || name.equals("--tls");
   }
 }

@@ -36,7 +36,7 @@ public final class Funes {
     if (!FunesCommandLine.isNode(args)) {
       silenceLogging();
     }
-    return FunesCommandLine.create(args, streams).setErr(err).execute(args);
+    return FunesCommandLine.create(args, streams, System.getenv()).setErr(err).execute(args);
   }
 
   /** Client commands print their own messages, and setting up logging would slow their start. */

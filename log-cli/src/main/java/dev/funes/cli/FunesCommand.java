@@ -2,6 +2,9 @@ package dev.funes.cli;
 
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Invocation;
+import java.io.InputStream;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +32,10 @@ import picocli.CommandLine.Spec;
       "  funes offsets reset readers --to @-1h --dry-run"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
-final class FunesCommand implements Callable<Integer> {
+final class FunesCommand implements Callable<Integer>, Invocation {
+  private final Map<String, String> environment;
+  private final InputStream standardInput;
+
   @Spec private CommandSpec spec;
 
   @Mixin
@@ -56,6 +62,21 @@ final class FunesCommand implements Callable<Integer> {
       scope = ScopeType.INHERIT,
       description = "Print a stack trace on error.")
   private boolean verbose;
+
+  FunesCommand(Map<String, String> environment, InputStream standardInput) {
+    this.environment = environment;
+    this.standardInput = standardInput;
+  }
+
+  @Override
+  public Map<String, String> environment() {
+    return environment;
+  }
+
+  @Override
+  public InputStream standardInput() {
+    return standardInput;
+  }
 
   @Override
   public Integer call() {

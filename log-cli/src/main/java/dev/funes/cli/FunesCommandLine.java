@@ -3,6 +3,7 @@ package dev.funes.cli;
 import dev.funes.cli.cluster.ClusterCommand;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Setting;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.consume.ConsumeCommand;
 import dev.funes.cli.group.GroupCommand;
@@ -13,9 +14,11 @@ import dev.funes.cli.offline.VerifyCommand;
 import dev.funes.cli.offsets.OffsetsCommand;
 import dev.funes.cli.perf.PerfCommand;
 import dev.funes.cli.produce.ProduceCommand;
+import dev.funes.cli.profile.ProfileCommand;
 import dev.funes.cli.replay.ReplayCommand;
 import dev.funes.cli.request.ReplyCommand;
 import dev.funes.cli.request.RequestCommand;
+import dev.funes.cli.security.SecurityCommand;
 import dev.funes.cli.topic.TopicCommand;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
@@ -24,7 +27,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -37,9 +42,15 @@ public final class FunesCommandLine {
 
   private FunesCommandLine() {}
 
-  /** The command line for these arguments, ready to execute them. */
+  /** A command line that sees no environment variables, and therefore no profiles. */
   public static CommandLine create(String[] args, StandardStreams streams) {
-    FunesCommand root = new FunesCommand();
+    return create(args, streams, Map.of());
+  }
+
+  /** The command line for these arguments, ready to execute them. */
+  static CommandLine create(
+      String[] args, StandardStreams streams, Map<String, String> environment) {
+    FunesCommand root = new FunesCommand(environment, streams.in());
     CommandLine commandLine = new CommandLine(root);
     addCommands(commandLine, args, streams);
     commandLine
@@ -72,16 +83,27 @@ public final class FunesCommandLine {
 
   private static int execute(ParseResult parsed) {
     ParseResult command = parsed.subcommand();
-    // Ignoring the option would let somebody believe that the node listens at that address.
-    if (command != null
-        && NODE_COMMANDS.contains(command.commandSpec().name())
-        && parsed.hasMatchedOption("--server")) {
-      throw new ParameterException(
-          command.commandSpec().commandLine(),
-          "--server is for client commands; '%s' runs a node"
-              .formatted(command.commandSpec().name()));
+    if (command != null) {
+      rejectConnectionOptions(parsed, command.commandSpec());
     }
     return new RunLast().execute(parsed);
+  }
+
+  /** Ignoring them would let somebody believe that a node uses that address or certificate. */
+  private static void rejectConnectionOptions(ParseResult root, CommandSpec command) {
+    boolean isNode = NODE_COMMANDS.contains(command.name());
+    if (!isNode && !command.name().equals("security")) {
+      return;
+    }
+    for (String option :
+        Stream.concat(Setting.options().stream(), Stream.of("--profile")).toList()) {
+      if (root.hasMatchedOption(option)) {
+        throw new ParameterException(
+            command.commandLine(),
+            "%s is for client commands; '%s' %s"
+                .formatted(option, command.name(), isNode ? "runs a node" : "works on files"));
+      }
+    }
   }
 
   /** True when the arguments run a node, which logs. */
@@ -102,6 +124,8 @@ public final class FunesCommandLine {
     commands.put("group", GroupCommand::new);
     commands.put("offsets", () -> OffsetsCommand.create(streams));
     commands.put("cluster", ClusterCommand::new);
+    commands.put("profile", ProfileCommand::new);
+    commands.put("security", SecurityCommand::new);
     commands.put("perf", PerfCommand::new);
     commands.put("dump", () -> new DumpCommand(streams));
     commands.put("verify", VerifyCommand::new);
@@ -116,7 +140,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
     codes.put(
         Integer.toString(ExitCode.NOT_FOUND),
-        "topic, partition, group, offset, bookmark or file not found");
+        "topic, partition, group, offset, bookmark, user, profile or file not found");
     codes.put(
         Integer.toString(ExitCode.CONFLICT),
         "conflict: already exists, or in use by another client or operation");
@@ -124,6 +148,8 @@ public final class FunesCommandLine {
         Integer.toString(ExitCode.UNREACHABLE),
         "cluster unreachable or unavailable, timeout, or disk full");
     codes.put(Integer.toString(ExitCode.NO_REPLY), "timed out waiting for the reply to a request");
+    codes.put(
+        Integer.toString(ExitCode.DENIED), "TLS or authentication failed, or permission denied");
     codes.put(Integer.toString(ExitCode.UNHEALTHY), "the cluster is not healthy");
     codes.put("130", "interrupted by Ctrl-C");
     document(commandLine, codes);

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 /** Runs commands in this process and keeps what they print. */
@@ -53,10 +54,16 @@ record Cli(String server) {
   }
 
   static Result runExactly(byte[] input, String... args) {
+    return runIn(Map.of(), input, args);
+  }
+
+  /** Runs a command that sees only these environment variables. */
+  static Result runIn(Map<String, String> environment, byte[] input, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StringWriter err = new StringWriter();
     CommandLine commandLine =
-        FunesCommandLine.create(args, new StandardStreams(new ByteArrayInputStream(input), out));
+        FunesCommandLine.create(
+            args, new StandardStreams(new ByteArrayInputStream(input), out), environment);
     commandLine.setErr(new PrintWriter(err, true));
     int exitCode = commandLine.execute(args);
     commandLine.getOut().flush();

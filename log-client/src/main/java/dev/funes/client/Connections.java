@@ -236,7 +236,9 @@ final class Connections implements AutoCloseable {
     if (tls == null) {
       builder.usePlaintext();
     } else {
-      builder.sslContext(tls.context()).intercept(new TlsFailureInterceptor(address, security, this));
+      builder
+          .sslContext(tls.context())
+          .intercept(new TlsFailureInterceptor(address, security, this));
       if (security.credentials() != null) {
         builder.intercept(new CredentialsInterceptor(security.credentials()));
       }

@@ -80,7 +80,10 @@ public enum ErrorCode {
    * applied.
    */
   INTERNAL,
-  /** The credentials are missing, wrong, expired or revoked, or TLS cannot be established with any node because of a certificate or a setting. */
+  /**
+   * The credentials are missing, wrong, expired or revoked, or TLS cannot be established with any
+   * node because of a certificate or a setting.
+   */
   UNAUTHENTICATED,
   /** No access rule allows the operation, or one denies it. The resource need not exist. */
   PERMISSION_DENIED,

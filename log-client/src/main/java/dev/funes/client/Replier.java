@@ -207,8 +207,12 @@ public final class Replier implements AutoCloseable {
       replies.send(request, failure == null ? RequestHeaders.OK : RequestHeaders.ERROR, value);
     } catch (FunesException e) {
       // That of one request: the others have to be answered.
-      boolean choseForbiddenTopic = e.code() == ErrorCode.PERMISSION_DENIED && !request.replyTopic().equals(RequestHeaders.defaultReplyTopic(topic));
-      if (e.code() != ErrorCode.INVALID_ARGUMENT && e.code() != ErrorCode.LIMIT_EXCEEDED && !choseForbiddenTopic) {
+      boolean choseForbiddenTopic =
+          e.code() == ErrorCode.PERMISSION_DENIED
+              && !request.replyTopic().equals(RequestHeaders.defaultReplyTopic(topic));
+      if (e.code() != ErrorCode.INVALID_ARGUMENT
+          && e.code() != ErrorCode.LIMIT_EXCEEDED
+          && !choseForbiddenTopic) {
         throw e;
       }
       listener.skipped(

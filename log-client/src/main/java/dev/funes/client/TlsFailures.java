@@ -62,6 +62,7 @@ final class TlsFailures {
 
   private static boolean has(List<Throwable> causes, Class<?> type, String text) {
     return causes.stream()
-        .anyMatch(cause -> type.isInstance(cause) && String.valueOf(cause.getMessage()).contains(text));
+        .anyMatch(
+            cause -> type.isInstance(cause) && String.valueOf(cause.getMessage()).contains(text));
   }
 }

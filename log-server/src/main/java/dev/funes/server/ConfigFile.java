@@ -26,7 +26,11 @@ final class ConfigFile {
   private ConfigFile() {}
 
   static ConfigSection read(Path file) {
-    if (!(YamlTree.parse(file, decode(file, bytes(file))) instanceof YamlValue.Mapping top)) {
+    return parse(file, bytes(file));
+  }
+
+  static ConfigSection parse(Path file, byte[] content) {
+    if (!(YamlTree.parse(file, decode(file, content)) instanceof YamlValue.Mapping top)) {
       throw new StartException(file + ": must be a mapping with the keys cluster, data and nodes");
     }
     return new ConfigSection(file, top);
@@ -37,7 +41,7 @@ final class ConfigFile {
     return new StartException(file + ":" + line + ": " + problem);
   }
 
-  private static byte[] bytes(Path file) {
+  static byte[] bytes(Path file) {
     if (Files.isDirectory(file)) {
       throw new StartException(file + ": is a directory, not a configuration file");
     }
@@ -89,7 +93,7 @@ final class ConfigFile {
   }
 
   /** By the byte order mark, or else by the zero bytes around a first ASCII character. */
-  private static Charset charset(byte[] bytes) {
+  static Charset charset(byte[] bytes) {
     String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
     if (start.matches("0000feff|000000..")) {
       return UTF_32BE;

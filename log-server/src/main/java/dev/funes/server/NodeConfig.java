@@ -184,7 +184,10 @@ public record NodeConfig(
 
   /** Reads the configuration of every node, in the order of the file. */
   public static List<NodeConfig> loadAll(Path file, boolean join) {
-    ConfigSection top = ConfigFile.read(file);
+    return readAll(file, ConfigFile.read(file), join);
+  }
+
+  static List<NodeConfig> readAll(Path file, ConfigSection top, boolean join) {
     return ConfiguredNodes.read(top).endpoints().stream()
         .map(node -> read(file, top, node.id().value(), join))
         .toList();

@@ -2,21 +2,22 @@ package dev.funes.cli.console;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
-import dev.funes.client.ServerAddress;
 import java.time.Duration;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * The options that say where the cluster is. They may come before or after the command and its
- * subcommand; the last one wins.
+ * The options that say where the cluster is and how to connect to it. They may come before or after
+ * the command and its subcommand; the last one wins.
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the specification
 public final class Connection {
@@ -30,7 +31,8 @@ public final class Connection {
       paramLabel = "HOST:PORT",
       description =
           "Comma-separated node addresses; one is enough. Default: FUNES_SERVER if set,"
-              + " otherwise localhost:7070.")
+              + " otherwise the profile's servers or localhost:7070.")
+  @SuppressWarnings("UnusedVariable") // read by option name
   private @Nullable String servers;
 
   @Option(
@@ -38,17 +40,26 @@ public final class Connection {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description = "How long to wait for a response, such as 500ms or 30s. Default: 10s.")
+  @SuppressWarnings("UnusedVariable") // read by option name
   private @Nullable Duration timeout;
 
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // read by option name
+  private SecurityOptions security;
+
   private @Nullable Waiting waiting;
+  private @Nullable ClientConfig resolved;
 
   /**
    * A configuration for these nodes, for the command to complete and open with {@link #waiting}.
    */
-  public ClientConfig.Builder config() {
+  public synchronized ClientConfig.Builder config() {
     // The client's libraries would tell users of connections that are tried again anyway.
     Logger.getLogger("").setLevel(Level.OFF);
-    return ClientConfig.builder().servers(addresses()).requestTimeout(timeout(DEFAULT_TIMEOUT));
+    if (resolved == null) { // Only once, because it can prompt for a password.
+      resolved = TargetConfig.of(target(), Invocation.of(spec).standardInput());
+    }
+    return resolved.toBuilder().requestTimeout(timeout(DEFAULT_TIMEOUT));
   }
 
   /** Where this command and its clients report what they are waiting for. */
@@ -66,32 +77,39 @@ public final class Connection {
 
   /** What {@code --timeout} said, or the given default. */
   public Duration timeout(Duration absent) {
-    Duration given = timeout != null ? timeout : inherited("--timeout", absent);
+    Duration given = Objects.requireNonNullElse(given("--timeout", Duration.class), absent);
     if (given.isZero()) {
       throw new CommandFailure(ExitCode.USAGE, "--timeout: must be greater than 0");
     }
     return given;
   }
 
-  /** The value that the option was given before the command. */
-  private <T> T inherited(String option, T absent) {
-    for (CommandLine parent = spec.commandLine().getParent();
-        parent != null;
-        parent = parent.getParent()) {
-      T value = parent.getCommandSpec().findOption(option).getValue();
+  /** The connection settings that were given as options. */
+  public Settings options() {
+    Map<Setting, String> values = new EnumMap<>(Setting.class);
+    for (Setting setting : Setting.values()) {
+      Object value = setting.isSecret() ? null : given(setting.option(), Object.class);
       if (value != null) {
-        return value;
+        values.put(setting, value.toString());
       }
     }
-    return absent;
+    return Settings.ofOptions(values);
   }
 
-  private List<ServerAddress> addresses() {
-    try {
-      String fallback = Objects.requireNonNullElse(System.getenv("FUNES_SERVER"), "localhost:7070");
-      return ServerAddress.parseAll(servers != null ? servers : inherited("--server", fallback));
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCode.USAGE, "--" + e.getMessage(), null, e);
+  /** The settings that apply, from the options, the environment and a profile. */
+  public Target target() {
+    return Target.of(
+        options(), given("--profile", String.class), Invocation.of(spec).environment());
+  }
+
+  /** The value of an option, which may also have been given before the command. */
+  private <T> @Nullable T given(String option, Class<T> type) {
+    for (CommandLine level = spec.commandLine(); level != null; level = level.getParent()) {
+      Object value = level.getCommandSpec().findOption(option).getValue();
+      if (value != null) {
+        return type.cast(value);
+      }
     }
+    return null;
   }
 }

@@ -81,6 +81,10 @@ public final class Failures {
     String hint =
         switch (failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
+          case UNAUTHENTICATED ->
+              "'funes profile show' prints the servers, CA and credentials in use; choose others with --profile, or see 'funes help profile'";
+          case PERMISSION_DENIED ->
+              "an administrator can check the rules with 'funes acl test' and grant access with 'funes acl add'";
           case UNAVAILABLE, TIMEOUT -> "funes cluster status";
           case DISK_FULL ->
               "'funes cluster describe' shows free disk space; you can still read, trim and"

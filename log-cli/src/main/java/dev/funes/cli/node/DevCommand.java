@@ -3,12 +3,15 @@ package dev.funes.cli.node;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.Invocation;
 import dev.funes.cli.console.Wait;
 import dev.funes.cli.console.Waiting;
 import dev.funes.cluster.HostPort;
+import dev.funes.security.tls.TlsMode;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevListener;
+import dev.funes.server.DevSecurity;
 import dev.funes.server.StartException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -42,6 +46,7 @@ import picocli.CommandLine.Spec;
       "  funes dev --nodes 1 --port 9000",
       "  funes dev --kafka-port 19092",
       "  funes dev --data ~/funes-data",
+      "  funes dev --secure",
       "  funes dev --bind 0.0.0.0 --advertised-port 17070    (in a container)"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -90,7 +95,7 @@ public final class DevCommand implements Callable<Integer> {
       names = "--bind",
       paramLabel = "ADDRESS",
       description =
-          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication. Default: loopback only.")
+          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication without --secure. Default: loopback only.")
   private @Nullable String bind;
 
   @Option(
@@ -114,6 +119,14 @@ public final class DevCommand implements Callable<Integer> {
       paramLabel = "PORT",
       description = "Like --advertised-port, for Kafka clients. Default: --kafka-port.")
   private @Nullable Integer kafkaAdvertisedPort;
+
+  @Option(
+      names = "--secure",
+      description =
+          "Require TLS and authentication. Creates certificates and a profile for the user admin in the data directory.")
+  private boolean secure;
+
+  private @Nullable DevSecurity security;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -201,6 +214,8 @@ public final class DevCommand implements Callable<Integer> {
 
   private DevCluster start(Path directory) throws IOException {
     try {
+      security =
+          secure ? DevSecurity.in(directory.resolve("security"), TlsMode.REQUIRED, null) : null;
       return kafkaPort == null
           ? startWithDefaultKafkaPorts(directory)
           : start(directory, kafkaPort == 0 ? List.of() : DevPorts.from(kafkaPort, nodes));
@@ -238,11 +253,15 @@ public final class DevCommand implements Callable<Integer> {
                   id -> kafkaPorts.get(id - 1),
                   Objects.requireNonNullElse(kafkaAdvertisedPort, 0)));
     }
-    return DevCluster.start(nodes, directory, port, addresses);
+    return DevCluster.start(nodes, directory, port, addresses, security);
+  }
+
+  private boolean hasKafka() {
+    return kafkaPort == null || kafkaPort != 0;
   }
 
   private String kafkaLine(DevCluster cluster) {
-    if (kafkaPort != null && kafkaPort == 0) {
+    if (!hasKafka()) {
       return "";
     }
     boolean moved =
@@ -255,11 +274,17 @@ public final class DevCommand implements Callable<Integer> {
         + "\n";
   }
 
-  private void printWelcome(DevCluster cluster, Path directory, PrintWriter out) {
+  private void printWelcome(DevCluster cluster, Path directory, PrintWriter out)
+      throws IOException {
     List<String> addresses = cluster.addresses();
     String first = addresses.getFirst().replaceFirst("^127\\.0\\.0\\.1:", "localhost:");
-    String server =
-        first.equals("localhost:" + DEFAULT_PORT) ? "" : "export FUNES_SERVER=" + first + "\n  ";
+    Map<String, String> environment = Invocation.of(spec).environment();
+    String export =
+        security == null
+            ? DevProfile.export(first, environment)
+            : DevProfile.export(security, environment);
+    List<String> kafka = hasKafka() ? cluster.addresses(KAFKA) : List.of();
+    String securityLines = security == null ? "" : DevProfile.write(security, addresses, kafka);
     out.printf(
         """
         %d node%s up: %s
@@ -276,10 +301,10 @@ public final class DevCommand implements Callable<Integer> {
         nodes,
         nodes == 1 ? " is" : "s are",
         String.join(", ", addresses),
-        kafkaLine(cluster),
+        kafkaLine(cluster) + securityLines,
         directory,
         data == null ? " (deleted on exit; use --data DIR to keep the data)" : "",
-        server);
+        export.isEmpty() ? "" : export + "\n  ");
     out.flush();
   }
 

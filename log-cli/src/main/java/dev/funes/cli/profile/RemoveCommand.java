@@ -1,0 +1,28 @@
+package dev.funes.cli.profile;
+
+import dev.funes.cli.console.ExitCode;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "remove",
+    description = "Remove a profile and its saved password. The files that it names are kept.",
+    footer = {"%nExamples:", "  funes profile remove prod"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class RemoveCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "NAME", description = "The profile's name.")
+  private String name;
+
+  @Override
+  public Integer call() throws IOException {
+    var _ = ProfileCommand.file(spec).update(profiles -> profiles.without(name));
+    spec.commandLine().getOut().println("removed profile " + name);
+    return ExitCode.OK;
+  }
+}

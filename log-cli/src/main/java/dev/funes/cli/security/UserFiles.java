@@ -1,0 +1,66 @@
+package dev.funes.cli.security;
+
+import dev.funes.cli.console.PrivateFiles;
+import dev.funes.cli.console.Setting;
+import dev.funes.security.tls.Pem;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The files with which a user connects by certificate. */
+public record UserFiles(Path ca, Path certificate, Path key) {
+
+  static UserFiles in(Path directory, String user, Path ca) {
+    String name = "user-" + URLEncoder.encode(user, StandardCharsets.UTF_8);
+    return new UserFiles(ca, directory.resolve(name + ".pem"), directory.resolve(name + ".key"));
+  }
+
+  public Path kafkaProperties() {
+    return Path.of(key.toString().replaceFirst("\\.key$", "") + ".properties");
+  }
+
+  public Map<Setting, String> profile(String servers) {
+    return Map.of(
+        Setting.SERVER, servers,
+        Setting.TLS_CA, absolute(ca),
+        Setting.TLS_CERT, absolute(certificate),
+        Setting.TLS_KEY, absolute(key));
+  }
+
+  /** Writes settings for Kafka's Java client and tools. They include the key and need no file. */
+  public void writeKafkaProperties(String bootstrapServers) throws IOException {
+    PrivateFiles.write(
+        kafkaProperties(),
+        """
+        # Settings for a Kafka client. This file contains a private key.
+        bootstrap.servers=%s
+        security.protocol=SSL
+        ssl.truststore.type=PEM
+        ssl.truststore.certificates=%s
+        ssl.keystore.type=PEM
+        ssl.keystore.certificate.chain=%s
+        ssl.keystore.key=%s
+        """
+            .formatted(
+                bootstrapServers,
+                certificates(ca),
+                certificates(certificate),
+                continued(Pem.encode(Pem.privateKey(key)))));
+  }
+
+  private static String certificates(Path file) {
+    return continued(
+        Pem.certificates(file).stream().map(Pem::encode).collect(Collectors.joining()));
+  }
+
+  private static String continued(String pem) {
+    return pem.lines().collect(Collectors.joining("\\n\\\n  "));
+  }
+
+  private static String absolute(Path file) {
+    return file.toAbsolutePath().normalize().toString();
+  }
+}

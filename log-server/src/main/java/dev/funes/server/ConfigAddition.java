@@ -1,0 +1,82 @@
+package dev.funes.server;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A section that is about to be added to a configuration file. Every existing byte of the file is
+ * kept, and the section gets the file's encoding, line ending and indentation.
+ */
+public final class ConfigAddition {
+  /** The indentation of the first line that is not blank, a comment, a directive or a marker. */
+  private static final Pattern FIRST_KEY = Pattern.compile("(?m)^\uFEFF*+(?!---|%)( *+)[^#\\s]");
+
+  private static final Pattern DOCUMENT_END = Pattern.compile("(?m)^(\\.\\.\\.|---)(\\s|$)");
+
+  private final Path file;
+  private final byte[] content;
+
+  private ConfigAddition(Path file, byte[] content) {
+    this.file = file;
+    this.content = content;
+  }
+
+  /**
+   * Prepares the addition without changing the file, which must be a valid configuration.
+   *
+   * @throws StartException if the file is not writable, or its layout leaves no place for the lines
+   */
+  public static ConfigAddition of(Path file, List<String> lines) {
+    byte[] bytes = ConfigFile.bytes(file);
+    Charset charset = ConfigFile.charset(bytes);
+    // Java drops the byte order mark of UTF-32 when it decodes.
+    String text = new String(bytes, charset);
+    int markBytes = bytes.length - text.getBytes(charset).length;
+    Matcher first = FIRST_KEY.matcher(text);
+    boolean isBlockStyle = first.find() && text.charAt(first.end() - 1) != '{';
+    if (!isBlockStyle || !Files.isWritable(file)) {
+      throw cannotAdd(file, lines, isBlockStyle ? "is not writable" : "is written in flow style");
+    }
+    Matcher end = DOCUMENT_END.matcher(text);
+    int at = end.find(first.end()) ? end.start() : text.length();
+    String newline = text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
+    StringBuilder changed = new StringBuilder(text.substring(0, at));
+    if (text.charAt(at - 1) != '\n' && text.charAt(at - 1) != '\r') {
+      changed.append(newline);
+    }
+    lines.forEach(line -> changed.append(first.group(1)).append(line).append(newline));
+    byte[] encoded = changed.append(text.substring(at)).toString().getBytes(charset);
+    byte[] content = Arrays.copyOf(bytes, markBytes + encoded.length);
+    System.arraycopy(encoded, 0, content, markBytes, encoded.length);
+    return new ConfigAddition(file, content);
+  }
+
+  /**
+   * Returns the configuration of every node as it will be after {@link #write}.
+   *
+   * @throws StartException if the file would be invalid
+   */
+  public List<NodeConfig> nodes() {
+    return NodeConfig.readAll(file, ConfigFile.parse(file, content), false);
+  }
+
+  /** Writes in place, so the file keeps its owner, permissions and links. */
+  public void write() throws IOException {
+    Files.write(file, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+  }
+
+  private static StartException cannotAdd(Path file, List<String> lines, String reason) {
+    String settings =
+        String.join(",", lines.subList(1, lines.size())).replaceAll(" +", " ").strip();
+    return new StartException(
+        "%s %s; add '%s {%s}' to it yourself and run the command again"
+            .formatted(file, reason, lines.getFirst(), settings));
+  }
+}
