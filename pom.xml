@@ -533,6 +533,10 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>@{argLine} ${funes.jvm.args} ${funes.test.jit} -Xmx1500m</argLine>
+            <environmentVariables>
+              <!-- The commands that tests start must not read the developer's profiles. -->
+              <FUNES_PROFILES_FILE>${project.build.directory}/profiles.json</FUNES_PROFILES_FILE>
+            </environmentVariables>
             <forkCount>${funes.test.forks}</forkCount>
             <groups>${funes.test.tags}</groups>
             <includes>

@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.ProduceResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -46,6 +47,19 @@ final class CredentialsInterceptor implements ClientInterceptor {
       public void start(Listener<R> listener, Metadata headers) {
         super.start(
             new SimpleForwardingClientCallListener<>(listener) {
+              private boolean abandoned;
+
+              @Override
+              public void onMessage(R message) {
+                if (!abandoned && rejectsCredentials(message) && attempt.isOutdated()) {
+                  abandoned = true;
+                  cancel("the token has expired", null);
+                }
+                if (!abandoned) {
+                  super.onMessage(message);
+                }
+              }
+
               @Override
               public void onHeaders(Metadata received) {
                 accepted();
@@ -54,7 +68,8 @@ final class CredentialsInterceptor implements ClientInterceptor {
 
               @Override
               public void onClose(Status status, Metadata trailers) {
-                if (status.getCode() == Status.Code.UNAUTHENTICATED && attempt.isOutdated()) {
+                if (abandoned
+                    || (status.getCode() == Status.Code.UNAUTHENTICATED && attempt.isOutdated())) {
                   super.onClose(retry(method), new Metadata());
                 } else {
                   super.onClose(status, trailers);
@@ -64,6 +79,12 @@ final class CredentialsInterceptor implements ClientInterceptor {
             headers);
       }
     };
+  }
+
+  /** A node rejects each batch with an expired token until it ends the stream. */
+  private static boolean rejectsCredentials(Object message) {
+    return message instanceof ProduceResponse response
+        && response.getError().getCode() == dev.funes.proto.v1.ErrorCode.UNAUTHENTICATED;
   }
 
   /** The requests that were in flight on a stream may have been executed. */
