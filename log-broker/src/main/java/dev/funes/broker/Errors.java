@@ -141,6 +141,15 @@ public final class Errors {
         .withLimit(connectionsMax);
   }
 
+  public static BrokerError connectionQuotaReached(String principal, int connectionsMax) {
+    String message =
+        "%s has reached its quota of %d connections to this node; close one or raise the quota"
+            .formatted(principal, connectionsMax);
+    return retry(message, CONNECTION_RETRY_MILLIS)
+        .withField("connections")
+        .withLimit(connectionsMax);
+  }
+
   public static BrokerError unknownOutcome(String why) {
     return of(ErrorCode.UNKNOWN_OUTCOME, "the write may or may not have happened: " + why);
   }

@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.broker.quota.Throttle;
 import dev.funes.security.Principal;
 
 /**
@@ -20,6 +21,16 @@ public record RequestContext(
   /** The same origin, for a request that this node must serve itself or reject. */
   public RequestContext withoutForwarding() {
     return new RequestContext(principal, connection, true, fromNode);
+  }
+
+  /** The quota for appends. Only the node that the client is connected to counts them. */
+  public Throttle produceThrottle() {
+    return fromNode ? Throttle.NONE : connection.quota().produceThrottle(principal);
+  }
+
+  /** The quota for fetches. Only the node that the client is connected to counts them. */
+  public Throttle fetchThrottle() {
+    return fromNode ? Throttle.NONE : connection.quota().fetchThrottle(principal);
   }
 
   /** Sends requests to other nodes on behalf of the principal. */

@@ -1,14 +1,10 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.LogServiceGrpc;
-import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
-import io.grpc.CallOptions;
-import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +25,11 @@ final class AppendCalls {
   private static final Duration UNKNOWN_TOPIC_GRACE = Duration.ofSeconds(3);
   private static final int RENUMBERINGS_MAX = 3;
 
-  /** A stream of one request looks the same on the wire. */
-  private static final MethodDescriptor<ProduceRequest, ProduceResponse> PRODUCE_ONE =
-      LogServiceGrpc.getProduceMethod().toBuilder()
-          .setType(MethodDescriptor.MethodType.UNARY)
-          .build();
-
   private final ClientConfig config;
   private final Connections connections;
   private final TopicRoutes routes;
   private final Supplier<ProducerIdentity> allocateIdentity;
+  private final AtomicLong throttleNotices = new AtomicLong();
   private @Nullable ProducerIdentity shared; // guarded by this
 
   /**
@@ -103,6 +94,11 @@ final class AppendCalls {
     }
   }
 
+  /** The number of throttle notices so far. */
+  long throttleNotices() {
+    return throttleNotices.get();
+  }
+
   private ProduceResponse send(AtomicAppend append, AppendSequence sequence) {
     ProducerIdentity identity = sequence.identity();
     if (identity == null) {
@@ -114,12 +110,11 @@ final class AppendCalls {
         leader != null && connections.isUsable(leader) ? leader : connections.next();
     try {
       ProduceResponse response =
-          ClientCalls.blockingUnaryCall(
+          SingleProduceCall.send(
               connections.channel(address),
-              PRODUCE_ONE,
-              CallOptions.DEFAULT.withDeadlineAfter(
-                  config.requestTimeout().toMillis(), TimeUnit.MILLISECONDS),
-              append.request(identity, sequence.next()));
+              append.request(identity, sequence.next()),
+              config.requestTimeout(),
+              throttleNotices::incrementAndGet);
       connections.succeeded(address);
       learn(append.partition, address, response);
       return response;

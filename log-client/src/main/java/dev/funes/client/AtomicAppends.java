@@ -71,6 +71,10 @@ final class AtomicAppends {
     return future;
   }
 
+  long throttleNotices() {
+    return calls.throttleNotices();
+  }
+
   private int permits(AtomicAppend append) {
     return Math.min(capacityPermits, append.sizeBytes() / PERMIT_BYTES + 1);
   }

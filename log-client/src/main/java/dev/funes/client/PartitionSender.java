@@ -31,6 +31,7 @@ final class PartitionSender {
   // A node may hear of a new topic a moment after its creation was acknowledged.
   private static final Duration UNKNOWN_TOPIC_GRACE = Duration.ofSeconds(3);
   private static final int RENUMBERINGS_MAX = 3;
+  private static final int THROTTLED_FAILURES_MAX = 3;
 
   final Lane lane;
 
@@ -58,6 +59,7 @@ final class PartitionSender {
   private long retryAtNanos;
   private boolean unknownTopic;
   private long unknownTopicSinceNanos;
+  private @Nullable Long throttledNanos;
 
   PartitionSender(
       Lane lane, ClientConfig config, BiConsumer<ProducerBatch, @Nullable FunesException> settle) {
@@ -306,6 +308,18 @@ final class PartitionSender {
     }
     gapMayBeWritten = false;
     settleAppended();
+  }
+
+  /** Restarts the delivery timeout, unless the quota only delays batches that keep failing. */
+  void throttled(long nowNanos) {
+    if (failures <= THROTTLED_FAILURES_MAX) {
+      throttledNanos = nowNanos;
+    }
+  }
+
+  /** True if the delivery timeout has not passed since a quota delayed this partition. */
+  boolean wasThrottledRecently(long nowNanos) {
+    return throttledNanos != null && nowNanos - throttledNanos < deliveryTimeout.toNanos();
   }
 
   /** Fails what has been under way for too long and is not being answered just now. */

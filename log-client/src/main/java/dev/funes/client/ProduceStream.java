@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
@@ -54,6 +55,7 @@ final class ProduceStream {
   private final ArrayDeque<PartitionSender> waiting = new ArrayDeque<>();
   private long inFlightBytes;
   private long lastCorrelationId;
+  private @Nullable Long throttledNanos;
   private ProduceRequest.@Nullable Builder last; // not handed to the network yet
   private boolean sendingTogether;
   private boolean responded;
@@ -63,9 +65,10 @@ final class ProduceStream {
     this.call =
         (ClientCallStreamObserver<ProduceRequest>)
             ClientCalls.asyncBidiStreamingCall(
-                channel.newCall(
-                    LogServiceGrpc.getProduceMethod(),
-                    CallOptions.DEFAULT.withOnReadyThreshold(READY_BYTES)),
+                ThrottleNotices.request(channel)
+                    .newCall(
+                        LogServiceGrpc.getProduceMethod(),
+                        CallOptions.DEFAULT.withOnReadyThreshold(READY_BYTES)),
                 new Responses(events));
   }
 
@@ -161,9 +164,23 @@ final class ProduceStream {
     return taken;
   }
 
-  /** When the oldest request that waits for its answer was sent; null when none waits. */
-  @Nullable Long oldestSentNanos() {
-    return requests.isEmpty() ? null : requests.values().iterator().next().sentNanos();
+  /** Notes a throttle notice: the node is alive, and the quota delays these partitions. */
+  void throttled(long nowNanos) {
+    throttledNanos = nowNanos;
+    requests.values().forEach(request -> request.partition().throttled(nowNanos));
+    waiting.forEach(partition -> partition.throttled(nowNanos));
+  }
+
+  /**
+   * For how long the oldest request has had neither a response nor a throttle notice; 0 if no
+   * request is in flight.
+   */
+  long silentNanos(long nowNanos) {
+    if (requests.isEmpty()) {
+      return 0;
+    }
+    long waited = nowNanos - requests.values().iterator().next().sentNanos();
+    return throttledNanos == null ? waited : Math.min(waited, nowNanos - throttledNanos);
   }
 
   void cancel(String why) {

@@ -281,7 +281,8 @@ public final class Producer implements AutoCloseable {
     }
   }
 
-  private void flush(Duration timeout) throws InterruptedException {
+  /** Returns false if the timeout expired first. */
+  private boolean flush(Duration timeout) throws InterruptedException {
     if (sender.isOwnThread()) {
       throw new IllegalStateException(
           "flush() and close() cannot be called on the producer's own thread, such as from a callback");
@@ -293,8 +294,9 @@ public final class Producer implements AutoCloseable {
       var unused =
           CompletableFuture.allOf(settled.toArray(CompletableFuture<?>[]::new))
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
     } catch (TimeoutException e) {
-      // What is left fails when the producer closes.
+      return false;
     } catch (ExecutionException e) {
       throw new IllegalStateException("unexpected error while waiting for batches to complete", e);
     }
@@ -302,13 +304,23 @@ public final class Producer implements AutoCloseable {
 
   /**
    * Flushes and closes the producer. Records that cannot be delivered fail when their {@link
-   * ClientConfig#deliveryTimeout()} expires, so this method can block for that long.
+   * ClientConfig#deliveryTimeout()} expires, so this method can block for that long. While a quota
+   * delays the records, it waits longer.
    *
    * @throws IllegalStateException if called on the producer's thread, such as from a callback
    */
   @Override
   public void close() {
-    close(config.deliveryTimeout().plus(GIVE_UP_TIMEOUT));
+    try {
+      long notices;
+      do {
+        notices = throttleNotices();
+      } while (!flush(config.deliveryTimeout().plus(GIVE_UP_TIMEOUT))
+          && throttleNotices() > notices);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // Then it closes at once.
+    }
+    stop();
   }
 
   /**
@@ -323,6 +335,14 @@ public final class Producer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // Then it closes at once.
     }
+    stop();
+  }
+
+  private long throttleNotices() {
+    return sender.throttleNotices() + appends.throttleNotices();
+  }
+
+  private void stop() {
     sender.stop();
     appends.close(STOP_TIMEOUT);
     connections.close();

@@ -45,8 +45,7 @@ final class SendFailures {
       current = timeout("no producer id received from the cluster");
     }
     for (ProduceStream stream : streams.open()) {
-      Long oldest = stream.oldestSentNanos();
-      if (oldest != null && now - oldest >= UNRESPONSIVE_NANOS) {
+      if (stream.silentNanos(now) >= UNRESPONSIVE_NANOS) {
         current = timeout(stream.address + " has not responded");
       }
     }

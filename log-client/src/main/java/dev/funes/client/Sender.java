@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -35,6 +36,7 @@ final class Sender implements ProduceStream.Events {
 
   private final ConcurrentLinkedQueue<Runnable> events = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();
+  private final AtomicLong throttleNotices = new AtomicLong();
   private volatile boolean stopped;
   private final SendFailures failures = new SendFailures();
 
@@ -78,6 +80,11 @@ final class Sender implements ProduceStream.Events {
       return failure.exception();
     }
     return buffer.isSettled() ? null : failures.current();
+  }
+
+  /** The number of throttle notices so far. Any thread may call. */
+  long throttleNotices() {
+    return throttleNotices.get();
   }
 
   boolean isOwnThread() {
@@ -196,6 +203,9 @@ final class Sender implements ProduceStream.Events {
   }
 
   private void expire(PartitionSender partition, long now) {
+    if (partition.wasThrottledRecently(now)) {
+      return;
+    }
     partition.expire(now);
     long createdBy = now - config.deliveryTimeout().toNanos();
     ProducerBatch late;
@@ -280,6 +290,11 @@ final class Sender implements ProduceStream.Events {
   }
 
   private void handle(ProduceStream stream, ProduceResponse response) {
+    if (response.getThrottled()) {
+      throttleNotices.incrementAndGet();
+      stream.throttled(nanoClock.getAsLong());
+      return;
+    }
     ProduceStream.Request request = stream.take(response.getCorrelationId());
     if (request == null) {
       return;
@@ -353,8 +368,7 @@ final class Sender implements ProduceStream.Events {
   private void cancelSilentStreams(long now) {
     long timeout = config.requestTimeout().toNanos();
     for (ProduceStream stream : streams.open()) {
-      Long oldest = stream.oldestSentNanos();
-      if (oldest != null && now - oldest >= timeout) {
+      if (stream.silentNanos(now) >= timeout) {
         stream.cancel("no response in time");
         end(
             stream,

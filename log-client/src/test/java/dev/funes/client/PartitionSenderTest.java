@@ -189,4 +189,20 @@ class PartitionSenderTest {
 
     assertThat(settled).containsExactly("0 UNKNOWN_TOPIC");
   }
+
+  @Test
+  void aThrottleNoticeRestartsTheDeliveryTimeoutUnlessTheBatchKeepsFailing() {
+    ProducerBatch batch = send();
+    sender.throttled(now);
+    assertThat(sender.wasThrottledRecently(now + 9 * SECOND_NANOS)).isTrue();
+    assertThat(sender.wasThrottledRecently(now + 10 * SECOND_NANOS)).isFalse();
+
+    for (int i = 0; i < 5; i++) {
+      sender.failed(batch, failure(ErrorCode.DISK_FULL), now);
+      assertThat(resend()).hasSize(1);
+    }
+    sender.throttled(now);
+
+    assertThat(sender.wasThrottledRecently(now)).isFalse();
+  }
 }

@@ -4,6 +4,7 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.PeerClient.RemoteFetch;
+import dev.funes.broker.quota.Throttle;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
@@ -16,6 +17,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the results of a fetch, taking its partitions in turn, while the client reads them. It then
- * sleeps until a log grows, the client is ready again, or another node sends a result.
+ * sleeps until a log grows, the client is ready again or within its quota again, or another node
+ * sends a result.
  *
  * <p>Any thread may call {@link #wake()}. The pump runs on the executor, on one thread at a time.
  */
@@ -65,6 +68,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private final Replica replica;
   private final FetchSink sink;
   private final FetchContext context;
+  private final Throttle throttle;
   private final Form form;
   private final Executor executor;
   private final int roundsMax;
@@ -80,6 +84,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private final List<PartitionReader> parts = new ArrayList<>();
   private final List<RemoteFetch> proxies = new ArrayList<>();
   private final Map<NodeId, List<FetchRange>> moved = new HashMap<>();
+  private CompletableFuture<Void> withinQuota = CompletableFuture.completedFuture(null);
   private boolean proxiesFirst;
   private boolean started;
   private boolean ended;
@@ -87,10 +92,11 @@ final class FetchPump implements Consumer<PartitionId> {
   /** What the client was last given and has not taken; 0 when it has. */
   private long stalledBytes;
 
-  FetchPump(Replica replica, FetchSink sink, FetchContext context, Form form) {
+  FetchPump(Replica replica, FetchSink sink, FetchContext context, Throttle throttle, Form form) {
     this.replica = replica;
     this.sink = sink;
     this.context = context;
+    this.throttle = throttle;
     this.form = form;
     this.executor = form.filter == null ? context.executor() : context.filterExecutor();
     this.roundsMax = form.filter == null ? ROUNDS_MAX : 1;
@@ -170,6 +176,7 @@ final class FetchPump implements Consumer<PartitionId> {
       parts.addAll(begun.local);
       proxies.addAll(begun.remote);
       started = true;
+      awaitQuota();
     }
   }
 
@@ -185,7 +192,7 @@ final class FetchPump implements Consumer<PartitionId> {
       close();
       sink.complete();
     }
-    return (sent || !ready.isEmpty()) && !ended;
+    return (sent || !ready.isEmpty()) && !ended && withinQuota.isDone();
   }
 
   private boolean sendProxies() {
@@ -226,7 +233,8 @@ final class FetchPump implements Consumer<PartitionId> {
     long started = System.nanoTime();
     for (Iterator<PartitionReader> each = parts.iterator(); each.hasNext() && takes(); ) {
       PartitionReader part = each.next();
-      int bytesMax = context.bytes().chunkBytesMax(form.responseBytesMax);
+      int bytesMax =
+          context.bytes().chunkBytesMax(throttle.responseBytesMax(form.responseBytesMax));
       sent |= send(part.next(bytesMax, form.decoded, form.filter));
       if (part.isDone()) {
         each.remove();
@@ -256,7 +264,7 @@ final class FetchPump implements Consumer<PartitionId> {
   }
 
   private boolean takes() {
-    return sink.isReady() && !cancelled;
+    return sink.isReady() && !cancelled && withinQuota.isDone();
   }
 
   private boolean send(@Nullable FetchResult response) {
@@ -264,12 +272,21 @@ final class FetchPump implements Consumer<PartitionId> {
       return false;
     }
     int bytes = sink.send(response);
+    throttle.charge(bytes);
+    awaitQuota();
     if (!sink.isReady()) {
       release();
       stalledBytes = UNSENT_BYTES_MAX + (long) bytes;
       context.bytes().stalled(stalledBytes);
     }
     return true;
+  }
+
+  private void awaitQuota() {
+    if (throttle.delayMillis() > 0) {
+      withinQuota = throttle.whenAllowed(() -> {});
+      var _ = withinQuota.thenRun(wake);
+    }
   }
 
   private void release() {
@@ -279,6 +296,7 @@ final class FetchPump implements Consumer<PartitionId> {
 
   private void close() {
     ended = true;
+    withinQuota.cancel(false);
     release();
     parts.forEach(PartitionReader::close);
     proxies.forEach(RemoteFetch::close);

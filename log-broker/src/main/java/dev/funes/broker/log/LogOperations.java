@@ -53,7 +53,9 @@ public final class LogOperations implements LogApi {
 
   @Override
   public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
-    FetchPump pump = new FetchPump(log.replica(), sink, fetches, FetchSpecs.validate(spec));
+    FetchPump pump =
+        new FetchPump(
+            log.replica(), sink, fetches, context.fetchThrottle(), FetchSpecs.validate(spec));
     return new RoutingFetch(log, context, spec, pump);
   }
 

@@ -32,6 +32,7 @@ import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.security.SecurityAdmin;
@@ -45,6 +46,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +101,14 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.network = network;
     this.clock = clock;
     this.audit = security == null ? null : new FileAuditLog(security.auditLog(), clock);
-    this.load = new NodeLoad(limits);
+    this.load =
+        new NodeLoad(
+            limits,
+            new PrincipalQuotas(
+                () -> replica.view().security(),
+                security == null ? Set.of() : security.superUsers(),
+                System::nanoTime,
+                threads.requests()));
     this.peers = network.newClient();
     this.coordinator = Coordinator.start(replica, clock);
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);

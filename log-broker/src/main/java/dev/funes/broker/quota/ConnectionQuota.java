@@ -1,12 +1,20 @@
 package dev.funes.broker.quota;
 
+import dev.funes.broker.quota.PrincipalQuotas.Share;
+import dev.funes.security.Principal;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /**
- * One connection's share of the node: its slot among the client connections, and its bytes in
- * flight. Connections from other nodes need no slot. Thread-safe.
+ * One connection's share of the node: its slot among the client connections, its bytes in flight,
+ * and its use of the quota of each principal that sends requests on it. Connections from other
+ * nodes need no slot. Thread-safe.
  */
 public final class ConnectionQuota implements AutoCloseable {
   private final NodeLoad node;
   private final InFlightBytes inFlight;
+  private final Map<String, Share> shares = new ConcurrentHashMap<>();
   private volatile boolean fromNode;
   private volatile boolean admitted;
   private boolean closed;
@@ -37,6 +45,35 @@ public final class ConnectionQuota implements AutoCloseable {
     }
   }
 
+  /**
+   * Takes one of the principal's slots unless the connection has one. Returns false if none is
+   * free.
+   */
+  public boolean admit(Principal principal) {
+    Share share = share(principal);
+    if (share == null || share.hasSlot()) {
+      return true;
+    }
+    synchronized (this) {
+      return !closed && share.admit();
+    }
+  }
+
+  /** The number of connections that the principal may have to this node; 0 if unlimited. */
+  public int connectionsMax(Principal principal) {
+    return node.principals().connectionsMax(principal.name());
+  }
+
+  public Throttle produceThrottle(Principal principal) {
+    Share share = share(principal);
+    return share == null ? Throttle.NONE : share.produce;
+  }
+
+  public Throttle fetchThrottle(Principal principal) {
+    Share share = share(principal);
+    return share == null ? Throttle.NONE : share.fetch;
+  }
+
   /** True if another node opened the connection. */
   public boolean isFromNode() {
     return fromNode;
@@ -64,13 +101,30 @@ public final class ConnectionQuota implements AutoCloseable {
     inFlight.whenCapacity(() -> limiter().whenCapacity(likelyBytes, resume));
   }
 
-  /** Releases the connection's slot, if it has one. */
+  /** Releases the connection's slots. */
   @Override
   public synchronized void close() {
     if (admitted && !closed) {
       node.leave();
     }
+    if (!closed) {
+      shares.values().forEach(Share::close);
+    }
     closed = true;
+  }
+
+  /** Returns null if no quota applies, or the connection has closed. */
+  private @Nullable Share share(Principal principal) {
+    if (fromNode || principal.isUnrestricted()) {
+      return null;
+    }
+    Share share = shares.get(principal.name());
+    if (share != null) {
+      return share;
+    }
+    synchronized (this) {
+      return closed ? null : shares.computeIfAbsent(principal.name(), node.principals()::open);
+    }
   }
 
   private InFlightLimiter limiter() {

@@ -1,4 +1,7 @@
-/** Admission control: limits on connections and on the bytes that requests and responses hold. */
+/**
+ * Admission control: limits on connections and on the bytes that requests and responses hold, and
+ * the quotas of principals.
+ */
 @NullMarked
 package dev.funes.broker.quota;
 

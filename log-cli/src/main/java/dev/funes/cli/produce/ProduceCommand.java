@@ -155,6 +155,8 @@ public final class ProduceCommand implements Callable<Integer> {
                   .config()
                   .compression(codec)
                   .deliveryTimeout(connection.timeout(DELIVERY_TIMEOUT))
+                  // Only a quota can keep the buffer full for longer than the delivery timeout.
+                  .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
                   .build(),
               connection.waiting());
       OffsetReport offsets =

@@ -22,8 +22,13 @@ public final class LogApis {
             3,
             11,
             ProduceRequestData.class,
-            new ProduceHandler(node.broker(), node.executor())::handle),
-        KafkaApi.of(ApiKeys.FETCH, 4, 12, FetchRequestData.class, new FetchHandler(log)::handle),
+            Throttling.produce(new ProduceHandler(node.broker(), node.executor())::handle)),
+        KafkaApi.of(
+            ApiKeys.FETCH,
+            4,
+            12,
+            FetchRequestData.class,
+            Throttling.fetch(new FetchHandler(log)::handle)),
         KafkaApi.of(
             ApiKeys.LIST_OFFSETS,
             1,

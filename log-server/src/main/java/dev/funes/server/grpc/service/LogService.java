@@ -5,6 +5,7 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.proto.InPlace;
+import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.FetchRequest;
@@ -19,6 +20,8 @@ import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.RecordMessages;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
@@ -61,8 +64,7 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
     methods.replaceAll(
         method ->
             method.getMethodDescriptor().equals(usual)
-                ? ServerMethodDefinition.create(
-                    inPlace, ServerCalls.asyncBidiStreamingCall(this::produce))
+                ? ServerMethodDefinition.create(inPlace, this::startProduce)
                 : method);
     ServiceDescriptor.Builder described =
         ServiceDescriptor.newBuilder(LogServiceGrpc.SERVICE_NAME)
@@ -73,9 +75,14 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
     return service.build();
   }
 
-  @Override
-  public StreamObserver<ProduceRequest> produce(StreamObserver<ProduceResponse> responses) {
-    return ProduceCall.open(log, records, (ServerCallStreamObserver<ProduceResponse>) responses);
+  private ServerCall.Listener<ProduceRequest> startProduce(
+      ServerCall<ProduceRequest, ProduceResponse> call, Metadata headers) {
+    boolean notices = ThrottleNotices.areRequested(headers);
+    return ServerCalls.<ProduceRequest, ProduceResponse>asyncBidiStreamingCall(
+            responses ->
+                ProduceCall.open(
+                    log, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
+        .startCall(call, headers);
   }
 
   @Override

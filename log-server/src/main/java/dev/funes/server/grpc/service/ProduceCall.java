@@ -5,6 +5,7 @@ import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.Throttle;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.server.grpc.transport.Caller;
@@ -14,42 +15,59 @@ import dev.funes.server.grpc.transport.ProduceMessages;
 import dev.funes.server.grpc.transport.RecordMessages;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Adapts one Produce stream to an {@link Appender}. It reads the next request when the last one is
- * queued, the broker has capacity, and the client is reading its responses.
+ * queued, the broker has capacity, and the client is reading its responses. Beyond the principal's
+ * quota, the response to a request and the next read wait.
  *
  * <p>gRPC calls the observer methods one at a time on the connection's event loop, so they must not
  * block. Responses complete on any thread.
  */
 final class ProduceCall implements StreamObserver<ProduceRequest> {
+  private static final ProduceResponse THROTTLED =
+      ProduceResponse.newBuilder().setThrottled(true).build();
+
   private final Caller caller;
   private final Appender appender;
   private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
   private final Outbox<ProduceResponse> outbox;
+  private final Throttle throttle;
+  private final Runnable onThrottled;
   private final AtomicBoolean wantsMore = new AtomicBoolean();
+  private volatile CompletableFuture<Void> withinQuota;
 
   /** The requests in flight, plus one until the client ends the stream. */
   private final AtomicInteger open = new AtomicInteger(1);
 
   private ProduceCall(
-      LogApi log, RecordMessages records, ServerCallStreamObserver<ProduceResponse> responses) {
+      LogApi log,
+      RecordMessages records,
+      ServerCallStreamObserver<ProduceResponse> responses,
+      boolean notices) {
     this.caller = Caller.current();
     this.appender = log.openAppender(caller.context(false));
     this.records = records;
     this.responses = responses;
     this.outbox = new Outbox<>(responses, Runnable::run); // It only queues for the event loop.
+    this.throttle = caller.context(false).produceThrottle();
+    this.onThrottled = notices ? this::sendNotice : () -> {};
+    this.withinQuota = throttle.whenAllowed(onThrottled);
   }
 
   static StreamObserver<ProduceRequest> open(
-      LogApi log, RecordMessages records, ServerCallStreamObserver<ProduceResponse> responses) {
-    ProduceCall call = new ProduceCall(log, records, responses);
+      LogApi log,
+      RecordMessages records,
+      ServerCallStreamObserver<ProduceResponse> responses,
+      boolean notices) {
+    ProduceCall call = new ProduceCall(log, records, responses, notices);
     responses.disableAutoRequest();
     responses.setOnReadyHandler(call::requestMore);
-    responses.setOnCancelHandler(call.appender::close);
+    responses.setOnCancelHandler(call::close);
     call.wantMore();
     return call;
   }
@@ -60,21 +78,25 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     try {
       context = caller.context(request.getForwarded());
     } catch (BrokerException e) {
-      appender.close();
+      close();
       outbox.fail(ErrorMapping.status(e.error()));
       return;
     }
     open.incrementAndGet();
     long id = request.getCorrelationId();
+    if (throttle.isLimited()) {
+      throttle.charge(request.getSerializedSize());
+      withinQuota = throttle.whenAllowed(onThrottled);
+    }
     var _ =
         appender
             .append(context, ProduceMessages.decode(request, records), this::wantMore)
-            .thenAccept(result -> respond(id, result));
+            .thenAcceptBoth(withinQuota, (result, _) -> respond(id, result));
   }
 
   @Override
   public void onError(Throwable failure) {
-    appender.close();
+    close();
   }
 
   @Override
@@ -92,12 +114,27 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private void countDown() {
     if (open.decrementAndGet() == 0) {
-      appender.close();
+      close();
       outbox.complete();
     }
   }
 
+  private void close() {
+    withinQuota.cancel(false);
+    appender.close();
+  }
+
+  private void sendNotice() {
+    if (responses.isReady()) {
+      outbox.send(THROTTLED);
+    }
+  }
+
   private void wantMore() {
+    if (!withinQuota.isDone()) {
+      var _ = withinQuota.thenRun(this::wantMore);
+      return;
+    }
     wantsMore.set(true);
     requestMore();
   }

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Connection;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.security.Principal;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -114,7 +115,13 @@ public final class CallGate implements ServerInterceptor {
     } else if (access == null && secure) {
       throw new BrokerException(Errors.undeclared(method(call)));
     }
-    if (!client.connection().quota().admit(claimsNode)) {
+    ConnectionQuota quota = client.connection().quota();
+    // First, so that a principal beyond its quota takes none of the node's slots.
+    if (!quota.admit(sender)) {
+      throw new BrokerException(
+          Errors.connectionQuotaReached(sender.name(), quota.connectionsMax(sender)));
+    }
+    if (!quota.admit(claimsNode)) {
       throw new BrokerException(Errors.tooManyConnections(broker.limits().connectionsMax()));
     }
     return caller;

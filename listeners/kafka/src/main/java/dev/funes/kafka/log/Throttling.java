@@ -1,0 +1,91 @@
+package dev.funes.kafka.log;
+
+import dev.funes.broker.quota.Throttle;
+import dev.funes.kafka.api.KafkaApi.Handler;
+import dev.funes.kafka.api.KafkaRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Charges Produce and Fetch to the principal's quota, and reports the delay in {@code
+ * throttle_time_ms}, as in KIP-219. The connection itself delays the next Produce request.
+ */
+final class Throttling {
+  /** Short, so that a consumer soon notices a higher quota. It gets no records until it is due. */
+  private static final int FETCH_THROTTLE_MILLIS_MAX = 1_000;
+
+  /** The longest that an early Fetch holds back the requests behind it, such as heartbeats. */
+  private static final int FETCH_PAUSE_MILLIS_MAX = 500;
+
+  private Throttling() {}
+
+  static Handler<ProduceRequestData> produce(Handler<ProduceRequestData> handler) {
+    return (request, data) -> {
+      Throttle throttle = request.context().produceThrottle();
+      if (!throttle.isLimited()) {
+        return handler.handle(request, data);
+      }
+      throttle.charge(
+          data.topicData().stream()
+              .flatMap(topic -> topic.partitionData().stream())
+              .map(partition -> partition.records())
+              .mapToLong(Throttling::sizeBytes)
+              .sum());
+      // The full delay, because a Java client adds it to the timeout of its requests in flight.
+      return handler
+          .handle(request, data)
+          .thenApply(
+              response ->
+                  ((ProduceResponseData) response).setThrottleTimeMs(throttle.delayMillis()));
+    };
+  }
+
+  static Handler<FetchRequestData> fetch(Handler<FetchRequestData> handler) {
+    return (request, data) -> fetch(handler, request, data);
+  }
+
+  private static CompletableFuture<? extends ApiMessage> fetch(
+      Handler<FetchRequestData> handler, KafkaRequest request, FetchRequestData data) {
+    Throttle throttle = request.context().fetchThrottle();
+    if (!throttle.isLimited()) {
+      return handler.handle(request, data);
+    }
+    int delay = throttle.delayMillis();
+    if (delay > 0) {
+      int pause = Math.min(delay, FETCH_PAUSE_MILLIS_MAX);
+      // Clients accept a response without partitions only if it has a throttle time.
+      int rest = Math.clamp(delay - pause, 1, FETCH_THROTTLE_MILLIS_MAX);
+      return new CompletableFuture<FetchResponseData>()
+          .completeOnTimeout(
+              new FetchResponseData().setThrottleTimeMs(rest), pause, TimeUnit.MILLISECONDS);
+    }
+    data.setMaxBytes(throttle.responseBytesMax(data.maxBytes()));
+    return handler
+        .handle(request, data)
+        .thenApply(response -> charge(throttle, (FetchResponseData) response));
+  }
+
+  private static FetchResponseData charge(Throttle throttle, FetchResponseData response) {
+    long bytes =
+        response.responses().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .mapToLong(FetchResponse::recordsSize)
+            .sum();
+    if (bytes > 0) {
+      throttle.charge(bytes);
+    }
+    return response.setThrottleTimeMs(Math.min(throttle.delayMillis(), FETCH_THROTTLE_MILLIS_MAX));
+  }
+
+  private static long sizeBytes(@Nullable BaseRecords records) {
+    return records == null ? 0 : records.sizeInBytes();
+  }
+}

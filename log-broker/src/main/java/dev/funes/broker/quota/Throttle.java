@@ -1,0 +1,92 @@
+package dev.funes.broker.quota;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One connection's view of its principal's byte rate quota in one direction. A connection charges
+ * what it has moved, and then waits until those bytes, and all that the principal moved before, are
+ * within the quota. Later bytes do not extend that wait, so connections take turns. A new
+ * connection first waits for the principal's existing debt. Thread-safe.
+ */
+public final class Throttle {
+  /** For clients and nodes to which no quota can apply. */
+  public static final Throttle NONE = new Throttle(new ByteAccount(() -> 0, () -> 0), _ -> {});
+
+  /** How soon a waiting connection notices that the quota has changed. */
+  private static final long RECHECK_MILLIS_MAX = 200;
+
+  private static final CompletableFuture<Void> NO_WAIT = CompletableFuture.completedFuture(null);
+
+  private final ByteAccount account;
+  private final Executor executor;
+  private final AtomicLong position;
+  private volatile boolean closed;
+
+  Throttle(ByteAccount account, Executor executor) {
+    this.account = account;
+    this.executor = executor;
+    this.position = new AtomicLong(account.position());
+  }
+
+  /** True while the principal has a quota. Without one, no method takes a lock. */
+  public boolean isLimited() {
+    return account.bytesPerSecond() > 0;
+  }
+
+  /** Lowers the size of a response to what the quota allows in one second. */
+  public int responseBytesMax(int wanted) {
+    long rate = account.bytesPerSecond();
+    return rate > 0 ? (int) Math.min(wanted, rate) : wanted;
+  }
+
+  public void charge(long bytes) {
+    if (isLimited()) {
+      position.accumulateAndGet(account.charge(bytes), Math::max);
+    }
+  }
+
+  /** How long the connection has to wait at the current quota; 0 if it may continue. */
+  public int delayMillis() {
+    return delayMillis(position.get());
+  }
+
+  /**
+   * Completes when the wait that applies now is over, and never if the connection closes first. A
+   * caller that loses interest cancels the result.
+   *
+   * @param waiting runs at the start of a wait, and then at least five times per second
+   */
+  public CompletableFuture<Void> whenAllowed(Runnable waiting) {
+    if (delayMillis() == 0) {
+      return NO_WAIT;
+    }
+    CompletableFuture<Void> allowed = new CompletableFuture<>();
+    check(position.get(), waiting, allowed);
+    return allowed;
+  }
+
+  void close() {
+    closed = true;
+  }
+
+  private void check(long awaited, Runnable waiting, CompletableFuture<Void> allowed) {
+    if (closed || allowed.isDone()) {
+      return;
+    }
+    long delay = Math.min(delayMillis(awaited), RECHECK_MILLIS_MAX);
+    if (delay == 0) {
+      allowed.complete(null);
+      return;
+    }
+    waiting.run();
+    CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS, executor)
+        .execute(() -> check(awaited, waiting, allowed));
+  }
+
+  private int delayMillis(long awaited) {
+    return isLimited() ? (int) Math.min(account.delayMillis(awaited), Integer.MAX_VALUE) : 0;
+  }
+}
