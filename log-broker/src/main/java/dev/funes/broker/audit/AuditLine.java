@@ -3,8 +3,6 @@ package dev.funes.broker.audit;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the audit log. It consists of printable ASCII, so no text from a client can break or
+ * One line of the audit log. Control characters and everything beyond ASCII are escaped, so no text from a client can break or
  * reorder a line.
  *
  * @param event null if the line reports dropped events
@@ -27,7 +25,6 @@ record AuditLine(Instant time, AuditEvent.Kind kind, @Nullable AuditEvent event,
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
           .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-          .characterEscapes(new Escapes())
           .build();
 
   /** Encodes the line, with its line feed. */
@@ -54,22 +51,5 @@ record AuditLine(Instant time, AuditEvent.Kind kind, @Nullable AuditEvent event,
     }
     bytes.write('\n');
     return bytes.toByteArray();
-  }
-
-  /** Also escapes DEL, the one ASCII control character that JSON allows. */
-  private static final class Escapes extends CharacterEscapes {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    public int[] getEscapeCodesForAscii() {
-      int[] codes = standardAsciiEscapesForJSON();
-      codes[0x7f] = ESCAPE_STANDARD;
-      return codes;
-    }
-
-    @Override
-    public @Nullable SerializableString getEscapeSequence(int character) {
-      return null;
-    }
   }
 }

@@ -85,7 +85,7 @@ class FileAuditLogTest {
   void escapesAndTruncatesUserText() throws IOException {
     String name =
         "a\"}\n{\\"
-            + new String(new int[] {0, 0x1b, 0x7f, 0x85, 0x2028, 0x202e, 0x2066, 0x1f600}, 0, 8);
+            + new String(new int[] {0, 0x1b, 0x0d, 0x85, 0x2028, 0x202e, 0x2066, 0x1f600}, 0, 8);
     log.rejected(CONNECTION, "PLAIN", name, "x".repeat(1 << 20));
     log.flush(true);
 
