@@ -12,8 +12,8 @@ import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the audit log. Control characters and everything beyond ASCII are escaped, so no text from a client can break or
- * reorder a line.
+ * One line of the audit log. Control characters and everything beyond ASCII are escaped, so no text
+ * from a client can break or reorder a line.
  *
  * @param event null if the line reports dropped events
  * @param count the number of events that the line stands for
@@ -23,9 +23,7 @@ record AuditLine(Instant time, AuditEvent.Kind kind, @Nullable AuditEvent event,
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX").withZone(ZoneOffset.UTC);
 
   private static final JsonFactory JSON =
-      new JsonFactoryBuilder()
-          .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
-          .build();
+      new JsonFactoryBuilder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   /** Encodes the line, with its line feed. */
   byte[] encode() throws IOException {

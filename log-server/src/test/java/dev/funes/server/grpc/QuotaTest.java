@@ -22,6 +22,7 @@ import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.record.Compression;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -215,6 +216,7 @@ final class QuotaTest {
         .servers(CLUSTER.addresses())
         .tls(CLUSTER.caFile())
         .certificate(CLUSTER.certificateFile(user), CLUSTER.keyFile(user))
+        .compression(Compression.NONE)
         .requestTimeout(PATIENCE);
   }
 
