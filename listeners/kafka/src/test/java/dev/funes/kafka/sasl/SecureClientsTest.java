@@ -1,6 +1,7 @@
 package dev.funes.kafka.sasl;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.server.testing.FunesCluster;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,16 +23,24 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.security.oauthbearer.internals.secured.BasicOAuthBearerToken;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's Java client works with a certificate and with every SASL mechanism. */
+@Tag("slow")
 final class SecureClientsTest {
   private static final TokenIssuer ISSUER = new TokenIssuer();
 
@@ -57,6 +67,63 @@ final class SecureClientsTest {
   @Test
   void aTokenIdentifiesAClient() throws Exception {
     roundTrip(token(3_600), "token");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
+  void aPasswordIdentifiesAClientAndAWrongOneIsFinal(String mechanism) throws Exception {
+    Users.setPassword(CLUSTER, "admin", "the password");
+
+    roundTrip(password(mechanism, "the password"), mechanism);
+    assertThatThrownBy(() -> createTopic(password(mechanism, "a guess"), "never"))
+        .cause()
+        .isInstanceOf(SaslAuthenticationException.class)
+        .hasMessage("Authentication failed: the user name or password is wrong");
+  }
+
+  @Test
+  void aProducerRenewsItsTokenAcrossAKeyRotationWithoutAFailure() throws Exception {
+    Map<String, Object> config = token(10);
+    createTopic(config, "renewal");
+    AtomicLong sent = new AtomicLong();
+    try (var producer = producer(config)) {
+      Runnable send =
+          () ->
+              assertThat(producer.send(new ProducerRecord<>("renewal", "value")))
+                  .succeedsWithin(PATIENCE)
+                  .extracting(RecordMetadata::offset)
+                  .isEqualTo(sent.getAndIncrement());
+      send.run();
+      ISSUER.addKey();
+      await()
+          .atMost(PATIENCE)
+          .pollInSameThread()
+          .pollInterval(Duration.ofMillis(5))
+          .until(
+              () -> {
+                send.run();
+                return total(producer, "successful-reauthentication-total") >= 3;
+              });
+      ISSUER.removeOlderKeys();
+      send.run();
+
+      assertThat(total(producer, "failed-reauthentication-total")).isZero();
+      assertThat(total(producer, "failed-authentication-total")).isZero();
+    }
+  }
+
+  private static double total(KafkaProducer<?, ?> producer, String metric) {
+    return producer.metrics().values().stream()
+        .filter(each -> each.metricName().name().equals(metric))
+        .map(each -> (Double) each.metricValue())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Map<String, Object> password(String mechanism, String password)
+      throws IOException {
+    Class<?> module = mechanism.equals("PLAIN") ? PlainLoginModule.class : ScramLoginModule.class;
+    return sasl(mechanism, module, "username=admin password=\"" + password + "\"");
   }
 
   private static void roundTrip(Map<String, Object> config, String topic) throws Exception {
