@@ -170,6 +170,9 @@ def _said_after(results: Results) -> list[str]:
     settings = header["settings"]
     both = settings.get("funes_client") == "both"
     second = ". Funes' own client follows on the same nodes, with a quarter of these times" if both else ""
+    if settings.get("keep_clusters"):
+        second += ", in the last pair only" if both else ""
+        second += ". All pairs use the same two clusters, which warm up once; one idles while the other is measured"
     lines = [
         "| Condition | Value |",
         "| --- | --- |",

@@ -28,6 +28,12 @@ class Settings:
     kafka_heap: str
     funes_heap: str
     funes_client: str = "both"
+    keep_clusters: bool = False
+
+    def funes_client_in(self, pair: int) -> str:
+        """On kept nodes, the own client comes last: it would leave Funes warmer than Kafka for later pairs."""
+        early = self.keep_clusters and self.funes_client == "both" and pair < self.pairs
+        return "kafka" if early else self.funes_client
 
     def as_json(self) -> dict[str, Any]:
         return {**asdict(self), "scenarios": list(self.scenarios)}
@@ -38,7 +44,8 @@ class Settings:
             name: f"{value:g}" if isinstance(value, float) else value
             for name, value in {**asdict(self), "scenarios": ",".join(self.scenarios)}.items()
         }
-        return " ".join(f"--{name.replace('_', '-')} {value}" for name, value in values.items())
+        keep = " --keep-clusters" if values.pop("keep_clusters") else ""
+        return " ".join(f"--{name.replace('_', '-')} {value}" for name, value in values.items()) + keep
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 import time
+from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from typing import Any, Iterator
 
@@ -29,6 +30,7 @@ SHOWN = (
     "failed",
 )
 
+PORTS = 20  # of one cluster
 SINGLE_SHARE = 3  # One node is warm in a third of the time.
 LATER_SHARE = 5  # The first load for latency has warmed up the nodes for the others.
 SECOND_CLIENT_SHARE = 4  # The first client has warmed up everything but the listener.
@@ -40,10 +42,34 @@ ONCE_S = 90
 FILL_MIB_PER_S = 40
 
 
+class KeptClusters(ExitStack):
+    """One cluster of each system for all pairs, so that it warms up only once. It idles during the other's turn."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._clusters: dict[str, Cluster] = {}
+        self.warm: set[tuple[str, bool]] = set()  # system, and Load.kafka_client
+
+    def of(self, system: str, places: Places, settings: Settings) -> Cluster:
+        if system not in self._clusters:
+            own_ports = replace(places, port_base=places.port_base + PORTS * len(self._clusters))
+            self._clusters[system] = self.enter_context(CLUSTERS[system](own_ports, settings, 3))
+        return self._clusters[system]
+
+
 class Turn:
     """Measures what is not in the results yet, phase by phase; each phase on its own fresh cluster."""
 
-    def __init__(self, places: Places, settings: Settings, results: Results, system: str, pair: int) -> None:
+    def __init__(
+        self,
+        places: Places,
+        settings: Settings,
+        results: Results,
+        system: str,
+        pair: int,
+        kept: KeptClusters | None = None,
+    ) -> None:
+        self._kept = kept
         self._places = places
         self._settings = settings
         self._results = results
@@ -73,22 +99,37 @@ class Turn:
         cold = self._pending([load for load in loads if not load.warm])
         clients = [
             pending
-            for warm in by_client(loads, self._system, self._settings.funes_client)
+            for warm in by_client(loads, self._system, self._settings.funes_client_in(self._pair))
             if (pending := self._pending(warm))
         ]
         if not cold and not clients:
             return
-        with CLUSTERS[self._system](self._places, self._settings, nodes) as cluster:
+        with self._cluster(nodes) as cluster:
             self._add_flags(cluster)
             for load in cold:
                 self._measure(cluster, load, self._settings)
+            warmed = self._kept.warm if self._kept else set()
             for warm, of_client in _with_settings(clients, self._settings):
-                self._warm_up(cluster, of_client.warm_up, warm[0].kafka_client)
-                for load, settings in _with_warm_ups(warm, of_client):
+                client = (self._system, warm[0].kafka_client)
+                fresh = client not in warmed
+                if fresh:
+                    self._warm_up(cluster, of_client.warm_up, warm[0].kafka_client)
+                    warmed.add(client)
+                for load, settings in _with_warm_ups(warm, of_client, fresh):
                     self._measure(cluster, load, settings)
                 if nodes == 3:
                     self._add_memory(kafka_client_name("memory") if warm[0].kafka_client else "memory")
         machine.settle()
+
+    @contextmanager
+    def _cluster(self, nodes: int) -> Iterator[Cluster]:
+        if self._kept is None:
+            with CLUSTERS[self._system](self._places, self._settings, nodes) as cluster:
+                yield cluster
+        else:
+            cluster = self._kept.of(self._system, self._places, self._settings)
+            yield cluster
+            cluster.await_deleted()  # The other system must not pay for it.
 
     def _warm_up(self, cluster: Cluster, seconds: float, kafka_client: bool) -> None:
         started = time.monotonic()
@@ -163,9 +204,9 @@ def _with_settings(clients: list[list[Load]], settings: Settings) -> Iterator[tu
         yield loads, replace(settings, warm_up=settings.warm_up / SECOND_CLIENT_SHARE) if index else settings
 
 
-def _with_warm_ups(loads: list[Load], settings: Settings) -> Iterator[tuple[Load, Settings]]:
+def _with_warm_ups(loads: list[Load], settings: Settings, fresh: bool) -> Iterator[tuple[Load, Settings]]:
     """Small batches run other code than full load, in nodes and client: the client that counts warms both up."""
-    seconds = settings.warm_up
+    seconds = settings.warm_up if fresh else settings.warm_up / LATER_SHARE
     for load in loads:
         if load.phase is Phase.LATENCY:
             yield load, replace(settings, client_warm_up=max(seconds, settings.client_warm_up))
@@ -193,21 +234,23 @@ def estimate_s(settings: Settings, systems: tuple[str, ...]) -> float:
 def _turn_s(settings: Settings, system: str, pair: int) -> float:
     loads = selected(settings.scenarios, system, pair)
     phases = {load.phase for load in loads}
-    clients = _with_settings(by_client(loads, system, settings.funes_client), settings)
-    cold = _loads_s([load for load in loads if not load.warm], settings)
+    clients = _with_settings(by_client(loads, system, settings.funes_client_in(pair)), settings)
+    fresh = pair == 1 or not settings.keep_clusters
+    cold = _loads_s([load for load in loads if not load.warm], settings, fresh)
     once = 2 * settings.warm_up + ONCE_S if Phase.ONCE in phases else 0
     starts = START_S * len({phase is Phase.SINGLE for phase in phases})
-    return cold + sum(_loads_s(*client) for client in clients) + once + starts
+    warm = sum(_loads_s(*client, fresh or index > 0) for index, client in enumerate(clients))
+    return cold + warm + once + (starts if fresh else 0)
 
 
-def _loads_s(loads: list[Load], settings: Settings) -> float:
+def _loads_s(loads: list[Load], settings: Settings, fresh: bool) -> float:
     phases = {load.phase for load in loads}
     measured = sum(load.seconds(settings.seconds) + OVERHEAD_S for load in loads)
-    measured += sum(own.client_warm_up * load.warm_up_share for load, own in _with_warm_ups(loads, settings))
+    measured += sum(own.client_warm_up * load.warm_up_share for load, own in _with_warm_ups(loads, settings, fresh))
     measured += machine.DISK_EVEN_S * sum(load.measures_latency for load in loads)
     measured += sum(
         load.consume_mib(settings.consume_mib) / FILL_MIB_PER_S for load in loads if load.kind is Kind.CONSUME
     )
-    warming = settings.warm_up if phases & {Phase.WARM, Phase.LATENCY} else 0
+    warming = settings.warm_up if fresh and phases & {Phase.WARM, Phase.LATENCY} else 0
     single = settings.warm_up / SINGLE_SHARE if Phase.SINGLE in phases else 0
     return measured + warming + single
