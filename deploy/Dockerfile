@@ -17,7 +17,7 @@ VOLUME /var/lib/funes
 EXPOSE 7070 7080 9092
 # Checks that the client port is open at the container's own address. That holds for a node whose
 # `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
-# The funes command is not used because it would start a JVM for every check.
+# The funes command is not used because it would start a JVM and need credentials for every check.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/$HOSTNAME/7070"]
 ENTRYPOINT ["funes"]

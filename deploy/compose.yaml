@@ -13,27 +13,68 @@ x-node: &node
   ulimits:
     nofile: 1048576
   configs: [cluster.yaml]
+  depends_on:
+    init: {condition: service_completed_successfully}
 
 services:
+  # Creates the certificates on the first start. It runs as root because new volumes belong to root.
+  init:
+    image: funes:0.1.0
+    build:
+      context: ..
+      dockerfile: deploy/Dockerfile
+    user: root
+    network_mode: none
+    configs: [cluster.yaml]
+    environment:
+      FUNES_PROFILES_FILE: /security/admin/profiles.json
+    entrypoint: [sh, -ec]
+    command:
+      - |
+        test -e /security/admin/profiles.json ||
+          funes security init --config /cluster.yaml --admin-dir /security/admin
+        chown -R funes:funes /security
+    volumes:
+      - ca:/security/ca
+      - admin:/security/admin
+      - node-1-key:/security/node-1
+      - node-2-key:/security/node-2
+      - node-3-key:/security/node-3
+    healthcheck:
+      disable: true
+
+  # Each node mounts only its own key.
   node-1:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "1"]
-    volumes: [node-1:/var/lib/funes]
+    volumes:
+      - node-1:/var/lib/funes
+      - ca:/security/ca:ro
+      - node-1-key:/security/node-1:ro
   node-2:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "2"]
-    volumes: [node-2:/var/lib/funes]
+    volumes:
+      - node-2:/var/lib/funes
+      - ca:/security/ca:ro
+      - node-2-key:/security/node-2:ro
   node-3:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "3"]
-    volumes: [node-3:/var/lib/funes]
+    volumes:
+      - node-3:/var/lib/funes
+      - ca:/security/ca:ro
+      - node-3-key:/security/node-3:ro
 
-  # The nodes advertise their service names, so this client runs inside the network.
+  # The nodes advertise their service names, so this client runs inside the network, as admin.
   funes:
     image: funes:0.1.0
     profiles: [cli]
     environment:
-      FUNES_SERVER: node-1:7070,node-2:7070,node-3:7070
+      FUNES_PROFILES_FILE: /security/admin/profiles.json
+    volumes:
+      - ca:/security/ca:ro
+      - admin:/security/admin
     healthcheck:
       disable: true
 
@@ -47,8 +88,18 @@ configs:
         - {id: 1, host: node-1, port: 7070, raft-port: 7080, kafka-port: 9092}
         - {id: 2, host: node-2, port: 7070, raft-port: 7080, kafka-port: 9092}
         - {id: 3, host: node-3, port: 7070, raft-port: 7080, kafka-port: 9092}
+      security:
+        ca: /security/ca/ca.pem
+        certificate: /security/node-{id}/node.pem
+        key: /security/node-{id}/node.key
+        super-users: [admin]
 
 volumes:
+  ca:
+  admin:
+  node-1-key:
+  node-2-key:
+  node-3-key:
   node-1:
   node-2:
   node-3:

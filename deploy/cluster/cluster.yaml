@@ -6,3 +6,9 @@ nodes:
   - {id: 1, host: 127.0.0.1, port: 7070, raft-port: 7080, kafka-port: 9092}
   - {id: 2, host: 127.0.0.1, port: 7071, raft-port: 7081, kafka-port: 9093}
   - {id: 3, host: 127.0.0.1, port: 7072, raft-port: 7082, kafka-port: 9094}
+# `cluster start` creates these files. Remove the section for a cluster without security.
+security:
+  ca: security/ca.pem
+  certificate: security/node-{id}.pem
+  key: security/node-{id}.key
+  super-users: [admin]
