@@ -57,4 +57,17 @@ class ClientConfigTest {
         .isThrownBy(() -> config.inFlightPerPartition(6).build())
         .withMessage("inFlightPerPartition: 6 is not between 1 and 5");
   }
+
+  @Test
+  void credentialsTurnTlsOnSurviveACopyAndStayOutOfText() {
+    ClientConfig config = ClientConfig.builder().password("alice", "planted").build();
+    ClientConfig copy = config.toBuilder().servers("other").servers(config.servers()).build();
+
+    assertThat(ClientConfig.builder().build().usesTls()).isFalse();
+    assertThat(ClientConfig.builder().token(() -> "t").build().usesTls()).isTrue();
+    assertThat(copy.usesTls()).isTrue();
+    assertThat(copy).isEqualTo(config).hasSameHashCodeAs(config);
+    assertThat(copy.toBuilder().password("bob", "planted").build()).isNotEqualTo(config);
+    assertThat(config + " " + Servers.securityOf(config.servers())).doesNotContain("planted");
+  }
 }

@@ -1,0 +1,258 @@
+package dev.funes.server.grpc;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Consumer;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.Subscription;
+import dev.funes.client.TopicPartition;
+import dev.funes.security.pki.CertificateAuthority;
+import dev.funes.security.tls.Pem;
+import dev.funes.server.testing.FunesCluster;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Server;
+import io.grpc.ServerCredentials;
+import io.grpc.TlsServerCredentials;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Java client's TLS: the files that it accepts, and its errors when a handshake fails. */
+class ClientTlsTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
+
+  private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+
+  @TempDir Path directory;
+  private final List<Server> servers = new ArrayList<>();
+
+  @AfterEach
+  void stopServers() {
+    servers.forEach(Server::shutdownNow);
+  }
+
+  /** A client that retried until its timeout would report TIMEOUT or UNREACHABLE. */
+  private static ClientConfig.Builder at(String addresses) {
+    return ClientConfig.builder().servers(addresses).requestTimeout(Duration.ofSeconds(60));
+  }
+
+  private static ClientConfig.Builder admin(String addresses) {
+    return at(addresses)
+        .tls(CLUSTER.caFile())
+        .certificate(CLUSTER.certificateFile("admin"), CLUSTER.keyFile("admin"));
+  }
+
+  private static void assertConnects(ClientConfig.Builder config) {
+    try (Admin admin = Admin.open(config.build())) {
+      assertThat(admin.describeCluster().nodes()).hasSize(1);
+    }
+  }
+
+  private static void assertEveryClientFails(ClientConfig.Builder builder, String message) {
+    ClientConfig config = builder.build();
+    try (Admin admin = Admin.open(config);
+        Producer producer = Producer.open(config);
+        Consumer reader = Consumer.open(config, null);
+        Consumer member = Consumer.open(config, "group")) {
+      List<Runnable> operations =
+          List.of(
+              admin::listTopics,
+              () -> producer.send(ProducerRecord.of("t", null, null)).join(),
+              () -> {
+                reader.assign(List.of(new TopicPartition("t", 0)));
+                reader.poll(Duration.ofSeconds(60));
+              },
+              () -> {
+                member.subscribe(Subscription.to("t"));
+                member.poll(Duration.ofSeconds(60));
+              });
+      for (Runnable operation : operations) {
+        Throwable thrown = catchThrowableOfType(RuntimeException.class, operation::run);
+        assertThat(thrown instanceof CompletionException ? thrown.getCause() : thrown)
+            .hasMessageContaining(message)
+            .hasFieldOrPropertyWithValue("code", ErrorCode.UNAUTHENTICATED);
+      }
+    }
+  }
+
+  private String serve(ServerCredentials credentials) throws IOException {
+    servers.add(
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
+            .build()
+            .start());
+    return "127.0.0.1:" + servers.getLast().getPort();
+  }
+
+  private String serveCertificateFor(String host, Instant expiry) throws IOException {
+    Path certificate = directory.resolve("node.pem");
+    Path key = directory.resolve("node.key");
+    CertificateAuthority.read(CLUSTER.caFile(), CLUSTER.caFile().resolveSibling("ca.key"))
+        .issueNode("test", 9, List.of(host), expiry)
+        .write(certificate, key);
+    return serve(TlsServerCredentials.create(certificate.toFile(), key.toFile()));
+  }
+
+  @Test
+  void plaintextAgainstATlsPort() {
+    assertEveryClientFails(at(CLUSTER.addresses()), "the node requires TLS");
+  }
+
+  @Test
+  void tlsAgainstAPlaintextPort() throws IOException {
+    assertEveryClientFails(admin(serve(InsecureServerCredentials.create())), "does not use TLS");
+  }
+
+  @Test
+  void aPasswordAloneTurnsTlsOnWithTheSystemsRoots() {
+    assertEveryClientFails(
+        at(CLUSTER.addresses()).password("alice", "secret"), "not trusted by the system's roots");
+  }
+
+  @Test
+  void aNodeFromAnotherAuthority() throws IOException {
+    Path ca = directory.resolve("other.pem");
+    CertificateAuthority.create(tomorrow).own().write(ca, directory.resolve("other.key"));
+
+    assertEveryClientFails(
+        admin(CLUSTER.addresses()).tls(ca), "not issued by an authority in " + ca);
+  }
+
+  @Test
+  void aCertificateForAnotherHostOrAnExpiredOne() throws IOException {
+    assertEveryClientFails(
+        admin(serveCertificateFor("other.test", tomorrow)), "not valid for the host '127.0.0.1'");
+    assertEveryClientFails(
+        admin(serveCertificateFor("127.0.0.1", Instant.now().minusSeconds(60))), "has expired");
+  }
+
+  @Test
+  void oneMisconfiguredNodeDoesNotStopAClient() throws IOException {
+    String addresses = serveCertificateFor("other.test", tomorrow) + "," + CLUSTER.addresses();
+
+    for (int i = 0; i < 6; i++) { // The client shuffles the addresses.
+      assertConnects(admin(addresses));
+    }
+  }
+
+  @Test
+  void aRejectedClientCertificateIsNamedAndItsRenewalIsPickedUp() throws IOException {
+    Path certificate = directory.resolve("admin.pem");
+    Path key = directory.resolve("admin.key");
+    CertificateAuthority.create(tomorrow).issueUser("admin", tomorrow).write(certificate, key);
+
+    try (Admin admin =
+        Admin.open(admin(CLUSTER.addresses()).certificate(certificate, key).build())) {
+      assertThat(catchThrowableOfType(FunesException.class, admin::describeCluster))
+          .hasMessageContaining("rejected the client certificate " + certificate);
+
+      Files.copy(
+          CLUSTER.certificateFile("admin"), certificate, StandardCopyOption.REPLACE_EXISTING);
+      Files.copy(CLUSTER.keyFile("admin"), key, StandardCopyOption.REPLACE_EXISTING);
+      assertThat(admin.describeCluster().nodes()).hasSize(1);
+    }
+  }
+
+  @Test
+  void pemFilesWorkAsPeopleSaveThem() throws IOException {
+    String ca = Files.readString(CLUSTER.caFile());
+    String certificate = Files.readString(CLUSTER.certificateFile("admin"));
+    String sec1 = traditional(Pem.privateKey(CLUSTER.keyFile("admin")));
+    assertThat(sec1).startsWith("-----BEGIN EC PRIVATE KEY");
+    Path both = write(("Bag Attributes\n" + sec1 + certificate.indent(4)).getBytes(UTF_16));
+
+    assertConnects(
+        at(CLUSTER.addresses())
+            .tls(write(("\uFEFF" + ca.replace("\n", "\r\n")).getBytes(UTF_8)))
+            .certificate(both, both));
+  }
+
+  @Test
+  void anRsaKeyInPkcs1FormatIsMatchedWithItsCertificate() throws Exception {
+    KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    Object certificate =
+        new JcaX509v3CertificateBuilder(
+                Pem.certificates(CLUSTER.caFile()).getFirst(),
+                BigInteger.ONE,
+                Date.from(Instant.now().minusSeconds(60)),
+                Date.from(tomorrow),
+                new X500Name("CN=admin"),
+                pair.getPublic())
+            .build(
+                new JcaContentSignerBuilder("SHA256withECDSA")
+                    .build(Pem.privateKey(CLUSTER.caFile().resolveSibling("ca.key"))));
+    String pkcs1 = traditional(pair.getPrivate());
+    assertThat(pkcs1).startsWith("-----BEGIN RSA PRIVATE KEY");
+    Path both = write((traditional(certificate) + pkcs1).getBytes(UTF_8));
+
+    assertConnects(admin(CLUSTER.addresses()).certificate(both, both));
+  }
+
+  @Test
+  void anUnusableKeyIsRejectedWithItsCause() throws IOException {
+    Path certificate = CLUSTER.certificateFile("admin");
+    String key = Files.readString(CLUSTER.keyFile("admin"));
+    Map<Path, String> causes =
+        Map.of(
+            directory.resolve("missing"),
+            "does not exist",
+            certificate,
+            "contains no PEM private key",
+            CLUSTER.keyFile("bob"),
+            "is not the key of the certificate CN=admin",
+            write(key.substring(0, 80).getBytes(UTF_8)),
+            "is truncated",
+            write(key.replace("PRIVATE", "ENCRYPTED PRIVATE").getBytes(UTF_8)),
+            "encrypted key");
+
+    causes.forEach(
+        (file, cause) ->
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClientConfig.builder().certificate(certificate, file))
+                .withMessageStartingWith(file.toString())
+                .withMessageContaining(cause));
+  }
+
+  private static String traditional(Object value) throws IOException {
+    StringWriter text = new StringWriter();
+    try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+      writer.writeObject(value);
+    }
+    return text.toString();
+  }
+
+  private Path write(byte[] content) throws IOException {
+    return Files.write(Files.createTempFile(directory, "", ".pem"), content);
+  }
+}
