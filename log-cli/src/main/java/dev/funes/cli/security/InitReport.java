@@ -52,8 +52,8 @@ record InitReport(PrintWriter out, Path config, List<NodeFiles> nodes) {
         Next, start each node, and then check the cluster and add a user:
           funes server --config %s --node %d
         %s  funes cluster status --wait-healthy
-          funes user add alice
-          funes acl add --help
+          funes user create alice
+          funes acl add alice --producer --topic orders
         """,
         Shown.path(config),
         nodes.getFirst().id(),

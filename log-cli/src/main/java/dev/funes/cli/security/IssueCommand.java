@@ -61,7 +61,7 @@ final class IssueCommand implements Callable<Integer> {
         names = "--user",
         paramLabel = "NAME",
         required = true,
-        description = "A user. It needs access rules, but no 'funes user add'.")
+        description = "A user. It needs access rules, but no 'funes user create'.")
     private @Nullable String user;
   }
 

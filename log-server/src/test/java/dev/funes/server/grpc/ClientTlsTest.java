@@ -109,7 +109,8 @@ class ClientTlsTest {
 
   private String serve(ServerCredentials credentials) throws IOException {
     servers.add(
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), credentials)
             .build()
             .start());
     return "127.0.0.1:" + servers.getLast().getPort();
