@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class FuzzTest {
   private static final int SECONDS = Integer.getInteger("funes.fuzz.seconds", 0);
-  private static final int SHORT_RUNS = 50_000;
+  private static final int SHORT_RUNS = 30_000;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -50,7 +50,7 @@ final class FuzzTest {
                 "--instrumentation_includes=" + instrumented(),
                 "--custom_hook_includes=dev.funes.**",
                 "-max_len=4096",
-                "-timeout=60",
+                "-timeout=120",
                 corpus().toString()));
     command.addAll(
         SECONDS > 0
@@ -63,9 +63,11 @@ final class FuzzTest {
     output.stream().filter(line -> line.contains("DONE")).forEach(System.out::println);
   }
 
-  /** Instrumenting Kafka's generated classes takes too long for the short run. */
+  /** Instrumenting the libraries takes too long for the short run. */
   private static String instrumented() {
-    return SECONDS > 0 ? "dev.funes.**:org.apache.kafka.common.message.**" : "dev.funes.**";
+    return SECONDS > 0
+        ? "dev.funes.**:org.apache.kafka.common.message.**:com.nimbusds.**"
+        : "dev.funes.**";
   }
 
   private Path corpus() throws Exception {

@@ -6,6 +6,7 @@ import dev.funes.log.checkpoint.ManifestTarget;
 import dev.funes.record.BatchTarget;
 import dev.funes.replication.command.EntryTarget;
 import dev.funes.replication.metadata.MetadataTarget;
+import dev.funes.security.token.TokenTarget;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class Parsers {
               new MetadataTarget(),
               new ManifestTarget(),
               new SegmentTarget(),
-              new KafkaRequestTarget())
+              new KafkaRequestTarget(),
+              new TokenTarget())
           .stream()
           .filter(Parsers::isSelected)
           .toList();

@@ -113,7 +113,7 @@ record MetadataSnapshot(
   static MetadataSnapshot decode(byte[] bytes, Path file) throws IOException {
     try {
       return decode(ByteBuffer.wrap(bytes));
-    } catch (MalformedEntryException e) {
+    } catch (MalformedEntryException | IllegalArgumentException e) {
       throw new CorruptSnapshotException(file, e);
     } catch (UnknownCommandException e) {
       throw new IOException(file + " cannot be read: " + e.getMessage(), e);

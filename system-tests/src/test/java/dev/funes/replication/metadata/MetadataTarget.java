@@ -2,15 +2,27 @@ package dev.funes.replication.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.fuzz.FuzzTarget;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.security.ProducerOwners;
+import dev.funes.replication.security.SecurityCommand;
+import dev.funes.security.Acl;
+import dev.funes.security.Operation;
+import dev.funes.security.Quota;
+import dev.funes.security.ResourceType;
+import dev.funes.security.ScramCredential;
+import dev.funes.security.ScramMechanism;
+import dev.funes.security.SecurityView;
+import dev.funes.security.User;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The commands and the snapshot of the metadata Raft group. Every input is tried as both. */
 public final class MetadataTarget implements FuzzTarget {
@@ -18,10 +30,50 @@ public final class MetadataTarget implements FuzzTarget {
 
   @Override
   public List<byte[]> seeds(Path node) throws IOException {
+    Acl acl =
+        new Acl(
+            "alice",
+            "*",
+            ResourceType.TOPIC,
+            "t",
+            Acl.Pattern.PREFIX,
+            Operation.READ,
+            Acl.Effect.ALLOW);
+    ScramCredential credential = ScramCredential.ofPassword(ScramMechanism.SHA_256, 4096, "p");
+    User user = new User("alice", Map.of(credential.mechanism(), credential), 1);
+    Quota quota = new Quota(1, 2, 3);
+    ProducerOwners owners = new ProducerOwners();
+    owners.allocate("alice", 1, 10);
+    Path directory = node.resolve("groups/0");
+    byte[] oldest = Files.readAllBytes(directory.resolve(MetadataSnapshot.FILE));
+    MetadataSnapshot old = MetadataSnapshot.read(directory);
+    new MetadataSnapshot(
+            old.at(),
+            1,
+            1,
+            old.lastTopicId(),
+            2,
+            old.topics(),
+            old.placement(),
+            old.members(),
+            FeatureLevel.SUPPORTED,
+            new SecurityView(Map.of("alice", user), List.of(acl), Map.of("alice", quota)),
+            owners)
+        .write(directory);
     return List.of(
-        Files.readAllBytes(node.resolve("groups/0/metadata")),
+        oldest,
+        Files.readAllBytes(directory.resolve(MetadataSnapshot.FILE)),
         FuzzTarget.bytes(
-            new MetadataCommand.CreateTopic("t", 3, LogSettings.DEFAULTS, 100).encode()));
+            new MetadataCommand.CreateTopic("t", 3, LogSettings.DEFAULTS, 100).encode()),
+        encode(new SecurityCommand.AddAcls(List.of(acl), 10)),
+        encode(new SecurityCommand.AlterQuota("alice", quota, 10)),
+        encode(
+            new SecurityCommand.AlterUser(
+                "alice", SecurityCommand.Condition.NONE, List.of(credential), List.of(), 10)));
+  }
+
+  private static byte[] encode(SecurityCommand command) {
+    return FuzzTarget.bytes(new MetadataCommand.ChangeSecurity(command).encode());
   }
 
   @Override
