@@ -24,6 +24,7 @@ public final class Admin implements AutoCloseable {
   private final OffsetCalls offsets;
   private final GroupCalls groups;
   private final ClusterCalls cluster;
+  private final SecurityAdmin security;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -34,6 +35,7 @@ public final class Admin implements AutoCloseable {
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
     this.offsets = new OffsetCalls(calls);
+    this.security = new SecurityAdmin(calls, config.usesTls());
     this.ownsConnections = ownsConnections;
   }
 
@@ -501,6 +503,11 @@ public final class Admin implements AutoCloseable {
    */
   public ScrubStart startScrub(int node) {
     return cluster.startScrub(node);
+  }
+
+  /** Returns the calls for users, access rules and quotas. They use this client's connections. */
+  public SecurityAdmin security() {
+    return security;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

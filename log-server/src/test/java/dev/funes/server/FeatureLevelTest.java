@@ -9,12 +9,19 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.Routing;
+import dev.funes.client.AccessDecision;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.QuotaLimits;
+import dev.funes.client.SecurityAdmin;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.FeatureLevel;
@@ -172,6 +179,33 @@ class FeatureLevelTest {
       assertThat(admin.listGroups())
           .extracting(GroupInfo::name)
           .containsExactly("orders.eu", "orders:eu");
+    }
+  }
+
+  @Test
+  void rulesAndQuotasWaitForLevel2ButNotForSecurity() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, FeatureLevel.KAFKA);
+      } finally {
+        channel.shutdownNow();
+      }
+      SecurityAdmin security = admin.security();
+      AccessRule rule = AccessRule.allow("ann", Operation.READ, ResourceType.TOPIC, "orders");
+      assertThatThrownBy(() -> security.addRules(List.of(rule)))
+          .hasMessageContaining("requires feature level 2, but the cluster is at level 1");
+      assertThatThrownBy(() -> security.alterQuota("ann", QuotaLimits.NONE.withConnections(1)))
+          .hasMessageContaining("funes cluster upgrade");
+      assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
+
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 2));
+
+      assertThat(security.addRules(List.of(rule))).containsExactly(rule);
+      assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
+          .isEqualTo(new AccessDecision(true, rule, false, false));
+      assertThat(identityFile(1)).content().contains("\"featureLevel\" : 2");
     }
   }
 

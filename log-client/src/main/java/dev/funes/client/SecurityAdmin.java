@@ -1,0 +1,238 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AlterQuotaRequest;
+import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.DeleteUserRequest;
+import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAclsRequest;
+import dev.funes.proto.v1.ListQuotasRequest;
+import dev.funes.proto.v1.ListUsersRequest;
+import dev.funes.proto.v1.ListUsersResponse;
+import dev.funes.proto.v1.RemoveAclsRequest;
+import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.TestAccessRequest;
+import dev.funes.proto.v1.TestAccessResponse;
+import dev.funes.proto.v1.UserCondition;
+import dev.funes.proto.v1.UserInfo;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Manages users, access rules and quotas. Obtain it from {@link Admin#security}; it blocks, retries
+ * and fails as that class describes. Thread-safe.
+ *
+ * <p>A change is atomic, requires feature level 2, and is in force on every reachable node when the
+ * method returns.
+ */
+public final class SecurityAdmin {
+  private final UnaryCalls calls;
+  private final boolean usesTls;
+
+  SecurityAdmin(UnaryCalls calls, boolean usesTls) {
+    this.calls = calls;
+    this.usesTls = usesTls;
+  }
+
+  /**
+   * Creates a user, with credentials for SCRAM-SHA-256 and SCRAM-SHA-512. Access rules that already
+   * name the user apply to it.
+   *
+   * @param name 1 to 255 printable characters, other than "*" and "anonymous"
+   * @param password 8 to 1024 characters, without control characters
+   * @throws FunesException USER_EXISTS, LIMIT_EXCEEDED, or INVALID_ARGUMENT, also if this client
+   *     does not use TLS
+   */
+  public void createUser(String name, String password) {
+    UnaryCalls.Result<AlterUserResponse> result =
+        calls.ask(
+            SecurityServiceGrpc.getAlterUserMethod(),
+            withPassword(name, password, UserCondition.USER_CONDITION_ABSENT),
+            true);
+    if (result.failedWith(ErrorCode.USER_EXISTS) && result.maybeRepeated()) {
+      throw new FunesException(
+          ErrorCode.UNKNOWN_OUTCOME,
+          "user %s exists, but a response was lost, so it may have another password; set it again"
+              .formatted(name),
+          result.exception());
+    }
+    if (result.value() == null) {
+      throw result.exception();
+    }
+  }
+
+  /**
+   * Replaces a user's password. Clients that logged in with the old one lose their access.
+   *
+   * @throws FunesException UNKNOWN_USER, or INVALID_ARGUMENT as for {@link #createUser}
+   */
+  public void setPassword(String name, String password) {
+    calls.call(
+        SecurityServiceGrpc.getAlterUserMethod(),
+        withPassword(name, password, UserCondition.USER_CONDITION_PRESENT));
+  }
+
+  /**
+   * Deletes a user's password. Its access rules and quota remain, because a certificate or token
+   * can carry the same name.
+   *
+   * @throws FunesException UNKNOWN_USER
+   */
+  public void deleteUser(String name) {
+    UnaryCalls.Result<DeleteUserResponse> result =
+        calls.ask(
+            SecurityServiceGrpc.getDeleteUserMethod(),
+            DeleteUserRequest.newBuilder().setName(name).build(),
+            true);
+    boolean deletedByEarlierAttempt =
+        result.failedWith(ErrorCode.UNKNOWN_USER) && result.maybeRepeated();
+    if (result.value() == null && !deletedByEarlierAttempt) {
+      throw result.exception();
+    }
+  }
+
+  /** Returns the users and the configured super-users, sorted by name. */
+  public List<UserDescription> listUsers() {
+    ListUsersResponse response =
+        calls.call(SecurityServiceGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance());
+    SortedMap<String, UserDescription> users = new TreeMap<>();
+    for (String name : response.getSuperUsersList()) {
+      users.put(name, new UserDescription(name, List.of(), true));
+    }
+    for (UserInfo user : response.getUsersList()) {
+      List<String> mechanisms =
+          user.getCredentialsList().stream().map(SecurityMessages::mechanism).toList();
+      String name = user.getName();
+      users.put(name, new UserDescription(name, mechanisms, users.containsKey(name)));
+    }
+    return List.copyOf(users.values());
+  }
+
+  /**
+   * Adds 1 to 1000 access rules.
+   *
+   * @return the rules that did not exist yet. After a lost response, it may lack some of them
+   * @throws FunesException INVALID_ARGUMENT or LIMIT_EXCEEDED
+   */
+  public List<AccessRule> addRules(Collection<AccessRule> rules) {
+    AddAclsRequest.Builder request = AddAclsRequest.newBuilder();
+    rules.forEach(rule -> request.addRules(SecurityMessages.toProto(rule)));
+    return calls
+        .call(SecurityServiceGrpc.getAddAclsMethod(), request.build())
+        .getAddedList()
+        .stream()
+        .map(SecurityMessages::rule)
+        .toList();
+  }
+
+  /**
+   * Removes the access rules that any of 1 to 1000 filters selects.
+   *
+   * @param dryRun if true, returns the rules without removing them
+   * @return the removed rules. After a lost response, it may lack some of them
+   */
+  public List<AccessRule> removeRules(Collection<AccessRuleFilter> filters, boolean dryRun) {
+    RemoveAclsRequest.Builder request = RemoveAclsRequest.newBuilder().setDryRun(dryRun);
+    filters.forEach(filter -> request.addFilters(filter.toProto()));
+    return calls
+        .call(SecurityServiceGrpc.getRemoveAclsMethod(), request.build())
+        .getResultsList()
+        .stream()
+        .flatMap(result -> result.getRemovedList().stream())
+        .map(SecurityMessages::rule)
+        .toList();
+  }
+
+  /** Returns the access rules that a filter selects, sorted by principal and resource. */
+  public List<AccessRule> listRules(AccessRuleFilter filter) {
+    ListAclsRequest request = ListAclsRequest.newBuilder().setFilter(filter.toProto()).build();
+    return calls.call(SecurityServiceGrpc.getListAclsMethod(), request).getRulesList().stream()
+        .map(SecurityMessages::rule)
+        .toList();
+  }
+
+  /**
+   * Returns whether a principal may perform an operation, and which rule decides.
+   *
+   * @param host the client's IP address, or {@link AccessRule#ANY} to ignore the rules that name
+   *     one
+   * @param name the resource; ignored for the cluster
+   */
+  public AccessDecision testAccess(
+      String principal,
+      String host,
+      AccessRule.Operation operation,
+      AccessRule.ResourceType type,
+      String name) {
+    TestAccessResponse response =
+        calls.call(
+            SecurityServiceGrpc.getTestAccessMethod(),
+            TestAccessRequest.newBuilder()
+                .setPrincipal(principal)
+                .setHost(host)
+                .setOperation(SecurityMessages.toProto(operation))
+                .setResourceType(SecurityMessages.toProto(type))
+                .setResourceName(name)
+                .build());
+    return new AccessDecision(
+        response.getAllowed(),
+        response.hasRule() ? SecurityMessages.rule(response.getRule()) : null,
+        response.getSuperUser(),
+        response.getEnforced());
+  }
+
+  /**
+   * Changes the limits that are not null, and returns the principal's new limits. 0 removes one.
+   *
+   * @param principal a name, or {@link AccessRule#ANY} for the default quota
+   * @throws FunesException INVALID_ARGUMENT or LIMIT_EXCEEDED
+   */
+  public QuotaLimits alterQuota(String principal, QuotaLimits changes) {
+    AlterQuotaRequest.Builder request = AlterQuotaRequest.newBuilder().setPrincipal(principal);
+    if (changes.produceBytesPerSecond() != null) {
+      request.setProduceBytesPerSecond(changes.produceBytesPerSecond());
+    }
+    if (changes.fetchBytesPerSecond() != null) {
+      request.setFetchBytesPerSecond(changes.fetchBytesPerSecond());
+    }
+    if (changes.connections() != null) {
+      request.setConnections(changes.connections());
+    }
+    return SecurityMessages.limits(
+        calls.call(SecurityServiceGrpc.getAlterQuotaMethod(), request.build()).getQuota());
+  }
+
+  /** Returns the quotas by principal. The key {@link AccessRule#ANY} holds the default quota. */
+  public SortedMap<String, QuotaLimits> listQuotas() {
+    SortedMap<String, QuotaLimits> quotas = new TreeMap<>();
+    calls
+        .call(SecurityServiceGrpc.getListQuotasMethod(), ListQuotasRequest.getDefaultInstance())
+        .getQuotasList()
+        .forEach(quota -> quotas.put(quota.getPrincipal(), SecurityMessages.limits(quota)));
+    return Collections.unmodifiableSortedMap(quotas);
+  }
+
+  /** The node would also reject a password in plaintext, but only after it has been exposed. */
+  private AlterUserRequest withPassword(String name, String password, UserCondition condition) {
+    if (!usesTls) {
+      throw invalid(
+          "a password is sent only over TLS; switch security on, at least with 'tls-mode: allowed', and connect with TLS");
+    }
+    if (password.isEmpty()) {
+      throw invalid("the password is empty");
+    }
+    return AlterUserRequest.newBuilder()
+        .setName(name)
+        .setPassword(password)
+        .setCondition(condition)
+        .build();
+  }
+
+  private static FunesException invalid(String message) {
+    return new FunesException(ErrorCode.INVALID_ARGUMENT, message, null);
+  }
+}
