@@ -1,5 +1,8 @@
 package dev.funes.cli;
 
+import dev.funes.cli.access.AclCommand;
+import dev.funes.cli.access.QuotaCommand;
+import dev.funes.cli.access.UserCommand;
 import dev.funes.cli.cluster.ClusterCommand;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.ExitCode;
@@ -124,6 +127,9 @@ public final class FunesCommandLine {
     commands.put("group", GroupCommand::new);
     commands.put("offsets", () -> OffsetsCommand.create(streams));
     commands.put("cluster", ClusterCommand::new);
+    commands.put("user", () -> UserCommand.create(streams));
+    commands.put("acl", AclCommand::new);
+    commands.put("quota", QuotaCommand::new);
     commands.put("profile", ProfileCommand::new);
     commands.put("security", SecurityCommand::new);
     commands.put("perf", PerfCommand::new);

@@ -28,5 +28,8 @@ public final class ExitCode {
   /** The cluster answered, and is not healthy. */
   public static final int UNHEALTHY = 10;
 
+  /** {@code acl test} found that the access rules do not allow the operation. */
+  public static final int NOT_ALLOWED = 11;
+
   private ExitCode() {}
 }

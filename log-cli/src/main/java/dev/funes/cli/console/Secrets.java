@@ -54,7 +54,7 @@ public final class Secrets {
   }
 
   /** Reads a file, or standard input for {@code -}. */
-  static String read(Path file, InputStream standardInput) throws IOException {
+  public static String read(Path file, InputStream standardInput) throws IOException {
     if (file.toString().equals("-")) {
       return firstLine(standardInput, "standard input");
     }

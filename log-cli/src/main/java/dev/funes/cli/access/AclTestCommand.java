@@ -1,0 +1,128 @@
+package dev.funes.cli.access;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.OutputFormat;
+import dev.funes.client.AccessDecision;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.Admin;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "test",
+    description = {
+      "Show whether a principal may perform an operation, and which rule decides.",
+      "Exits with code 0 if it may, and with code 11 if it may not."
+    },
+    footer = {
+      "%nExamples:",
+      "  funes acl test alice write --topic orders",
+      "  funes acl test billing read --group billing --host 10.0.0.7",
+      "  funes acl test ops alter --cluster -f json"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class AclTestCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Parameters(index = "0", paramLabel = "PRINCIPAL", description = "The principal.")
+  private String principal;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "OPERATION",
+      converter = Words.OperationConverter.class,
+      description = "One of " + Words.OPERATIONS + ".")
+  private Operation operation;
+
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "TOPIC",
+      description = "Test access to a topic.")
+  private @Nullable String topic;
+
+  @Option(
+      names = {"-g", "--group"},
+      paramLabel = "GROUP",
+      description = "Test access to a consumer group.")
+  private @Nullable String group;
+
+  @Option(names = "--cluster", description = "Test access to the cluster.")
+  private boolean cluster;
+
+  @Option(
+      names = "--host",
+      paramLabel = "ADDRESS",
+      description = "The client's IP address. Without it, rules that name a host are ignored.")
+  private String host = AccessRule.ANY;
+
+  @Override
+  public Integer call() {
+    if (Stream.of(topic != null, group != null, cluster).filter(given -> given).count() != 1) {
+      throw new CommandFailure(ExitCode.USAGE, "use exactly one of --topic, --group and --cluster");
+    }
+    ResourceType type =
+        cluster ? ResourceType.CLUSTER : topic != null ? ResourceType.TOPIC : ResourceType.GROUP;
+    String name = topic != null ? topic : Objects.requireNonNullElse(group, "");
+    AccessDecision decision;
+    try (Admin admin = connection.admin()) {
+      decision =
+          admin.security().testAccess(Words.principal(principal), host, operation, type, name);
+    }
+    switch (format.value()) {
+      case JSON -> JsonOut.print(spec.commandLine().getOut(), json -> write(decision, json));
+      case TABLE -> explain(decision);
+    }
+    if (!decision.enforced()) {
+      Notes.print(
+          spec, "warning: the node also serves plaintext clients, to which no rule applies");
+    }
+    return decision.allowed() ? ExitCode.OK : ExitCode.NOT_ALLOWED;
+  }
+
+  private void explain(AccessDecision decision) {
+    PrintWriter out = spec.commandLine().getOut();
+    AccessRule rule = decision.rule();
+    if (rule != null) {
+      out.println((decision.allowed() ? "allowed" : "denied") + " by this rule:");
+      RuleOutput.print(spec, OutputFormat.TABLE, List.of(rule));
+    } else if (decision.superUser()) {
+      out.println("allowed: " + principal + " is a super-user");
+    } else {
+      out.println("denied: no rule allows it");
+    }
+  }
+
+  private static void write(AccessDecision decision, JsonGenerator json) throws IOException {
+    json.writeBooleanField("allowed", decision.allowed());
+    json.writeBooleanField("superUser", decision.superUser());
+    json.writeBooleanField("enforced", decision.enforced());
+    AccessRule rule = decision.rule();
+    if (rule == null) {
+      json.writeNullField("rule");
+    } else {
+      json.writeObjectFieldStart("rule");
+      RuleOutput.write(rule, json);
+      json.writeEndObject();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.funes.cli.access;
+
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Pattern;
+import dev.funes.client.AccessRule.ResourceType;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that name the resources of access rules. */
+final class ResourceOptions {
+  /** A resource, or all resources with a prefix. */
+  record Resource(ResourceType type, String name, Pattern pattern) {}
+
+  @Option(
+      names = {"-t", "--topic"},
+      paramLabel = "TOPIC",
+      description = "A topic, or '*' for all. Repeatable.")
+  private List<String> topics = new ArrayList<>();
+
+  @Option(
+      names = "--topic-prefix",
+      paramLabel = "PREFIX",
+      description = "The topics whose names start with this. Repeatable.")
+  private List<String> topicPrefixes = new ArrayList<>();
+
+  @Option(
+      names = {"-g", "--group"},
+      paramLabel = "GROUP",
+      description = "A consumer group, or '*' for all. Repeatable.")
+  private List<String> groups = new ArrayList<>();
+
+  @Option(
+      names = "--group-prefix",
+      paramLabel = "PREFIX",
+      description = "The groups whose names start with this. Repeatable.")
+  private List<String> groupPrefixes = new ArrayList<>();
+
+  @Option(names = "--cluster", description = "The cluster: its nodes, users, rules and quotas.")
+  private boolean cluster;
+
+  List<Resource> resources() {
+    List<Resource> all = new ArrayList<>();
+    topics.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.LITERAL)));
+    topicPrefixes.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.PREFIX)));
+    groups.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.LITERAL)));
+    groupPrefixes.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.PREFIX)));
+    if (cluster) {
+      all.add(new Resource(ResourceType.CLUSTER, AccessRule.ANY, Pattern.LITERAL));
+    }
+    return all;
+  }
+}

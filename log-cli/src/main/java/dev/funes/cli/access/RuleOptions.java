@@ -1,0 +1,139 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Effect;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that describe access rules, in the same way for adding and for removing them. */
+final class RuleOptions {
+  /** The operations that some request checks, for each type of resource. */
+  private static final Map<ResourceType, Set<Operation>> MEANINGFUL =
+      Map.of(
+          ResourceType.TOPIC,
+          Set.of(
+              Operation.ALL,
+              Operation.READ,
+              Operation.WRITE,
+              Operation.CREATE,
+              Operation.DELETE,
+              Operation.ALTER,
+              Operation.DESCRIBE,
+              Operation.DESCRIBE_CONFIGS,
+              Operation.ALTER_CONFIGS),
+          ResourceType.GROUP,
+          Set.of(
+              Operation.ALL,
+              Operation.READ,
+              Operation.DELETE,
+              Operation.DESCRIBE,
+              Operation.DESCRIBE_CONFIGS,
+              Operation.ALTER_CONFIGS),
+          ResourceType.CLUSTER,
+          Set.of(
+              Operation.ALL,
+              Operation.CREATE,
+              Operation.ALTER,
+              Operation.DESCRIBE,
+              Operation.DESCRIBE_CONFIGS,
+              Operation.ALTER_CONFIGS,
+              Operation.CLUSTER_ACTION,
+              Operation.IDEMPOTENT_WRITE));
+
+  @Option(names = "--producer", description = "The role of a producer: write on the topics.")
+  private boolean producer;
+
+  @Option(
+      names = "--consumer",
+      description = "The role of a consumer: read on the topics and groups.")
+  private boolean consumer;
+
+  @Option(
+      names = {"-o", "--operation"},
+      paramLabel = "OPERATION",
+      split = ",",
+      converter = Words.OperationConverter.class,
+      description = "Any of all, " + Words.OPERATIONS + ".")
+  private List<Operation> operations = new ArrayList<>();
+
+  @Option(names = "--deny", description = "Rules that deny. Default: rules that allow.")
+  private boolean deny;
+
+  @Option(
+      names = "--host",
+      paramLabel = "ADDRESS",
+      description = "Rules for clients with this IP address. Default: any.")
+  private @Nullable String host;
+
+  boolean isEmpty() {
+    return !namesOperations() && !deny && host == null;
+  }
+
+  /** Returns a rule for each resource and each of its operations. */
+  List<AccessRule> rules(String principal, List<ResourceOptions.Resource> resources) {
+    if (!namesOperations()) {
+      throw usage("missing --producer, --consumer or --operation");
+    }
+    if (resources.isEmpty()) {
+      throw usage("missing --topic, --topic-prefix, --group, --group-prefix or --cluster");
+    }
+    if (producer && resources.stream().noneMatch(each -> each.type() == ResourceType.TOPIC)) {
+      throw usage("--producer requires --topic or --topic-prefix");
+    }
+    List<AccessRule> rules = new ArrayList<>();
+    for (ResourceOptions.Resource resource : resources) {
+      for (Operation operation : operationsOn(resource.type())) {
+        rules.add(
+            new AccessRule(
+                principal,
+                host == null ? AccessRule.ANY : host,
+                resource.type(),
+                resource.name(),
+                resource.pattern(),
+                operation,
+                deny ? Effect.DENY : Effect.ALLOW));
+      }
+    }
+    return rules;
+  }
+
+  /** Rejects a rule that no request would ever match. */
+  static void requireMeaningful(AccessRule rule) {
+    if (!MEANINGFUL.getOrDefault(rule.resourceType(), Set.of()).contains(rule.operation())) {
+      throw usage(
+          "the operation %s does not apply to a %s"
+              .formatted(Words.of(rule.operation()), Words.of(rule.resourceType())));
+    }
+  }
+
+  private boolean namesOperations() {
+    return producer || consumer || !operations.isEmpty();
+  }
+
+  private Set<Operation> operationsOn(ResourceType type) {
+    Set<Operation> found = new LinkedHashSet<>(operations);
+    if (consumer && type != ResourceType.CLUSTER) {
+      found.add(Operation.READ);
+    }
+    if (producer && type == ResourceType.TOPIC) {
+      found.add(Operation.WRITE);
+    }
+    if (found.isEmpty()) {
+      throw usage("this role has no operation on a %s; use --operation".formatted(Words.of(type)));
+    }
+    return found;
+  }
+
+  private static CommandFailure usage(String message) {
+    return new CommandFailure(ExitCode.USAGE, message);
+  }
+}

@@ -1,0 +1,30 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.console.StandardStreams;
+import dev.funes.cli.console.Subcommands;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code funes user}. */
+@Command(
+    name = "user",
+    description = "Create, list and delete users, and change their passwords.",
+    footer = {
+      "%nExamples:",
+      "  funes user create alice",
+      "  funes user passwd alice --generate",
+      "  funes user list",
+      "  funes user delete alice"
+    })
+public final class UserCommand extends Subcommands {
+  private UserCommand() {}
+
+  /** Returns the command with its subcommands. */
+  public static CommandLine create(StandardStreams streams) {
+    return new CommandLine(new UserCommand())
+        .addSubcommand(new UserCreateCommand(streams))
+        .addSubcommand(new UserPasswordCommand(streams))
+        .addSubcommand(new UserListCommand())
+        .addSubcommand(new UserDeleteCommand());
+  }
+}

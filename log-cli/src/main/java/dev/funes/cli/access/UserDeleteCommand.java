@@ -1,0 +1,73 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.Deletion;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.Admin;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "delete",
+    description = {
+      "Delete a user's password. Clients that use it lose their access.",
+      "The user's access rules and quota remain. They apply to a certificate or token with the same name, and to a new user of that name.",
+      "Without --yes, the command asks you to type the name."
+    },
+    footer = {"%nExamples:", "  funes user delete alice --yes", "  funes acl remove alice --all"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class UserDeleteCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Parameters(paramLabel = "USER", description = "The user's name.")
+  private String name;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation. Required in scripts.")
+  private boolean yes;
+
+  @Override
+  public Integer call() throws IOException {
+    if (!yes) {
+      Deletion.confirm(spec, "a user", name, "This deletes user '%s'.".formatted(name));
+    }
+    int rules;
+    try (Admin admin = connection.admin()) {
+      // Counted first, because a user that deletes itself can no longer ask afterwards.
+      rules = admin.security().listRules(AccessRuleFilter.ALL.withPrincipal(name)).size();
+      admin.security().deleteUser(name);
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON ->
+          JsonOut.print(
+              out,
+              json -> {
+                json.writeStringField("name", name);
+                json.writeNumberField("remainingRules", rules);
+              });
+      case TABLE -> out.println("deleted user " + name);
+    }
+    if (rules > 0) {
+      Notes.print(
+          spec,
+          "kept %s for this name; to remove them, run: funes acl remove %s --all"
+              .formatted(Notes.rules(rules), Hints.quoted(name)));
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,48 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.StandardStreams;
+import dev.funes.client.Admin;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "passwd",
+    description = {
+      "Replace a user's password. Clients that use the old one lose their access.",
+      "On a terminal, the command asks for the password: 8 to 1024 characters. It requires TLS."
+    },
+    footer = {"%nExamples:", "  funes user passwd alice", "  funes user passwd billing --generate"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class UserPasswordCommand implements Callable<Integer> {
+  private final StandardStreams streams;
+
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+  @Mixin private NewPassword source;
+
+  @Parameters(paramLabel = "USER", description = "The user's name.")
+  private String name;
+
+  UserPasswordCommand(StandardStreams streams) {
+    this.streams = streams;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    try (Admin admin = connection.admin()) {
+      String password = source.obtain(name, streams);
+      admin.security().setPassword(name, password);
+      source.report(spec, format.value(), name, password, "changed the password of " + name);
+    }
+    return ExitCode.OK;
+  }
+}

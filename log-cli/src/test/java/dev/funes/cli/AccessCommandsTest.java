@@ -1,0 +1,187 @@
+package dev.funes.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cli.console.ExitCode;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code funes user}, {@code funes acl} and {@code funes quota}. */
+class AccessCommandsTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
+
+  private final Cli cli = new Cli(CLUSTER.addresses());
+
+  @Test
+  void aUserLogsInWithItsCurrentPasswordUntilItIsDeleted(@TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("password"), "\uFEFF pässword 1 \r\n");
+    assertThat(admin("user create ann --password-file " + file).succeeded().text())
+        .isEqualTo("created user ann\n");
+    logIn("ann", " pässword 1 ").succeeded();
+    admin("user create ann --generate").failedWith(ExitCode.CONFLICT, "user ann already exists");
+
+    String generated = admin("user passwd ann --generate").succeeded().text();
+    assertThat(generated).matches("[\\w-]{32}\n");
+    logIn("ann", generated).succeeded();
+    assertThat(logIn("ann", " pässword 1 ").exitCode()).isEqualTo(ExitCode.DENIED);
+
+    assertThat(admin("user passwd ann --password-file - -f json", "from a pipe\n").text())
+        .isEqualTo("{\"name\":\"ann\",\"password\":null}\n");
+    logIn("ann", "from a pipe").succeeded();
+    assertThat(admin("user list -f json").lines())
+        .containsSubsequence(
+            "{\"name\":\"admin\",\"superUser\":true,\"mechanisms\":[]}",
+            "{\"name\":\"ann\",\"superUser\":false,\"mechanisms\":[\"SCRAM-SHA-256\",\"SCRAM-SHA-512\"]}");
+
+    admin("acl add ann --producer --topic notes").succeeded();
+    assertThat(admin("user delete ann --yes").succeeded().err())
+        .contains("kept 1 access rule", "funes acl remove ann --all");
+    assertThat(logIn("ann", "from a pipe").exitCode()).isEqualTo(ExitCode.DENIED);
+    assertThat(admin("acl remove ann --all").succeeded().err()).contains("removed 1 access rule");
+    admin("user delete ann --yes").failedWith(ExitCode.NOT_FOUND, "user ann does not exist");
+    admin("user passwd ann --generate").failedWith(ExitCode.NOT_FOUND, "user ann does not exist");
+  }
+
+  @Test
+  void aShortPasswordIsRejectedWithoutBeingQuoted() {
+    Cli.Result result = admin("user create bo --password-file -", "s3cret");
+
+    result.failedWith(ExitCode.USAGE, "8 to 1024 characters");
+    assertThat(result.err()).doesNotContain("s3cret");
+  }
+
+  @Test
+  void aPasswordIsNotSentWithoutTls() {
+    cli.run("user", "create", "bo", "--generate").failedWith(ExitCode.USAGE, "only over TLS");
+  }
+
+  @Test
+  void rolesBecomeRulesAndTestNamesTheOneThatDecides() {
+    String consumer = "cy --consumer --topic-prefix pay. --group billing";
+    assertThat(admin("acl add " + consumer).succeeded().text())
+        .isEqualTo(
+            """
+            PRINCIPAL  EFFECT  OPERATION  TYPE   NAME     PATTERN  HOST
+            cy         allow   read       topic  pay.     prefix   *
+            cy         allow   read       group  billing  literal  *
+            """);
+    assertThat(admin("acl add " + consumer).succeeded().err()).contains("2 already existed");
+    admin("acl add * --deny --operation Read --topic pay.cards --host ::1").succeeded();
+
+    assertThat(admin("acl test cy describe --topic pay.cards").succeeded().text())
+        .contains("allowed by this rule", "pay.  prefix");
+    Cli.Result denied = admin("acl test cy read --topic pay.cards --host 0::1 -f json");
+    assertThat(denied.exitCode()).isEqualTo(ExitCode.NOT_ALLOWED);
+    assertThat(denied.text())
+        .isEqualTo(
+            """
+            {"allowed":false,"superUser":false,"enforced":true,"rule":{"principal":"*",\
+            "effect":"deny","operation":"read","resourceType":"topic","resourceName":"pay.cards",\
+            "pattern":"literal","host":"0:0:0:0:0:0:0:1"}}
+            """);
+    assertThat(admin("acl test cy read --topic payments").text()).contains("no rule allows it");
+    assertThat(admin("acl test admin alter --cluster").succeeded().text()).contains("super-user");
+    assertThat(admin("acl list cy --topic pay.cards -f json").lines()).hasSize(2);
+    assertThat(admin("acl list cy --topic pay.cash -f json").lines()).hasSize(1);
+
+    admin("acl remove * --operation read --topic pay.cards --host ::1")
+        .failedWith(ExitCode.NOT_FOUND, "no access rule matches");
+    assertThat(admin("acl remove cy --all --dry-run").err()).contains("would remove 2");
+    assertThat(admin("acl remove " + consumer).err()).contains("removed 2");
+    assertThat(admin("acl remove --all --topic pay.cards").err()).contains("removed 1");
+  }
+
+  @Test
+  void quotasChangeLimitByLimit() {
+    admin("quota set di --produce 10MiB --connections 50").succeeded();
+    admin("quota set di --fetch 2KiB").succeeded();
+    admin("quota set * --connections 900").succeeded();
+    admin("quota remove di --connections").succeeded();
+
+    assertThat(admin("quota list").text())
+        .isEqualTo(
+            """
+            PRINCIPAL  PRODUCE/S  FETCH/S  CONNECTIONS
+            *                  -        -          900
+            di          10.0 MiB  2.0 KiB            -
+            """);
+    admin("quota remove di").succeeded();
+    admin("quota remove di").failedWith(ExitCode.NOT_FOUND, "no quota");
+    assertThat(admin("quota list -f json").lines())
+        .containsExactly(
+            "{\"principal\":\"*\",\"produceBytesPerSecond\":null,\"fetchBytesPerSecond\":null,\"connections\":900}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          user create anonymous --generate                       | reserved
+          user create ed --generate --password-file -            | not both
+          user create ed --password-file -                       | is empty
+          acl add ed --topic t                                   | missing --producer
+          acl add ed --producer                                  | missing --topic
+          acl add ed --producer --group g                        | requires --topic
+          acl add ed --producer --topic t --group g              | no operation on a group
+          acl add ed --operation write --cluster                 | does not apply to a cluster
+          acl add ed --operation eat --topic t                   | 'eat' is not one of
+          acl add User:ed --producer --topic t                   | without Kafka's prefix
+          acl add ed --consumer --group-prefix app*              | use a prefix without
+          acl add ed --producer --topic t --host 10.0.0.0/8      | one IP address
+          acl add ed --producer --topic t --host 10.1            | one IP address
+          acl add ed --producer --topic t --host localhost       | one IP address
+          acl remove --all                                       | requires a principal or a resource
+          acl remove ed --topic t                                | --operation or --all
+          acl test ed read                                       | exactly one of
+          acl test ed all --topic t                              | one operation at a time
+          quota set ed                                           | missing --produce
+          quota set ed --connections 0                           | must be at least 1
+          """)
+  void invalidInputIsRejected(String command, String message) {
+    admin(command).failedWith(ExitCode.USAGE, message);
+  }
+
+  @Test
+  void oneInvalidRuleKeepsTheOthersFromBeingAdded() {
+    admin("acl add ed --producer --topic t --topic orders*")
+        .failedWith(ExitCode.USAGE, "use a prefix without");
+
+    assertThat(admin("acl list").succeeded().text()).doesNotContain("\ned ");
+  }
+
+  private Cli.Result admin(String command) {
+    return admin(command, "");
+  }
+
+  private Cli.Result admin(String command, String input) {
+    return run(
+        command,
+        input,
+        "--tls-cert=" + CLUSTER.certificateFile("admin"),
+        "--tls-key=" + CLUSTER.keyFile("admin"));
+  }
+
+  private Cli.Result logIn(String user, String password) {
+    return run("topic list", password, "--auth-user=" + user, "--auth-password-file=-");
+  }
+
+  private Cli.Result run(String command, String input, String... credentials) {
+    List<String> args = new ArrayList<>(List.of(command.split(" ")));
+    args.addAll(List.of("--tls-ca=" + CLUSTER.caFile(), "--timeout=60s"));
+    args.addAll(List.of(credentials));
+    return cli.runWithInput(input.getBytes(UTF_8), args.toArray(String[]::new));
+  }
+}
