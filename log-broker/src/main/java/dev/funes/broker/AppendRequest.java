@@ -2,7 +2,9 @@ package dev.funes.broker;
 
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One record batch for one partition.
@@ -22,4 +24,21 @@ public record AppendRequest(
     OptionalLong expectedOffset,
     boolean anotherFollows,
     int sizeBytes,
-    boolean correctMaxTimestamp) {}
+    boolean correctMaxTimestamp) {
+
+  /** Returns a copy that builds its batch only once, however often it is read. */
+  public AppendRequest withCachedBatch() {
+    AtomicReference<@Nullable ByteBuffer> built = new AtomicReference<>();
+    Supplier<ByteBuffer> cached =
+        () -> {
+          ByteBuffer bytes = built.get();
+          if (bytes == null) {
+            bytes = batch.get();
+            built.set(bytes);
+          }
+          return bytes;
+        };
+    return new AppendRequest(
+        topic, partition, cached, expectedOffset, anotherFollows, sizeBytes, correctMaxTimestamp);
+  }
+}

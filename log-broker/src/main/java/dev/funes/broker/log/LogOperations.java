@@ -1,6 +1,7 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.Appender;
+import dev.funes.broker.AuditLog;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
@@ -30,6 +31,7 @@ public final class LogOperations implements LogApi {
       Routing routing,
       BrokerLimits limits,
       FetchContext fetches,
+      AuditLog audit,
       InstantSource clock,
       Executor executor) {
     this.log =
@@ -43,12 +45,12 @@ public final class LogOperations implements LogApi {
             executor);
     this.fetches = fetches;
     this.polls = new Polls(log.replica(), routing.barriers(), fetches);
-    this.producerIds = new ProducerIds(log.replica(), limits);
+    this.producerIds = new ProducerIds(routing, limits, audit);
   }
 
   @Override
   public Appender openAppender(RequestContext context) {
-    return new RoutingAppender(log, context);
+    return new RoutingAppender(log, producerIds, context);
   }
 
   @Override

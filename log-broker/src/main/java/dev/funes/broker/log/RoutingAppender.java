@@ -36,11 +36,13 @@ final class RoutingAppender implements Appender {
   private static final int REQUEST_OVERHEAD_BYTES = 1 << 10;
 
   private final LogContext log;
+  private final ProducerIds producerIds;
   private final ConnectionQuota quota;
   private final AppendForwarder forwarder;
   private volatile int lastBytes;
 
-  RoutingAppender(LogContext log, RequestContext opener) {
+  RoutingAppender(LogContext log, ProducerIds producerIds, RequestContext opener) {
+    this.producerIds = producerIds;
     this.log = log;
     this.quota = opener.connection().quota();
     this.forwarder = new AppendForwarder(log, opener.peers());
@@ -48,12 +50,14 @@ final class RoutingAppender implements Appender {
 
   @Override
   public CompletableFuture<AppendResult> append(
-      RequestContext context, AppendRequest request, Runnable queued) {
+      RequestContext context, AppendRequest received, Runnable queued) {
+    boolean checksOwner = ProducerIds.needsOwnerCheck(context);
+    AppendRequest request = checksOwner ? received.withCachedBatch() : received;
     int bytes = request.sizeBytes() + REQUEST_OVERHEAD_BYTES;
     lastBytes = bytes;
     quota.begin(bytes);
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
-    CompletableFuture<Topic> topic = topic(request);
+    CompletableFuture<Topic> topic = checksOwner ? topicIfOwner(context, request) : topic(request);
     // The listener passes no further request until the topic is known, so none can overtake this.
     var _ =
         topic.whenComplete(
@@ -82,6 +86,15 @@ final class RoutingAppender implements Appender {
   @Override
   public void close() {
     forwarder.close();
+  }
+
+  private CompletableFuture<Topic> topicIfOwner(RequestContext context, AppendRequest request) {
+    return topic(request)
+        .thenCompose(
+            topic ->
+                producerIds
+                    .requireOwner(context, topic.name(), request.batch().get())
+                    .thenApply(_ -> topic));
   }
 
   private CompletableFuture<Topic> topic(AppendRequest request) {

@@ -120,6 +120,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
             routing,
             limits,
             new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+            audit(),
             clock,
             threads.requests());
     this.topics = new TopicAdmin(routing);
