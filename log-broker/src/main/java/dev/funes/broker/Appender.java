@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * An ordered stream of appends from one connection. Many appends may be in flight. The batches of a
@@ -21,6 +22,12 @@ public interface Appender extends AutoCloseable {
    * calls this once before it reads each request.
    */
   void whenCapacity(Runnable read);
+
+  /**
+   * Runs the action, at most once and on any thread, if the stream must end because its credential
+   * or its permission to write has been revoked. Call it at most once, before {@link #close}.
+   */
+  default void whenRevoked(Consumer<BrokerError> end) {}
 
   /** Releases the streams to other nodes. Appends in flight continue. */
   @Override

@@ -49,14 +49,24 @@ public final class Errors {
 
   /** The error is the same whether or not the resource exists. Its field is the resource type. */
   public static BrokerError denied(Principal principal, Operation operation, Resource resource) {
-    String type = resource.type().name().toLowerCase(Locale.ROOT);
     String target =
         resource.type() == ResourceType.CLUSTER
             ? "the cluster"
-            : type + " " + PrintableText.of(resource.name(), NAME_LENGTH_MAX);
+            : field(resource.type()) + " " + PrintableText.of(resource.name(), NAME_LENGTH_MAX);
+    return denied(principal, operation, resource.type(), target);
+  }
+
+  /** A denial that describes the resource instead of naming it, as in "any topic". */
+  public static BrokerError denied(
+      Principal principal, Operation operation, ResourceType type, String target) {
     String message =
         "user %s has no %s permission on %s".formatted(principal.name(), operation, target);
-    return of(ErrorCode.PERMISSION_DENIED, message).withField(type);
+    return of(ErrorCode.PERMISSION_DENIED, message).withField(field(type));
+  }
+
+  /** The field of a denial on a resource of this type. */
+  public static String field(ResourceType type) {
+    return type.name().toLowerCase(Locale.ROOT);
   }
 
   /** A client has tried something that is reserved for nodes. */

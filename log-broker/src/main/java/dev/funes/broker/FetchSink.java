@@ -10,4 +10,7 @@ public interface FetchSink {
 
   /** Every partition has had its last result. */
   void complete();
+
+  /** Ends the whole fetch with an error. */
+  void fail(BrokerError error);
 }

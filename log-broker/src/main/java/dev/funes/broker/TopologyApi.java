@@ -6,12 +6,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Tells listeners where to send clients, for protocols whose requests are not forwarded. */
 public interface TopologyApi {
-  /** Returns the nodes and leaders, with the topics that this node has applied. Never fails. */
+  /** Returns the nodes and leaders. The view may omit the topics. Never fails. */
   CompletableFuture<Topology> describe(RequestContext context);
 
   /**
-   * Like {@link #describe}, but first waits briefly for all topic changes committed before the
-   * call.
+   * Like {@link #describe}, with the topics that the principal may describe. It first waits briefly
+   * for all topic changes committed before the call.
    *
    * @param expected topic names; the wait is longer if this node does not know one of them
    */

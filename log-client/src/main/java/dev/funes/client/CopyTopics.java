@@ -36,8 +36,8 @@ final class CopyTopics {
     try {
       checkSources(Map.of(topic, admin.topic(topic).topicId()));
     } catch (FunesException e) {
-      // An unknown source is in another cluster, or the replay reports it.
-      if (e.code() != ErrorCode.UNKNOWN_TOPIC) {
+      // An unknown or hidden source is in another cluster, or the replay reports it.
+      if (e.code() != ErrorCode.UNKNOWN_TOPIC && e.code() != ErrorCode.PERMISSION_DENIED) {
         throw e;
       }
     }

@@ -165,7 +165,7 @@ final class UnaryCalls {
         from.newCall(
             ClusterServiceGrpc.getDescribeClusterMethod(),
             CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)),
-        DescribeClusterRequest.getDefaultInstance(),
+        DescribeClusterRequest.newBuilder().setAddressesOnly(true).build(),
         new StreamObserver<DescribeClusterResponse>() {
           @Override
           public void onNext(DescribeClusterResponse response) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -138,6 +139,17 @@ public final class ClusterView {
   public ClusterView with(SecurityView changed) {
     return new ClusterView(
         placement, members, byName, lastTopicId, version + 1, featureLevel, changed);
+  }
+
+  /** The same version, without the topics whose names do not match. */
+  public ClusterView withOnly(Predicate<String> names) {
+    TreeMap<String, Topic> kept = new TreeMap<>();
+    topics().stream()
+        .filter(topic -> names.test(topic.name()))
+        .forEach(topic -> kept.put(topic.name(), topic));
+    return kept.size() == byName.size()
+        ? this
+        : new ClusterView(placement, members, kept, lastTopicId, version, featureLevel, security);
   }
 
   /** The cluster's {@link FeatureLevel}. It never decreases. */

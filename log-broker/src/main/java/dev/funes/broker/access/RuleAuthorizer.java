@@ -1,6 +1,7 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
@@ -8,6 +9,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Decision;
 import dev.funes.security.Operation;
@@ -15,20 +17,18 @@ import dev.funes.security.Principal;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import dev.funes.security.SecurityView;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by the access rules in the metadata. It allows everything to an anonymous client. */
-public final class RuleAuthorizer implements Authorizer {
+final class RuleAuthorizer implements Authorizer {
   private final Routing routing;
   private final Set<String> superUsers;
   private final AuditLog audit;
-  private final InstantSource clock;
+  private final Authenticator authenticator;
   private volatile Indexed indexed = new Indexed(SecurityView.EMPTY);
 
   /** False until the first read barrier: a restarted node may still be replaying old rules. */
@@ -41,28 +41,28 @@ public final class RuleAuthorizer implements Authorizer {
   }
 
   /** The security settings are null if security is off. */
-  public RuleAuthorizer(
-      Routing routing, @Nullable NodeSecurity security, AuditLog audit, InstantSource clock) {
+  RuleAuthorizer(
+      Routing routing,
+      @Nullable NodeSecurity security,
+      Authenticator authenticator,
+      AuditLog audit) {
     this.routing = routing;
     this.superUsers = security == null ? Set.of() : security.superUsers();
     this.audit = audit;
-    this.clock = clock;
+    this.authenticator = authenticator;
   }
 
   @Override
   public boolean allows(RequestContext context, Operation operation, Resource resource) {
-    if (isTrusted(context)) {
-      return true;
-    }
-    Principal principal = context.principal();
-    return isReady(context)
-        && !isRevoked(principal)
-        && explain(principal.name(), context.connection().host(), operation, resource).allowed();
+    String name = context.principal().name();
+    return isTrusted(context)
+        || (isValid(context)
+            && explain(name, context.connection().host(), operation, resource).allowed());
   }
 
   @Override
   public CompletableFuture<Void> ready(RequestContext context) {
-    return isTrusted(context) || (isReady(context) && !isRevoked(context.principal()))
+    return isTrusted(context) || isValid(context)
         ? CompletableFuture.completedFuture(null)
         : refresh(context);
   }
@@ -70,13 +70,48 @@ public final class RuleAuthorizer implements Authorizer {
   @Override
   public CompletableFuture<Void> require(
       RequestContext context, Operation operation, Resource resource) {
-    return denied(context, operation, resource.type(), List.of(resource.name()))
-        .thenAccept(
-            denied -> {
-              if (!denied.isEmpty()) {
-                throw new BrokerException(Errors.denied(context.principal(), operation, resource));
+    Need need = new Need(operation, resource, "");
+    return require(context, () -> allows(context, operation, resource) ? null : need);
+  }
+
+  /** Like the public method, for any requirement. */
+  CompletableFuture<Void> require(RequestContext context, Requirement requirement) {
+    if (requirement.missing() == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return refresh(context)
+        .thenRun(
+            () -> {
+              BrokerError error = check(context, requirement);
+              if (error != null) {
+                throw new BrokerException(error);
               }
             });
+  }
+
+  /**
+   * Returns the error if the rules on this node do not meet the requirement, and audits a denial.
+   * For streams, which were admitted on rules that are no newer than these.
+   */
+  @Nullable BrokerError check(RequestContext context, Requirement requirement) {
+    if (!isTrusted(context) && isRevoked(context.principal())) {
+      return revoked(context.principal());
+    }
+    Need missing = requirement.missing();
+    if (missing == null) {
+      return null;
+    }
+    audit.denied(context, missing.operation(), missing.resource());
+    return missing.denial(context.principal());
+  }
+
+  /** Like {@link #allows}, for at least one name of the type. */
+  boolean allowsAny(RequestContext context, Operation operation, ResourceType type) {
+    String name = context.principal().name();
+    return isTrusted(context)
+        || (isValid(context)
+            && (superUsers.contains(name)
+                || rules().allowsAny(name, context.connection().host(), operation, type)));
   }
 
   @Override
@@ -122,27 +157,41 @@ public final class RuleAuthorizer implements Authorizer {
             });
   }
 
-  /** A super-user with a certificate or token needs no metadata, and so no quorum. */
-  private boolean isReady(RequestContext context) {
-    Principal principal = context.principal();
-    return caughtUp
-        || (superUsers.contains(principal.name()) && principal.kind() != Principal.Kind.PASSWORD);
+  /** Starts the first read barrier, so that requests rarely have to wait for it. */
+  void catchUp() {
+    if (!caughtUp) {
+      var _ = routing.barriers().sharedView().thenRun(() -> caughtUp = true);
+    }
   }
 
-  private boolean isRevoked(Principal principal) {
-    return routing.replica().view().security().isRevoked(principal, clock.millis());
+  ClusterView view() {
+    return routing.replica().view();
+  }
+
+  boolean isRevoked(Principal principal) {
+    return authenticator.isRevoked(principal);
+  }
+
+  /** A super-user with a certificate or token needs no metadata, and so no quorum. */
+  private boolean isValid(RequestContext context) {
+    Principal principal = context.principal();
+    boolean decidable =
+        caughtUp
+            || (superUsers.contains(principal.name())
+                && principal.kind() != Principal.Kind.PASSWORD);
+    return decidable && !isRevoked(principal);
   }
 
   private static BrokerError revoked(Principal principal) {
     return Errors.unauthenticated(
         principal.kind() == Principal.Kind.PASSWORD
             ? "the password is no longer valid"
-            : "the certificate or token has expired");
+            : "the certificate or token is no longer valid");
   }
 
   @SuppressWarnings("ReferenceEquality") // Only a change creates a new view.
   private AccessRules rules() {
-    SecurityView current = routing.replica().view().security();
+    SecurityView current = view().security();
     Indexed known = indexed;
     if (known.source() != current) {
       known = new Indexed(current);

@@ -44,6 +44,7 @@ public final class Coordinator implements AutoCloseable {
   private final GroupStore store;
   private final InstantSource clock;
   private final RandomGenerator random;
+  private final TopicVisibility visibility;
   private final CoordinatorThread thread = new CoordinatorThread("funes-coordinator");
   private final AtomicBoolean topicsChanged = new AtomicBoolean();
 
@@ -54,7 +55,9 @@ public final class Coordinator implements AutoCloseable {
   private final ElapsedClock elapsed = new ElapsedClock();
   private Subscriptions subscriptions;
 
-  Coordinator(GroupStore store, InstantSource clock, RandomGenerator random) {
+  Coordinator(
+      GroupStore store, InstantSource clock, RandomGenerator random, TopicVisibility visibility) {
+    this.visibility = visibility;
     this.store = store;
     this.clock = clock;
     this.random = random;
@@ -62,9 +65,10 @@ public final class Coordinator implements AutoCloseable {
   }
 
   /** Starts a coordinator that follows the replica's leadership changes. */
-  public static Coordinator start(Replica replica, InstantSource clock) {
+  public static Coordinator start(
+      Replica replica, InstantSource clock, TopicVisibility visibility) {
     Coordinator coordinator =
-        new Coordinator(new ReplicaGroupStore(replica), clock, new SecureRandom());
+        new Coordinator(new ReplicaGroupStore(replica), clock, new SecureRandom(), visibility);
     replica.addLeadershipListener(
         raftGroup -> coordinator.thread.execute(() -> coordinator.checkLeadership(raftGroup)));
     replica.metadata().addListener(_ -> coordinator.viewChanged());
@@ -138,6 +142,26 @@ public final class Coordinator implements AutoCloseable {
    */
   public void leave(String group, String memberId, MemberSink sink) {
     ifLive(group, live -> live.leave(memberId, sink));
+  }
+
+  /** Removes a member, which may join again at once. Does nothing if it is not here. */
+  public void remove(String group, String memberId) {
+    ifLive(
+        group,
+        live ->
+            live.happened(
+                new GroupEvent.Leave(memberId, GroupEvent.Why.REVOKED), _ -> {}, _ -> {}));
+  }
+
+  /** Matches the patterns of the members again, because their visible topics have changed. */
+  public void rematchPatterns(String group) {
+    ifLive(
+        group,
+        live -> {
+          if (live.reads(Set.of())) {
+            live.refresh();
+          }
+        });
   }
 
   /** Runs a task on the coordinator's thread after all earlier calls have been dequeued. */
@@ -355,8 +379,8 @@ public final class Coordinator implements AutoCloseable {
     }
 
     @Override
-    public Subscriptions subscriptions() {
-      return subscriptions;
+    public Subscriptions subscriptions(String group) {
+      return subscriptions.of(group, visibility);
     }
 
     @Override

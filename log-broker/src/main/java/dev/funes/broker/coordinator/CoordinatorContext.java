@@ -11,7 +11,7 @@ interface CoordinatorContext {
 
   long nowMillis();
 
-  Subscriptions subscriptions();
+  Subscriptions subscriptions(String group);
 
   String freshId(String clientId);
 

@@ -50,6 +50,7 @@ sealed interface GroupEvent {
   enum Why {
     ITSELF,
     SESSION_ENDED,
-    RELEASE_TIMED_OUT
+    RELEASE_TIMED_OUT,
+    REVOKED
   }
 }

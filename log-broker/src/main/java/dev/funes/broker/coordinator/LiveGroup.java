@@ -54,7 +54,8 @@ final class LiveGroup {
     this.store = store;
     this.coordinator = coordinator;
     this.sessions =
-        new Sessions(name, record, store, coordinator::elapsedMillis, coordinator::subscriptions);
+        new Sessions(
+            name, record, store, coordinator::elapsedMillis, () -> coordinator.subscriptions(name));
     this.polling = new PollingMembers(this, sessions, coordinator);
   }
 
@@ -280,7 +281,7 @@ final class LiveGroup {
         GroupStep.of(
             record,
             taken.stream().map(Queued::event).toList(),
-            coordinator.subscriptions(),
+            coordinator.subscriptions(name),
             target,
             store.membersMax(),
             coordinator.nowMillis());

@@ -13,18 +13,48 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What members subscribe to, of the topics that there are at one moment. One thread. */
 final class Subscriptions {
-  private record Subscription(SortedSet<String> topics, String pattern) {}
+  private record Subscription(
+      SortedSet<String> topics, String pattern, Predicate<String> visible) {}
+
+  /** The topics of a member that this node has not heard from. */
+  private record HeldTopics(ClusterView view, Set<Long> ids) implements Predicate<String> {
+    @Override
+    public boolean test(String name) {
+      Topic topic = view.topic(name);
+      return topic != null && ids.contains(topic.topicId());
+    }
+  }
 
   private final ClusterView view;
-  private final Map<Subscription, Set<Long>> found = new HashMap<>();
-  private final Map<RaftGroupId, Set<String>> zones = new HashMap<>();
+  private final Map<Subscription, Set<Long>> found;
+  private final Function<String, @Nullable Predicate<String>> visibleTo;
+  private final Map<RaftGroupId, Set<String>> zones;
 
   Subscriptions(ClusterView view) {
+    this(view, new HashMap<>(), new HashMap<>(), _ -> TopicVisibility.EVERY_TOPIC);
+  }
+
+  private Subscriptions(
+      ClusterView view,
+      Map<Subscription, Set<Long>> found,
+      Map<RaftGroupId, Set<String>> zones,
+      Function<String, @Nullable Predicate<String>> visibleTo) {
     this.view = view;
+    this.found = found;
+    this.zones = zones;
+    this.visibleTo = visibleTo;
+  }
+
+  /** The subscriptions of one group, whose patterns match only what each member may see. */
+  Subscriptions of(String group, TopicVisibility visibility) {
+    return new Subscriptions(view, found, zones, memberId -> visibility.of(group, memberId));
   }
 
   /** Names of the topics that were created, deleted or given more partitions. */
@@ -46,7 +76,7 @@ final class Subscriptions {
   /** Ids of the topics that a member reads. */
   Set<Long> topicIds(Member member) {
     return found.computeIfAbsent(
-        new Subscription(member.topics(), member.topicPattern()),
+        new Subscription(member.topics(), member.topicPattern(), visible(member)),
         subscription -> {
           Set<Long> ids = new HashSet<>();
           subscription.topics.stream()
@@ -57,10 +87,23 @@ final class Subscriptions {
             TopicPattern pattern = TopicPattern.of(subscription.pattern);
             view.topics().stream()
                 .filter(topic -> pattern.matches(topic.name()))
+                .filter(topic -> subscription.visible.test(topic.name()))
                 .forEach(topic -> ids.add(topic.topicId()));
           }
           return Set.copyOf(ids);
         });
+  }
+
+  private Predicate<String> visible(Member member) {
+    Predicate<String> known =
+        member.topicPattern().isEmpty()
+            ? TopicVisibility.EVERY_TOPIC
+            : visibleTo.apply(member.id());
+    return known != null
+        ? known
+        : new HeldTopics(
+            view,
+            member.held().keySet().stream().map(PartitionId::topicId).collect(Collectors.toSet()));
   }
 
   /** Everything that anyone of them reads. */

@@ -18,7 +18,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
-import dev.funes.broker.access.RuleAuthorizer;
+import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.classic.ClassicOperations;
@@ -67,7 +67,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final Coordinator coordinator;
   private final FeatureGate features;
   private final NodeAuthenticator authenticator;
-  private final RuleAuthorizer authorizer;
+  private final AccessControl access;
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
@@ -110,26 +110,30 @@ public final class LocalBroker implements Broker, AutoCloseable {
                 System::nanoTime,
                 threads.requests()));
     this.peers = network.newClient();
-    this.coordinator = Coordinator.start(replica, clock);
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
-    this.authorizer = new RuleAuthorizer(routing, security, audit(), clock);
+    this.access = new AccessControl(routing, security, authenticator, audit());
+    this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
     this.log =
-        new LogOperations(
-            routing,
-            limits,
-            new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
-            audit(),
-            clock,
-            threads.requests());
-    this.topics = new TopicAdmin(routing);
+        access.protect(
+            new LogOperations(
+                routing,
+                limits,
+                new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+                audit(),
+                clock,
+                threads.requests()));
+    this.topics = access.protect(new TopicAdmin(routing));
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
     this.groups =
-        new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
-    this.offsets = new OffsetOperations(routing, coordinator);
+        access.protect(
+            new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests()),
+            coordinator);
+    this.offsets = access.protect(new OffsetOperations(routing, coordinator));
     this.securityAdmin =
-        new SecurityAdmin(routing, peers, authorizer, security, threads.requests());
+        access.protect(
+            new SecurityAdmin(routing, peers, access.authorizer(), security, threads.requests()));
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
   }
@@ -162,6 +166,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     replica.connect(network.replicas());
     authenticator.start(threads.timer());
     load.start(threads.timer());
+    access.start(threads.timer());
     reports.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
@@ -188,7 +193,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public ClassicGroupApi classicGroups() {
-    return classicGroups;
+    return access.protect(classicGroups);
   }
 
   @Override
@@ -198,7 +203,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public ClusterApi cluster() {
-    return cluster;
+    return access.protect(cluster);
   }
 
   @Override
@@ -208,7 +213,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public TopologyApi topology() {
-    return reports;
+    return access.protect(reports);
   }
 
   @Override
@@ -223,7 +228,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public Authorizer authorizer() {
-    return authorizer;
+    return access.authorizer();
   }
 
   @Override

@@ -35,7 +35,8 @@ class CoordinatorTest {
   @BeforeEach
   void start() {
     store.topic("t", 4);
-    coordinator = new Coordinator(store, InstantSource.system(), new Random(1));
+    coordinator =
+        new Coordinator(store, InstantSource.system(), new Random(1), TopicVisibility.UNRESTRICTED);
     coordinator.startTicking();
   }
 

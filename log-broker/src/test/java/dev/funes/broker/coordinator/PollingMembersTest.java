@@ -31,7 +31,8 @@ class PollingMembersTest {
   @BeforeEach
   void start() {
     store.topic("t", 2);
-    coordinator = new Coordinator(store, InstantSource.system(), new Random(1));
+    coordinator =
+        new Coordinator(store, InstantSource.system(), new Random(1), TopicVisibility.UNRESTRICTED);
     coordinator.startTicking();
   }
 

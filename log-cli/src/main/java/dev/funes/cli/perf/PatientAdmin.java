@@ -13,7 +13,7 @@ final class PatientAdmin {
   /** Fails as soon as any other command would when the cluster cannot be reached. */
   static Admin open(Connection connection) {
     try (Admin probe = connection.admin()) {
-      var _ = probe.describeCluster();
+      var _ = probe.listTopics(); // It needs no permission.
     }
     return Admin.open(
         connection.config().requestTimeout(connection.timeout(TIMEOUT)).build(),

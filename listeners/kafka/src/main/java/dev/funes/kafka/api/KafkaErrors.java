@@ -3,6 +3,7 @@ package dev.funes.kafka.api;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
+import dev.funes.security.ResourceType;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -16,7 +17,22 @@ public final class KafkaErrors {
       return kafka;
     }
     BrokerError error = dev.funes.broker.Errors.from(failure);
-    return of(error.code()).exception(error.message());
+    return of(error).exception(error.message());
+  }
+
+  /** Like {@link #of(ErrorCode)}, but a denial gets the code of its resource type. */
+  public static Errors of(BrokerError error) {
+    if (isDenial(error, ResourceType.GROUP)) {
+      return Errors.GROUP_AUTHORIZATION_FAILED;
+    }
+    return isDenial(error, ResourceType.CLUSTER)
+        ? Errors.CLUSTER_AUTHORIZATION_FAILED
+        : of(error.code());
+  }
+
+  private static boolean isDenial(BrokerError error, ResourceType type) {
+    return error.code() == ErrorCode.PERMISSION_DENIED
+        && error.field().equals(dev.funes.broker.Errors.field(type));
   }
 
   /** The code for a request about a topic or a partition. */
@@ -53,6 +69,9 @@ public final class KafkaErrors {
 
   /** The code for a request to a group coordinator, which may have an invalid group id. */
   public static Errors ofGroup(BrokerError error) {
+    if (error.code() == ErrorCode.PERMISSION_DENIED) {
+      return of(error);
+    }
     return GroupName.isRejection(error) ? Errors.INVALID_GROUP_ID : ofGroup(error.code());
   }
 
@@ -61,6 +80,8 @@ public final class KafkaErrors {
     return switch (code) {
       case NOT_LEADER -> Errors.NOT_COORDINATOR;
       case UNAVAILABLE, UNKNOWN_OUTCOME, DISK_FULL -> Errors.COORDINATOR_NOT_AVAILABLE;
+      // The connection is about to close, and the next one may have a valid credential.
+      case UNAUTHENTICATED -> Errors.COORDINATOR_NOT_AVAILABLE;
       case RETRY -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
       default -> of(code);
     };

@@ -29,6 +29,6 @@ public final class ClassicApis {
             0,
             6,
             DescribeGroupsRequestData.class,
-            new Descriptions(groups)::describe));
+            new Descriptions(groups, node.broker().authorizer())::describe));
   }
 }

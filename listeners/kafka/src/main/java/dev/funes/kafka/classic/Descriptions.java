@@ -1,11 +1,13 @@
 package dev.funes.kafka.classic;
 
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ErrorCode;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.ClassicRecord.Phase;
+import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.GroupCalls;
@@ -22,20 +24,30 @@ final class Descriptions {
   private static final int NOT_FOUND_VERSION = 6;
 
   private final ClassicGroupApi groups;
+  private final Authorizer authorizer;
 
-  Descriptions(ClassicGroupApi groups) {
+  Descriptions(ClassicGroupApi groups, Authorizer authorizer) {
+    this.authorizer = authorizer;
     this.groups = groups;
   }
 
   CompletableFuture<DescribeGroupsResponseData> describe(
       KafkaRequest request, DescribeGroupsRequestData data) {
+    AuthorizedOperations operations = new AuthorizedOperations(authorizer, request.context());
+    boolean requested = data.includeAuthorizedOperations();
     return GroupCalls.each(
             data.groups().stream().distinct().toList(),
             group ->
                 GroupCalls.call(
                         request,
                         context ->
-                            groups.describe(context, group).thenApply(Descriptions::described),
+                            groups
+                                .describe(context, group)
+                                .thenApply(
+                                    found ->
+                                        described(found)
+                                            .setAuthorizedOperations(
+                                                operations.ofGroup(group, requested))),
                         error -> failed(error, request.version()))
                     .thenApply(described -> described.setGroupId(group)))
         .thenApply(described -> new DescribeGroupsResponseData().setGroups(described));

@@ -3,7 +3,6 @@ package dev.funes.kafka.cluster;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.TopicAutoCreation;
-import dev.funes.broker.TopologyApi;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +22,6 @@ public final class ClusterApis {
 
   public static List<KafkaApi> of(ListenerContext node) {
     Broker broker = node.broker();
-    TopologyApi topology = broker.topology();
     return List.of(
         KafkaApi.of(
             ApiKeys.METADATA,
@@ -36,13 +34,13 @@ public final class ClusterApis {
             0,
             6,
             FindCoordinatorRequestData.class,
-            new FindCoordinatorHandler(topology)::handle),
+            new FindCoordinatorHandler(broker)::handle),
         KafkaApi.of(
             ApiKeys.DESCRIBE_CLUSTER,
             0,
             2,
             DescribeClusterRequestData.class,
-            new DescribeClusterHandler(topology)::handle),
+            new DescribeClusterHandler(broker)::handle),
         KafkaApi.of(
             ApiKeys.DESCRIBE_LOG_DIRS,
             1,
@@ -54,7 +52,7 @@ public final class ClusterApis {
             0,
             0,
             ListPartitionReassignmentsRequestData.class,
-            new ReassignmentsHandler(topology)::handle),
+            new ReassignmentsHandler(broker)::handle),
         KafkaApi.of(
             ApiKeys.DESCRIBE_ACLS, 1, 3, DescribeAclsRequestData.class, (_, _) -> noAcls()));
   }

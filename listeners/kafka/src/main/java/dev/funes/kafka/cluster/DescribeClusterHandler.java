@@ -1,6 +1,7 @@
 package dev.funes.kafka.cluster;
 
-import dev.funes.broker.TopologyApi;
+import dev.funes.broker.Broker;
+import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
@@ -13,10 +14,10 @@ import org.apache.kafka.common.protocol.Errors;
 final class DescribeClusterHandler {
   private static final byte BROKER_ENDPOINTS = 1;
 
-  private final TopologyApi topology;
+  private final Broker broker;
 
-  DescribeClusterHandler(TopologyApi topology) {
-    this.topology = topology;
+  DescribeClusterHandler(Broker broker) {
+    this.broker = broker;
   }
 
   CompletableFuture<DescribeClusterResponseData> handle(
@@ -25,7 +26,8 @@ final class DescribeClusterHandler {
       throw Errors.MISMATCHED_ENDPOINT_TYPE.exception(
           "Funes has no controller endpoints; use bootstrap.servers");
     }
-    return topology
+    return broker
+        .topology()
         .describe(request.context())
         .thenApply(
             known -> {
@@ -34,8 +36,8 @@ final class DescribeClusterHandler {
                       .setClusterId(known.view().placement().clusterId())
                       .setControllerId(known.self().value())
                       .setClusterAuthorizedOperations(
-                          AuthorizedOperations.ofCluster(
-                              data.includeClusterAuthorizedOperations()));
+                          new AuthorizedOperations(broker.authorizer(), request.context())
+                              .ofCluster(data.includeClusterAuthorizedOperations()));
               for (Node node : Brokers.of(known)) {
                 response
                     .brokers()

@@ -1,8 +1,13 @@
 package dev.funes.kafka.cluster;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
-import dev.funes.broker.TopologyApi;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.ResourceType;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -18,27 +23,44 @@ final class FindCoordinatorHandler {
   private static final byte TRANSACTION = 1;
   private static final int FIRST_BATCHED_VERSION = 4;
 
-  private final TopologyApi topology;
+  private final Broker broker;
 
-  FindCoordinatorHandler(TopologyApi topology) {
-    this.topology = topology;
+  FindCoordinatorHandler(Broker broker) {
+    this.broker = broker;
   }
 
   CompletableFuture<FindCoordinatorResponseData> handle(
       KafkaRequest request, FindCoordinatorRequestData data) {
-    return topology
-        .describe(request.context())
-        .thenApply(
-            known -> {
+    boolean batched = request.version() >= FIRST_BATCHED_VERSION;
+    List<String> keys =
+        batched ? data.coordinatorKeys().stream().distinct().toList() : List.of(data.key());
+    RequestContext context = request.context();
+    return broker
+        .authorizer()
+        .denied(
+            context,
+            Operation.DESCRIBE,
+            ResourceType.GROUP,
+            data.keyType() == GROUP ? keys : List.of())
+        .exceptionally(
+            failure -> {
+              BrokerError error = dev.funes.broker.Errors.from(failure);
+              throw Errors.COORDINATOR_NOT_AVAILABLE.exception(error.message());
+            })
+        .thenCombine(
+            broker.topology().describe(context),
+            (denied, known) -> {
+              List<Coordinator> all =
+                  keys.stream()
+                      .map(
+                          key ->
+                              denied.contains(key) ? denial(key) : find(known, data.keyType(), key))
+                      .toList();
               FindCoordinatorResponseData response = new FindCoordinatorResponseData();
-              if (request.version() >= FIRST_BATCHED_VERSION) {
-                return response.setCoordinators(
-                    data.coordinatorKeys().stream()
-                        .distinct()
-                        .map(key -> find(known, data.keyType(), key))
-                        .toList());
+              if (batched) {
+                return response.setCoordinators(all);
               }
-              Coordinator found = find(known, data.keyType(), data.key());
+              Coordinator found = all.getFirst();
               return response
                   .setErrorCode(found.errorCode())
                   .setErrorMessage(found.errorMessage())
@@ -66,6 +88,13 @@ final class FindCoordinatorHandler {
             Errors.COORDINATOR_NOT_AVAILABLE,
             "the group has no coordinator that Kafka clients can reach")
         : at(key, node);
+  }
+
+  private static Coordinator denial(String group) {
+    return error(
+        group,
+        Errors.GROUP_AUTHORIZATION_FAILED,
+        "the user has no DESCRIBE permission on the group");
   }
 
   private static Coordinator error(String key, Errors error, String message) {

@@ -5,9 +5,12 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.Topology;
 import dev.funes.cluster.TopicName;
+import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.ResourceType;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -54,20 +56,23 @@ final class MetadataHandler {
       }
     }
     RequestContext context = request.context();
+    Map<String, Errors> missing = new ConcurrentHashMap<>();
     CompletableFuture<Topology> first =
         !all && data.topics().isEmpty()
             ? broker.topology().describe(context)
-            : broker.topology().describeTopics(context, names);
+            : describable(context, names, missing)
+                .thenCompose(allowed -> broker.topology().describeTopics(context, allowed));
     return first.thenCompose(
         topology -> {
-          Map<String, Errors> missing = new ConcurrentHashMap<>();
           CompletableFuture<Topology> last =
               data.allowAutoTopicCreation() && autoCreation.enabled()
                   ? createMissing(context, topology, names, missing)
                   : CompletableFuture.completedFuture(topology);
           return last.thenApply(
               latest -> {
-                MetadataResponse response = new MetadataResponse(latest, data);
+                MetadataResponse response =
+                    new MetadataResponse(
+                        latest, data, new AuthorizedOperations(broker.authorizer(), context));
                 if (all) {
                   latest.view().topics().forEach(response::add);
                 }
@@ -78,6 +83,23 @@ final class MetadataHandler {
         });
   }
 
+  /** Returns the names that the client may describe, and puts errors for the others. */
+  private CompletableFuture<List<String>> describable(
+      RequestContext context, Set<String> names, Map<String, Errors> errors) {
+    return broker
+        .authorizer()
+        .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, names)
+        .handle(
+            (denied, failure) -> {
+              if (failure == null) {
+                denied.forEach(name -> errors.put(name, Errors.TOPIC_AUTHORIZATION_FAILED));
+              } else { // Applies only to the topics that the topology omits.
+                names.forEach(name -> errors.put(name, Errors.LEADER_NOT_AVAILABLE));
+              }
+              return names.stream().filter(name -> !errors.containsKey(name)).toList();
+            });
+  }
+
   /** Puts into {@code errors} what to report for each topic if it is still missing afterwards. */
   private CompletableFuture<Topology> createMissing(
       RequestContext context, Topology topology, Set<String> names, Map<String, Errors> errors) {
@@ -86,6 +108,7 @@ final class MetadataHandler {
             .filter(
                 name ->
                     topology.view().topic(name) == null
+                        && !errors.containsKey(name)
                         && TopicName.problem(name) == null
                         && !NEVER_CREATED.contains(name))
             .toList();
@@ -115,9 +138,12 @@ final class MetadataHandler {
         .create(context, request)
         .handle(
             (_, failure) -> {
-              if (failure != null
-                  && KafkaErrors.exception(failure) instanceof PolicyViolationException) {
-                errors.put(name, Errors.POLICY_VIOLATION);
+              Errors error =
+                  failure == null
+                      ? Errors.NONE
+                      : Errors.forException(KafkaErrors.exception(failure));
+              if (error == Errors.POLICY_VIOLATION || error == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                errors.put(name, error);
               }
               return name;
             });

@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
+import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.TopicUuids;
 import java.util.List;
 import java.util.OptionalLong;
@@ -22,18 +23,21 @@ import org.jspecify.annotations.Nullable;
 final class MetadataResponse {
   private final Topology topology;
   private final TopicUuids uuids;
-  private final int topicOperations;
+  private final AuthorizedOperations operations;
+  private final boolean includeOperations;
   private final MetadataResponseData data = new MetadataResponseData();
 
-  MetadataResponse(Topology topology, MetadataRequestData request) {
+  MetadataResponse(
+      Topology topology, MetadataRequestData request, AuthorizedOperations operations) {
     String clusterId = topology.view().placement().clusterId();
     this.topology = topology;
     this.uuids = new TopicUuids(clusterId);
-    this.topicOperations = AuthorizedOperations.ofTopic(request.includeTopicAuthorizedOperations());
+    this.operations = operations;
+    this.includeOperations = request.includeTopicAuthorizedOperations();
     data.setClusterId(clusterId)
         .setControllerId(topology.self().value())
         .setClusterAuthorizedOperations(
-            AuthorizedOperations.ofCluster(request.includeClusterAuthorizedOperations()));
+            operations.ofCluster(request.includeClusterAuthorizedOperations()));
     for (Node node : Brokers.of(topology)) {
       data.brokers()
           .add(
@@ -90,7 +94,7 @@ final class MetadataResponse {
             new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(uuids.of(topic.topicId()))
-                .setTopicAuthorizedOperations(topicOperations)
+                .setTopicAuthorizedOperations(operations.ofTopic(topic.name(), includeOperations))
                 .setPartitions(topic.partitions().map(this::partition).toList()));
   }
 

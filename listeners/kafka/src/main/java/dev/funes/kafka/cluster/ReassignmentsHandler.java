@@ -1,9 +1,11 @@
 package dev.funes.kafka.cluster;
 
+import dev.funes.broker.Broker;
 import dev.funes.broker.Topology;
-import dev.funes.broker.TopologyApi;
 import dev.funes.cluster.PartitionId;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
@@ -14,16 +16,18 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.On
 
 /** Handles ListPartitionReassignments. A partition moves when the replicas of its Raft group do. */
 final class ReassignmentsHandler {
-  private final TopologyApi topology;
+  private final Broker broker;
 
-  ReassignmentsHandler(TopologyApi topology) {
-    this.topology = topology;
+  ReassignmentsHandler(Broker broker) {
+    this.broker = broker;
   }
 
   CompletableFuture<ListPartitionReassignmentsResponseData> handle(
       KafkaRequest request, ListPartitionReassignmentsRequestData data) {
-    return topology
-        .describeTopics(request.context(), List.of())
+    return broker
+        .authorizer()
+        .require(request.context(), Operation.DESCRIBE, Resource.CLUSTER)
+        .thenCompose(_ -> broker.topology().describeTopics(request.context(), List.of()))
         .thenApply(known -> response(known, data));
   }
 

@@ -8,6 +8,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
@@ -40,15 +41,25 @@ final class Descriptions {
   CompletableFuture<ConsumerGroupDescribeResponseData> describe(
       KafkaRequest request, ConsumerGroupDescribeRequestData data) {
     return GroupCalls.each(
-            data.groupIds().stream().distinct().toList(), group -> describe(request, group))
+            data.groupIds().stream().distinct().toList(),
+            group -> describe(request, group, data.includeAuthorizedOperations()))
         .thenApply(groups -> new ConsumerGroupDescribeResponseData().setGroups(groups));
   }
 
-  private CompletableFuture<DescribedGroup> describe(KafkaRequest request, String group) {
+  private CompletableFuture<DescribedGroup> describe(
+      KafkaRequest request, String group, boolean includeOperations) {
+    AuthorizedOperations operations =
+        new AuthorizedOperations(broker.authorizer(), request.context());
     return GroupCalls.call(
         request,
         context ->
-            broker.groups().snapshot(context, group).thenApply(found -> described(group, found)),
+            broker
+                .groups()
+                .snapshot(context, group)
+                .thenApply(
+                    found ->
+                        described(group, found)
+                            .setAuthorizedOperations(operations.ofGroup(group, includeOperations))),
         error -> error(group, KafkaErrors.ofGroup(error), error.message()));
   }
 

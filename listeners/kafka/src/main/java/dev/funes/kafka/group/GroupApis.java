@@ -16,7 +16,7 @@ public final class GroupApis {
 
   public static List<KafkaApi> of(ListenerContext node) {
     OffsetCommits commits = new OffsetCommits(node.broker().offsets());
-    OffsetFetches fetches = new OffsetFetches(node.broker().offsets());
+    OffsetFetches fetches = new OffsetFetches(node.broker().offsets(), node.broker().authorizer());
     GroupListings listings = new GroupListings(node.broker().groups());
     Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets());
     return List.of(

@@ -1,11 +1,14 @@
 package dev.funes.kafka.group;
 
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.StoredOffset;
+import dev.funes.security.Operation;
+import dev.funes.security.ResourceType;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,6 +23,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
@@ -31,8 +35,10 @@ final class OffsetFetches {
   private static final long NO_OFFSET = -1;
 
   private final OffsetApi offsets;
+  private final Authorizer authorizer;
 
-  OffsetFetches(OffsetApi offsets) {
+  OffsetFetches(OffsetApi offsets, Authorizer authorizer) {
+    this.authorizer = authorizer;
     this.offsets = offsets;
   }
 
@@ -66,16 +72,26 @@ final class OffsetFetches {
   private CompletableFuture<OffsetFetchResponseGroup> fetch(
       KafkaRequest request, OffsetFetchRequestGroup group) {
     FetchOffsetsRequest all = FetchOffsetsRequest.newBuilder().setGroup(group.groupId()).build();
+    List<String> topics =
+        group.topics() == null
+            ? List.of()
+            : group.topics().stream().map(OffsetFetchRequestTopics::name).toList();
     return GroupCalls.call(
         request,
         context ->
-            offsets.fetch(context, all).thenApply(found -> response(group, found.getOffsetsList())),
+            offsets
+                .fetch(context, all)
+                .thenCompose(
+                    found ->
+                        authorizer
+                            .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, topics)
+                            .thenApply(denied -> response(group, found.getOffsetsList(), denied))),
         error ->
             OffsetFetchResponse.groupError(group, KafkaErrors.ofGroup(error), request.version()));
   }
 
   private static OffsetFetchResponseGroup response(
-      OffsetFetchRequestGroup group, List<StoredOffset> found) {
+      OffsetFetchRequestGroup group, List<StoredOffset> found, Set<String> denied) {
     Map<NamedPartition, StoredOffset> committed = new LinkedHashMap<>();
     found.forEach(
         each -> committed.put(new NamedPartition(each.getTopic(), each.getPartition()), each));
@@ -83,13 +99,16 @@ final class OffsetFetches {
         group.topics() == null ? committed.keySet() : requested(group);
     Map<String, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
     for (NamedPartition partition : partitions) {
-      StoredOffset offset = committed.get(partition);
+      Errors error =
+          denied.contains(partition.topic()) ? Errors.TOPIC_AUTHORIZATION_FAILED : Errors.NONE;
+      StoredOffset offset = error == Errors.NONE ? committed.get(partition) : null;
       topics
           .computeIfAbsent(partition.topic(), name -> new OffsetFetchResponseTopics().setName(name))
           .partitions()
           .add(
               new OffsetFetchResponsePartitions()
                   .setPartitionIndex(partition.partition())
+                  .setErrorCode(error.code())
                   .setCommittedOffset(offset == null ? NO_OFFSET : offset.getOffset())
                   .setMetadata(offset == null ? "" : offset.getMetadata()));
     }

@@ -35,6 +35,7 @@ final class InitProducerIdHandler {
   /** On the other retriable codes, a producer would search for a transaction coordinator. */
   private static Errors error(Throwable failure) {
     return switch (dev.funes.broker.Errors.from(failure).code()) {
+      case PERMISSION_DENIED -> Errors.CLUSTER_AUTHORIZATION_FAILED;
       case INTERNAL -> Errors.UNKNOWN_SERVER_ERROR;
       default -> Errors.COORDINATOR_LOAD_IN_PROGRESS;
     };

@@ -34,7 +34,8 @@ final class PartitionErrors {
 
   static Errors of(BrokerError error) {
     return switch (error.code()) {
-      case UNAVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
+      // A connection whose credential is revoked is about to close, and the client logs in again.
+      case UNAVAILABLE, UNAUTHENTICATED -> Errors.NOT_LEADER_OR_FOLLOWER;
       case INVALID_ARGUMENT ->
           error.field().equals("topic")
               ? Errors.UNKNOWN_TOPIC_OR_PARTITION

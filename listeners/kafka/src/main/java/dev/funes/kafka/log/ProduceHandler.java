@@ -78,6 +78,7 @@ final class ProduceHandler {
               () ->
                   new ProducePipeline(
                       broker.log().openAppender(local), local, executor, System::nanoTime));
+      pipeline.use(local);
       this.acknowledged = data.acks() != 0;
       // Half of the timeout, so that the error arrives before the client gives up.
       this.retryMillis = Math.clamp(data.timeoutMs() / 2, 0, RETRY_MILLIS_MAX);

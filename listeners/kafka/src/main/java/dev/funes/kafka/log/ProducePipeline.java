@@ -56,11 +56,11 @@ final class ProducePipeline implements AutoCloseable {
   }
 
   private final Appender appender;
-  private final RequestContext context;
   private final Executor executor;
   private final LongSupplier nanos;
   private final Map<TopicPartition, Lane> lanes = new HashMap<>();
   private final SequenceGaps gaps;
+  private volatile RequestContext context;
   private volatile boolean closed;
 
   ProducePipeline(
@@ -85,6 +85,11 @@ final class ProducePipeline implements AutoCloseable {
         new Attempt(batch, nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(retryMillis));
     enter(attempt, anotherFollows, queued);
     return attempt.done;
+  }
+
+  /** Sets the origin of later appends. Its credential changes when the client logs in again. */
+  void use(RequestContext current) {
+    context = current;
   }
 
   /** Stops the retries, which could overtake what the client sends on its next connection. */

@@ -7,6 +7,8 @@ import dev.funes.broker.Topology;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigResource;
@@ -41,15 +43,24 @@ final class ConfigDescriptions {
             data.resources().stream().distinct().toList(),
             resource -> resource,
             resource ->
-                topology.thenApply(
-                    known ->
-                        result(resource)
-                            .setConfigs(entries(configs(known, resource), resource, data))),
+                authorize(request, resource)
+                    .thenCompose(_ -> topology)
+                    .thenApply(
+                        known ->
+                            result(resource)
+                                .setConfigs(entries(configs(known, resource), resource, data))),
             (resource, error) ->
                 result(resource)
                     .setErrorCode(error.error().code())
                     .setErrorMessage(error.message()))
         .thenApply(results -> new DescribeConfigsResponseData().setResults(results));
+  }
+
+  private CompletableFuture<Void> authorize(
+      KafkaRequest request, DescribeConfigsResource resource) {
+    Resource target =
+        isTopic(resource) ? Resource.topic(resource.resourceName()) : Resource.CLUSTER;
+    return broker.authorizer().require(request.context(), Operation.DESCRIBE_CONFIGS, target);
   }
 
   private List<ReportedConfig> configs(Topology topology, DescribeConfigsResource resource) {
@@ -70,12 +81,13 @@ final class ConfigDescriptions {
     return ReportedConfig.ofNode(self, broker, autoCreation);
   }
 
-  private static Topic topic(Topology topology, String name) {
+  private Topic topic(Topology topology, String name) {
     String problem = TopicName.problem(name);
     if (problem != null) {
       throw Errors.INVALID_TOPIC_EXCEPTION.exception(problem);
     }
-    Topic topic = topology.view().topic(name);
+    // The topology omits a topic without DESCRIBE, which DESCRIBE_CONFIGS does not imply.
+    Topic topic = broker.view().topic(name);
     if (topic != null) {
       return topic;
     }

@@ -7,6 +7,8 @@ import dev.funes.kafka.api.TopicUuids;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.Topic;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
@@ -44,7 +46,8 @@ final class Creations {
                 broker
                     .topics()
                     .create(request.context(), toRequest(topic, data.validateOnly()))
-                    .thenApply(response -> created(response.getTopic(), data.validateOnly())),
+                    .thenApply(
+                        response -> created(request, response.getTopic(), data.validateOnly())),
             (topic, error) ->
                 new CreatableTopicResult()
                     .setName(topic.name())
@@ -111,13 +114,22 @@ final class Creations {
     return create.build();
   }
 
-  private CreatableTopicResult created(Topic topic, boolean dryRun) {
+  private CreatableTopicResult created(KafkaRequest request, Topic topic, boolean dryRun) {
     Placement placement = broker.view().placement();
-    return new CreatableTopicResult()
-        .setName(topic.getName())
-        .setErrorMessage(null)
-        .setTopicId(
-            dryRun ? Uuid.ZERO_UUID : new TopicUuids(placement.clusterId()).of(topic.getTopicId()))
+    CreatableTopicResult result =
+        new CreatableTopicResult()
+            .setName(topic.getName())
+            .setErrorMessage(null)
+            .setTopicId(
+                dryRun
+                    ? Uuid.ZERO_UUID
+                    : new TopicUuids(placement.clusterId()).of(topic.getTopicId()));
+    if (!broker
+        .authorizer()
+        .allows(request.context(), Operation.DESCRIBE_CONFIGS, Resource.topic(topic.getName()))) {
+      return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+    }
+    return result
         .setNumPartitions(topic.getPartitionCount())
         .setReplicationFactor((short) placement.replicationFactor())
         .setConfigs(

@@ -12,6 +12,8 @@ import dev.funes.proto.v1.ListTopicsRequest;
 import dev.funes.proto.v1.PartitionTrim;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +111,7 @@ final class Deletions {
             : broker
                 .topics()
                 .list(context, ListTopicsRequest.getDefaultInstance())
-                .thenApply(_ -> byId(topic.topicId()));
+                .thenApply(_ -> byId(context, topic.topicId()));
     return request.thenCompose(
         delete ->
             broker
@@ -122,11 +124,11 @@ final class Deletions {
                             .setTopicId(topic.topicId())));
   }
 
-  /** Call it after a read barrier. */
-  private DeleteTopicRequest byId(Uuid uuid) {
+  /** Call it after a read barrier. Ids can be guessed, so a hidden topic counts as missing. */
+  private DeleteTopicRequest byId(RequestContext context, Uuid uuid) {
     ClusterView view = broker.view();
     Topic topic = view.topic(new TopicUuids(view.placement().clusterId()).topicId(uuid).orElse(0));
-    if (topic == null) {
+    if (topic == null || !allows(context, Operation.DESCRIBE, topic)) {
       throw Errors.UNKNOWN_TOPIC_ID.exception("no topic has the id " + uuid);
     }
     return DeleteTopicRequest.newBuilder()
@@ -138,7 +140,9 @@ final class Deletions {
   /** Returns the new log start offset. */
   private CompletableFuture<Long> trim(RequestContext context, Trim trim) {
     Topic topic = broker.view().topic(trim.topic());
-    if (topic != null && "compact".equals(topic.configs().get(TopicConfig.CLEANUP_POLICY.key()))) {
+    if (topic != null
+        && allows(context, Operation.DELETE, topic)
+        && "compact".equals(topic.configs().get(TopicConfig.CLEANUP_POLICY.key()))) {
       throw Errors.POLICY_VIOLATION.exception();
     }
     long offset = trim.partition().offset();
@@ -158,6 +162,10 @@ final class Deletions {
         .topics()
         .trim(context.withoutForwarding(), request)
         .thenApply(response -> response.getPartitions(0).getLogStartOffset());
+  }
+
+  private boolean allows(RequestContext context, Operation operation, Topic topic) {
+    return broker.authorizer().allows(context, operation, Resource.topic(topic.name()));
   }
 
   private static Errors deletionError(DeleteTopicState topic, Errors error) {

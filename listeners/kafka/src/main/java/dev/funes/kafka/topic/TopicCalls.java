@@ -79,7 +79,7 @@ final class TopicCalls {
               };
           // Nothing was changed, and this is the code on which admin clients try again.
           case NOT_LEADER, RETRY, UNAVAILABLE -> Errors.NOT_CONTROLLER;
-          default -> KafkaErrors.of(error.code());
+          default -> KafkaErrors.of(error);
         };
     return new ApiError(code, error.message());
   }

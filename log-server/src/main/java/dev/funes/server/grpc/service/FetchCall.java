@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
@@ -52,5 +53,10 @@ final class FetchCall implements FetchSink {
   @Override
   public void complete() {
     responses.onCompleted();
+  }
+
+  @Override
+  public void fail(BrokerError error) {
+    responses.onError(ErrorMapping.status(error));
   }
 }

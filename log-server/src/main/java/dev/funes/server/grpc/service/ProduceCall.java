@@ -2,6 +2,7 @@ package dev.funes.server.grpc.service;
 
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
@@ -18,6 +19,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts one Produce stream to an {@link Appender}. It reads the next request when the last one is
@@ -44,6 +46,9 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   /** The requests in flight, plus one until the client ends the stream. */
   private final AtomicInteger open = new AtomicInteger(1);
 
+  private final AtomicBoolean inputEnded = new AtomicBoolean();
+  private volatile @Nullable BrokerError revocation;
+
   private ProduceCall(
       LogApi log,
       RecordMessages records,
@@ -68,12 +73,16 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     responses.disableAutoRequest();
     responses.setOnReadyHandler(call::requestMore);
     responses.setOnCancelHandler(call::close);
+    call.appender.whenRevoked(call::revoked);
     call.wantMore();
     return call;
   }
 
   @Override
   public void onNext(ProduceRequest request) {
+    if (inputEnded.get()) {
+      return;
+    }
     RequestContext context;
     try {
       context = caller.context(request.getForwarded());
@@ -101,7 +110,15 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   @Override
   public void onCompleted() {
-    countDown();
+    if (inputEnded.compareAndSet(false, true)) {
+      countDown();
+    }
+  }
+
+  /** Fails the stream after the responses to the requests in flight. */
+  private void revoked(BrokerError error) {
+    revocation = error;
+    onCompleted();
   }
 
   private void respond(long correlationId, AppendResult result) {
@@ -115,7 +132,12 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private void countDown() {
     if (open.decrementAndGet() == 0) {
       close();
-      outbox.complete();
+      BrokerError error = revocation;
+      if (error == null) {
+        outbox.complete();
+      } else {
+        outbox.fail(ErrorMapping.status(error));
+      }
     }
   }
 

@@ -1,0 +1,107 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.AuditLog;
+import dev.funes.broker.Authenticator;
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.ClassicGroupApi;
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.GroupApi;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.OffsetApi;
+import dev.funes.broker.SecurityApi;
+import dev.funes.broker.TopicApi;
+import dev.funes.broker.TopologyApi;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.coordinator.TopicVisibility;
+import dev.funes.broker.routing.Routing;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts authorization in front of the APIs of a broker. Without security, it changes nothing. */
+public final class AccessControl {
+  private static final Logger LOG = LoggerFactory.getLogger(AccessControl.class);
+  private static final int SWEEP_MILLIS = 250;
+
+  private final boolean enabled;
+  private final Guard guard;
+  private final OpenStreams streams;
+  private final Memberships memberships;
+
+  /** The security settings are null if security is off. */
+  public AccessControl(
+      Routing routing,
+      @Nullable NodeSecurity security,
+      Authenticator authenticator,
+      AuditLog audit) {
+    this.enabled = security != null;
+    this.guard = new Guard(new RuleAuthorizer(routing, security, authenticator, audit), audit);
+    this.streams = new OpenStreams(guard.authorizer());
+    this.memberships = new Memberships(guard);
+  }
+
+  /** Starts to end the streams and memberships of revoked principals. */
+  public void start(ScheduledExecutorService timer) {
+    if (enabled) {
+      var _ =
+          timer.scheduleWithFixedDelay(
+              this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  public Authorizer authorizer() {
+    return guard.authorizer();
+  }
+
+  public TopicVisibility topicVisibility() {
+    return enabled ? memberships : TopicVisibility.UNRESTRICTED;
+  }
+
+  public LogApi protect(LogApi log) {
+    return enabled ? new AuthorizedLog(log, guard, streams) : log;
+  }
+
+  public TopicApi protect(TopicApi topics) {
+    return enabled ? new AuthorizedTopics(topics, guard) : topics;
+  }
+
+  public GroupApi protect(GroupApi groups, Coordinator coordinator) {
+    return enabled
+        ? new AuthorizedGroups(
+            groups, guard, new GroupMembers(groups, coordinator, guard, streams, memberships))
+        : groups;
+  }
+
+  public ClassicGroupApi protect(ClassicGroupApi groups) {
+    return enabled ? new AuthorizedClassicGroups(groups, guard, memberships) : groups;
+  }
+
+  public OffsetApi protect(OffsetApi offsets) {
+    return enabled ? new AuthorizedOffsets(offsets, guard) : offsets;
+  }
+
+  public ClusterApi protect(ClusterApi cluster) {
+    return enabled ? new AuthorizedCluster(cluster, guard) : cluster;
+  }
+
+  public TopologyApi protect(TopologyApi topology) {
+    return enabled ? new AuthorizedTopology(topology, guard) : topology;
+  }
+
+  public SecurityApi protect(SecurityApi security) {
+    return enabled ? new AuthorizedSecurity(security, guard) : security;
+  }
+
+  private void sweep() {
+    try {
+      guard.authorizer().catchUp();
+      streams.sweep();
+      memberships.sweep();
+    } catch (RuntimeException e) { // Otherwise the timer would never run this task again.
+      LOG.error("could not end the streams of revoked principals", e);
+    }
+  }
+}

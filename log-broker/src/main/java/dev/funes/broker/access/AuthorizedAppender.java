@@ -1,0 +1,84 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.security.Operation;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Requires WRITE for each append. A stream can carry several topics, so it ends only when its
+ * credential is revoked or its principal can no longer write to any topic.
+ */
+final class AuthorizedAppender implements Appender {
+  private final Appender appender;
+  private final RequestContext opener;
+  private final Guard guard;
+  private final OpenStreams streams;
+  private volatile boolean hasWritten;
+  private volatile Runnable unwatch = () -> {};
+
+  AuthorizedAppender(Appender appender, RequestContext opener, Guard guard, OpenStreams streams) {
+    this.appender = appender;
+    this.opener = opener;
+    this.guard = guard;
+    this.streams = streams;
+  }
+
+  @Override
+  public CompletableFuture<AppendResult> append(
+      RequestContext context, AppendRequest request, Runnable queued) {
+    Need need = Need.onTopic(Operation.WRITE, request.topic());
+    if (guard.allows(context, need)) {
+      return allowed(context, request, queued);
+    }
+    // The request stays in memory during the read barrier, so it counts as in flight.
+    context.connection().quota().begin(request.sizeBytes());
+    return guard
+        .authorizer()
+        .require(context, need.operation(), need.resource())
+        .handle((_, failure) -> Optional.ofNullable(failure).map(Errors::from))
+        .thenCompose(
+            denial -> {
+              context.connection().quota().end(request.sizeBytes());
+              if (denial.isEmpty()) {
+                return allowed(context, request, queued);
+              }
+              queued.run();
+              return CompletableFuture.completedFuture(new AppendResult.Failed(denial.get()));
+            });
+  }
+
+  @Override
+  public void whenCapacity(Runnable read) {
+    appender.whenCapacity(read);
+  }
+
+  @Override
+  public void whenRevoked(Consumer<BrokerError> end) {
+    if (!RuleAuthorizer.isTrusted(opener)) {
+      unwatch =
+          streams.watch(
+              opener, () -> hasWritten ? guard.writesAnyTopic(opener).missing() : null, end);
+    }
+  }
+
+  @Override
+  public void close() {
+    unwatch.run();
+    appender.close();
+  }
+
+  private CompletableFuture<AppendResult> allowed(
+      RequestContext context, AppendRequest request, Runnable queued) {
+    if (!hasWritten) {
+      hasWritten = true;
+    }
+    return appender.append(context, request, queued);
+  }
+}

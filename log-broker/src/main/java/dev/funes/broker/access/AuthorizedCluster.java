@@ -1,0 +1,152 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.ClusterApi;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AddNodeRequest;
+import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.BalanceRequest;
+import dev.funes.proto.v1.BalanceResponse;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.DrainNodeRequest;
+import dev.funes.proto.v1.DrainNodeResponse;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.RegisterNodeRequest;
+import dev.funes.proto.v1.RegisterNodeResponse;
+import dev.funes.proto.v1.RemoveNodeRequest;
+import dev.funes.proto.v1.RemoveNodeResponse;
+import dev.funes.proto.v1.ReplaceNodeRequest;
+import dev.funes.proto.v1.ReplaceNodeResponse;
+import dev.funes.proto.v1.StartScrubRequest;
+import dev.funes.proto.v1.StartScrubResponse;
+import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.proto.v1.TransferLeaderResponse;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.proto.v1.UpgradeClusterResponse;
+import dev.funes.security.Operation;
+import java.util.concurrent.CompletableFuture;
+
+/** Authorizes {@link ClusterApi}. */
+final class AuthorizedCluster implements ClusterApi {
+  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+  private static final String HIDDEN = "the details require DESCRIBE on every topic";
+
+  private final ClusterApi cluster;
+  private final Guard guard;
+
+  AuthorizedCluster(ClusterApi cluster, Guard guard) {
+    this.cluster = cluster;
+    this.guard = guard;
+  }
+
+  @Override
+  public CompletableFuture<DescribeClusterResponse> describe(
+      RequestContext context, DescribeClusterRequest request) {
+    if (request.getAddressesOnly()) {
+      return cluster.describe(context, request).thenApply(AuthorizedCluster::addresses);
+    }
+    return guard
+        .call(context, DESCRIBE, () -> cluster.describe(context, request))
+        .thenApply(described -> withoutHiddenTopics(context, described));
+  }
+
+  @Override
+  public CompletableFuture<AddNodeResponse> addNode(
+      RequestContext context, AddNodeRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.addNode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<RemoveNodeResponse> removeNode(
+      RequestContext context, RemoveNodeRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.removeNode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DrainNodeResponse> drainNode(
+      RequestContext context, DrainNodeRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.drainNode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ReplaceNodeResponse> replaceNode(
+      RequestContext context, ReplaceNodeRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.replaceNode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<BalanceResponse> balance(
+      RequestContext context, BalanceRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.balance(context, request));
+  }
+
+  @Override
+  public CompletableFuture<TransferLeaderResponse> transferLeader(
+      RequestContext context, TransferLeaderRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.transferLeader(context, request));
+  }
+
+  @Override
+  public CompletableFuture<UpgradeClusterResponse> upgrade(
+      RequestContext context, UpgradeClusterRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.upgrade(context, request));
+  }
+
+  @Override
+  public CompletableFuture<StartScrubResponse> startScrub(
+      RequestContext context, StartScrubRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.startScrub(context, request));
+  }
+
+  @Override
+  public CompletableFuture<RegisterNodeResponse> registerNode(
+      RequestContext context, RegisterNodeRequest request) {
+    Need ofNodes = Need.onCluster(Operation.CLUSTER_ACTION);
+    return guard
+        .authorizer()
+        .require(context, () -> RuleAuthorizer.isTrusted(context) ? null : ofNodes)
+        .thenCompose(_ -> cluster.registerNode(context, request));
+  }
+
+  private static DescribeClusterResponse addresses(DescribeClusterResponse described) {
+    DescribeClusterResponse.Builder response =
+        DescribeClusterResponse.newBuilder()
+            .setClusterId(described.getClusterId())
+            .setNodeId(described.getNodeId());
+    described
+        .getNodesList()
+        .forEach(node -> response.addNodesBuilder().setAddress(node.getAddress()));
+    return response.build();
+  }
+
+  /** The scrubber's reports identify partitions. */
+  private DescribeClusterResponse withoutHiddenTopics(
+      RequestContext context, DescribeClusterResponse described) {
+    DescribeClusterResponse.Builder response = described.toBuilder();
+    for (Node.Builder node : response.getNodesBuilderList()) {
+      String report = node.getScrub().getProblem();
+      if (!report.isEmpty() && !seesEveryTopic(context)) {
+        node.getScrubBuilder().setProblem(HIDDEN);
+        for (int i = 0; i < response.getProblemsCount(); i++) {
+          response.setProblems(i, response.getProblems(i).replace(report, HIDDEN));
+        }
+      }
+    }
+    return response.build();
+  }
+
+  private boolean seesEveryTopic(RequestContext context) {
+    return guard.authorizer().view().topics().stream()
+        .map(topic -> topic.name())
+        .allMatch(guard.visibleTopics(context));
+  }
+}

@@ -1,0 +1,122 @@
+package dev.funes.broker.access;
+
+import com.google.protobuf.Message;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.SecurityApi;
+import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterQuotaRequest;
+import dev.funes.proto.v1.AlterQuotaResponse;
+import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.DeleteUserRequest;
+import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAclsRequest;
+import dev.funes.proto.v1.ListAclsResponse;
+import dev.funes.proto.v1.ListQuotasRequest;
+import dev.funes.proto.v1.ListQuotasResponse;
+import dev.funes.proto.v1.ListUsersRequest;
+import dev.funes.proto.v1.ListUsersResponse;
+import dev.funes.proto.v1.RemoveAclsRequest;
+import dev.funes.proto.v1.RemoveAclsResponse;
+import dev.funes.proto.v1.TestAccessRequest;
+import dev.funes.proto.v1.TestAccessResponse;
+import dev.funes.security.Operation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Authorizes {@link SecurityApi}. As in Kafka, quotas count as configs of the cluster. */
+final class AuthorizedSecurity implements SecurityApi {
+  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+
+  /** The security API rejects a longer list, which is therefore audited as one line. */
+  private static final int LINES_MAX = 1_000;
+
+  private final SecurityApi security;
+  private final Guard guard;
+
+  AuthorizedSecurity(SecurityApi security, Guard guard) {
+    this.security = security;
+    this.guard = guard;
+  }
+
+  @Override
+  public CompletableFuture<AlterUserResponse> alterUser(
+      RequestContext context, AlterUserRequest request) {
+    // Copies only the fields that hold no secret.
+    Change change =
+        Change.of(
+            AlterUserRequest.newBuilder()
+                .setName(request.getName())
+                .setCondition(request.getCondition())
+                .addAllRemove(request.getRemoveList())
+                .build());
+    return guard.change(context, ALTER, change, () -> security.alterUser(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DeleteUserResponse> deleteUser(
+      RequestContext context, DeleteUserRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> security.deleteUser(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListUsersResponse> listUsers(
+      RequestContext context, ListUsersRequest request) {
+    return guard.call(context, DESCRIBE, () -> security.listUsers(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AddAclsResponse> addAcls(
+      RequestContext context, AddAclsRequest request) {
+    Change change = new Change("AddAcls", lines(request.getRulesList()), false);
+    return guard.change(context, ALTER, change, () -> security.addAcls(context, request));
+  }
+
+  @Override
+  public CompletableFuture<RemoveAclsResponse> removeAcls(
+      RequestContext context, RemoveAclsRequest request) {
+    Change change = new Change("RemoveAcls", lines(request.getFiltersList()), request.getDryRun());
+    return guard.change(context, ALTER, change, () -> security.removeAcls(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListAclsResponse> listAcls(
+      RequestContext context, ListAclsRequest request) {
+    return guard.call(context, DESCRIBE, () -> security.listAcls(context, request));
+  }
+
+  @Override
+  public CompletableFuture<TestAccessResponse> testAccess(
+      RequestContext context, TestAccessRequest request) {
+    return guard.call(context, DESCRIBE, () -> security.testAccess(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AlterQuotaResponse> alterQuota(
+      RequestContext context, AlterQuotaRequest request) {
+    return guard.change(
+        context,
+        Need.onCluster(Operation.ALTER_CONFIGS),
+        Change.of(request),
+        () -> security.alterQuota(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListQuotasResponse> listQuotas(
+      RequestContext context, ListQuotasRequest request) {
+    return guard.call(
+        context,
+        Need.onCluster(Operation.DESCRIBE_CONFIGS),
+        () -> security.listQuotas(context, request));
+  }
+
+  /** One line for each rule or filter, because the audit log truncates long lines. */
+  private static List<String> lines(List<? extends Message> items) {
+    return items.isEmpty() || items.size() > LINES_MAX
+        ? List.of(items.size() + " entries")
+        : items.stream().map(Change::text).toList();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.TopicApi;
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.proto.v1.AlterTopicResponse;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.CreateTopicResponse;
+import dev.funes.proto.v1.DeleteTopicRequest;
+import dev.funes.proto.v1.DeleteTopicResponse;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.ListTopicsRequest;
+import dev.funes.proto.v1.ListTopicsResponse;
+import dev.funes.proto.v1.Topic;
+import dev.funes.proto.v1.TrimTopicRequest;
+import dev.funes.proto.v1.TrimTopicResponse;
+import dev.funes.security.Operation;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Authorizes {@link TopicApi}. A topic's configs are shown only with DESCRIBE_CONFIGS. */
+final class AuthorizedTopics implements TopicApi {
+  private final TopicApi topics;
+  private final Guard guard;
+
+  AuthorizedTopics(TopicApi topics, Guard guard) {
+    this.topics = topics;
+    this.guard = guard;
+  }
+
+  @Override
+  public CompletableFuture<CreateTopicResponse> create(
+      RequestContext context, CreateTopicRequest request) {
+    Need need = Need.onTopic(Operation.CREATE, request.getName());
+    Requirement requirement =
+        () ->
+            guard.allows(context, Need.onCluster(Operation.CREATE)) || guard.allows(context, need)
+                ? null
+                : need;
+    return guard
+        .authorizer()
+        .require(context, requirement)
+        .thenCompose(
+            _ ->
+                guard.audited(
+                    context,
+                    need.resource(),
+                    Change.of(request),
+                    () -> topics.create(context, request)))
+        .thenApply(
+            created -> created.toBuilder().setTopic(shown(context, created.getTopic())).build());
+  }
+
+  @Override
+  public CompletableFuture<AlterTopicResponse> alter(
+      RequestContext context, AlterTopicRequest request) {
+    Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
+    return alter(context, need, Change.of(request), () -> topics.alter(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AlterTopicResponse> alterConfigs(
+      RequestContext context, AlterTopicConfigsRequest request) {
+    Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
+    return alter(context, need, Change.of(request), () -> topics.alterConfigs(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AlterTopicResponse> addPartitions(
+      RequestContext context, AddPartitionsRequest request) {
+    Need need = Need.onTopic(Operation.ALTER, request.getName());
+    return alter(context, need, Change.of(request), () -> topics.addPartitions(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DeleteTopicResponse> delete(
+      RequestContext context, DeleteTopicRequest request) {
+    Need need = Need.onTopic(Operation.DELETE, request.getName());
+    return guard.change(context, need, Change.of(request), () -> topics.delete(context, request));
+  }
+
+  @Override
+  public CompletableFuture<TrimTopicResponse> trim(
+      RequestContext context, TrimTopicRequest request) {
+    Need need = Need.onTopic(Operation.DELETE, request.getName());
+    return guard.change(context, need, Change.of(request), () -> topics.trim(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListTopicsResponse> list(
+      RequestContext context, ListTopicsRequest request) {
+    Predicate<String> visible = guard.visibleTopics(context);
+    return guard
+        .list(context, () -> topics.list(context, request))
+        .thenApply(
+            all ->
+                ListTopicsResponse.newBuilder()
+                    .addAllTopics(
+                        all.getTopicsList().stream()
+                            .filter(topic -> visible.test(topic.getName()))
+                            .map(topic -> shown(context, topic))
+                            .toList())
+                    .build());
+  }
+
+  @Override
+  public CompletableFuture<DescribeTopicResponse> describe(
+      RequestContext context, DescribeTopicRequest request) {
+    Need need = Need.onTopic(Operation.DESCRIBE, request.getName());
+    return guard
+        .call(context, need, () -> topics.describe(context, request))
+        .thenApply(found -> found.toBuilder().setTopic(shown(context, found.getTopic())).build());
+  }
+
+  private CompletableFuture<AlterTopicResponse> alter(
+      RequestContext context,
+      Need need,
+      Change change,
+      Supplier<CompletableFuture<AlterTopicResponse>> operation) {
+    return guard
+        .change(context, need, change, operation)
+        .thenApply(
+            altered -> altered.toBuilder().setTopic(shown(context, altered.getTopic())).build());
+  }
+
+  private Topic shown(RequestContext context, Topic topic) {
+    return guard.allows(context, Need.onTopic(Operation.DESCRIBE_CONFIGS, topic.getName()))
+        ? topic
+        : topic.toBuilder().clearConfigs().build();
+  }
+}

@@ -1,0 +1,275 @@
+package dev.funes.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.TopicPartition;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.server.grpc.transport.RpcAccess;
+import dev.funes.server.testing.FunesCluster;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServiceDescriptor;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Calls every RPC that a node serves, with and without the permissions that it declares here. */
+final class EveryRpcTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
+
+  private static final String DENIED = "PERMISSION_DENIED";
+  private static final String NAME = "name: '$topic'";
+  private static final String GROUP = "group: '$group'";
+  private static final String PARTITIONS = "partitions {topic: '$topic'}";
+  private static final String READ_GROUP = "READ group $group";
+  private static final String READ_TOPIC = "READ topic $topic";
+
+  /** The RPCs that need no permission. They return only what the principal may describe. */
+  private static final Set<String> FILTERED = Set.of("ListTopics", "ListGroups");
+
+  private static final Map<String, Declared> PERMISSIONS =
+      Stream.of(
+              rpc("Produce", "topic: '$topic' records {records {}}", "WRITE topic $topic"),
+              rpc("Fetch", PARTITIONS, READ_TOPIC),
+              rpc(
+                  "ListOffsets",
+                  "partitions {topic: '$topic' latest: true}",
+                  "DESCRIBE topic $topic"),
+              rpc("AllocateProducerId", "", "IDEMPOTENT_WRITE cluster *"),
+              rpc("CreateTopic", NAME + " dry_run: true", "CREATE topic $topic"),
+              rpc("DescribeTopic", NAME, "DESCRIBE topic $topic"),
+              rpc("AlterTopic", NAME, "ALTER_CONFIGS topic $topic"),
+              rpc("AlterTopicConfigs", NAME, "ALTER_CONFIGS topic $topic"),
+              rpc("AddPartitions", NAME + " partition_count: 2", "ALTER topic $topic"),
+              rpc("DeleteTopic", NAME, "DELETE topic $topic"),
+              rpc("TrimTopic", NAME + " all_before {end: true}", "DELETE topic $topic"),
+              rpc("CommitOffsets", GROUP + " offsets {topic: '$topic'}", READ_GROUP, READ_TOPIC),
+              rpc(
+                  "FetchOffsets",
+                  GROUP + " topics: '$topic'",
+                  "DESCRIBE group $group",
+                  "DESCRIBE topic $topic"),
+              rpc("DeleteOffsets", GROUP + " topics: '$topic'", "DELETE group $group", READ_TOPIC),
+              rpc(
+                  "ResetOffsets",
+                  GROUP + " topics {topic: '$topic'} end: true",
+                  READ_GROUP,
+                  READ_TOPIC),
+              rpc("OffsetHistory", GROUP, "DESCRIBE group $group"),
+              rpc("PutBookmark", GROUP + " name: 'b'", READ_GROUP),
+              rpc("ListBookmarks", GROUP, "DESCRIBE group $group"),
+              rpc("DeleteBookmark", GROUP + " name: 'b'", READ_GROUP),
+              rpc(
+                  "Member",
+                  "join {group: '$group' topics: '$topic' session_timeout_millis: 1}",
+                  READ_GROUP,
+                  READ_TOPIC),
+              rpc("DescribeGroup", GROUP, "DESCRIBE group $group"),
+              rpc("DeleteGroup", GROUP, "DELETE group $group"),
+              rpc("PauseGroup", GROUP + " paused: true", READ_GROUP),
+              rpc("KickMember", GROUP + " member_id: 'm'", READ_GROUP),
+              rpc("DescribeCluster", "", "DESCRIBE cluster *"),
+              rpc("AddNode", "", "ALTER cluster *"),
+              rpc("RemoveNode", "node_id: 9", "ALTER cluster *"),
+              rpc("DrainNode", "node_id: 9", "ALTER cluster *"),
+              rpc("ReplaceNode", "node_id: 9", "ALTER cluster *"),
+              rpc("Balance", "dry_run: true", "ALTER cluster *"),
+              rpc("TransferLeader", "node_id: 9", "ALTER cluster *"),
+              rpc("UpgradeCluster", "dry_run: true", "ALTER cluster *"),
+              rpc("StartScrub", "node_id: 9", "ALTER cluster *"),
+              rpc("AlterUser", "", "ALTER cluster *"),
+              rpc("DeleteUser", "name: 'nobody'", "ALTER cluster *"),
+              rpc("ListUsers", "", "DESCRIBE cluster *"),
+              rpc("AddAcls", "", "ALTER cluster *"),
+              rpc("RemoveAcls", "filters {} dry_run: true", "ALTER cluster *"),
+              rpc("ListAcls", "", "DESCRIBE cluster *"),
+              rpc("TestAccess", "", "DESCRIBE cluster *"),
+              rpc("AlterQuota", "principal: 'nobody' dry_run: true", "ALTER_CONFIGS cluster *"),
+              rpc("ListQuotas", "", "DESCRIBE_CONFIGS cluster *"))
+          .collect(Collectors.toMap(Declared::name, each -> each));
+
+  private static SecureClients clients;
+
+  /** An RPC, a request for it, and the rules that the request needs. */
+  private record Declared(String name, String request, List<String> rules) {}
+
+  @BeforeAll
+  static void createResources() {
+    clients = new SecureClients(CLUSTER);
+    clients.createTopics("payments");
+    clients
+        .admin()
+        .commitOffsets(
+            "billing", List.of(CommittedOffset.of(new TopicPartition("payments", 0), 1)));
+    clients.grant(
+        "elsewhere",
+        "ALL topic orders",
+        "ALL topic pay",
+        "ALL topic payments-*",
+        "ALL group bill",
+        "ALL group payments");
+    clients.grant(
+        "banned",
+        "ALL topic *",
+        "ALL group *",
+        "ALL cluster *",
+        "DENY ALL topic *",
+        "DENY ALL group bil*",
+        "DENY ALL cluster *");
+    clients.grant("reader", "READ topic payments", "READ group billing");
+  }
+
+  @AfterAll
+  static void close() {
+    clients.close();
+  }
+
+  @Test
+  void everyRpcDeclaresWhoMayCallIt() {
+    assertThat(served().map(MethodDescriptor::getFullMethodName))
+        .isSubsetOf(RpcAccess.DECLARED.keySet());
+    assertThat(rpcs(RpcAccess.ANYONE)).isEmpty();
+    assertThat(rpcs(RpcAccess.CLIENTS).map(MethodDescriptor::getBareMethodName))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(FILTERED.stream(), PERMISSIONS.keySet().stream()).toList());
+  }
+
+  @Test
+  void noRuleGivesAccessToTheRpcsOfNodes() {
+    assertThat(rpcs(RpcAccess.NODES))
+        .isNotEmpty()
+        .allSatisfy(method -> assertThat(call("admin", method, "")).contains(DENIED));
+  }
+
+  @Test
+  void listsAreEmptyWithoutARule() {
+    assertThat(
+            rpcs(RpcAccess.CLIENTS).filter(method -> FILTERED.contains(method.getBareMethodName())))
+        .hasSameSizeAs(FILTERED)
+        .allSatisfy(
+            method -> {
+              assertThat(call("reader", method, "")).isNotEmpty().doesNotContain(DENIED);
+              assertThat(call("stranger", method, "")).isEmpty();
+              assertThat(call("banned", method, "")).isEmpty();
+            });
+  }
+
+  @ParameterizedTest
+  @MethodSource("guarded")
+  void isDeniedWithoutItsPermissions(MethodDescriptor<?, ?> method) {
+    Declared rpc = declared(method);
+    String request = named(rpc.request(), "payments", "billing");
+    String denial = call("stranger", method, request);
+
+    assertThat(denial).contains(DENIED);
+    assertThat(call("stranger", method, named(rpc.request(), "no-topic", "no-group")))
+        .as("the response for missing resources")
+        .isEqualTo(denial.replace("payments", "no-topic").replace("billing", "no-group"));
+    assertThat(call("elsewhere", method, request))
+        .matches(each -> each.contains(DENIED) || rpc.name().equals("AllocateProducerId"));
+    assertThat(call("banned", method, request)).contains(DENIED);
+    if (!rpc.rules().stream().allMatch(rule -> rule.matches("(READ|DESCRIBE) (topic|group) .*"))) {
+      assertThat(call("reader", method, request)).contains(DENIED);
+    }
+  }
+
+  /** The resources do not exist, so that the calls change nothing. */
+  @ParameterizedTest
+  @MethodSource("guarded")
+  void needsExactlyItsPermissions(MethodDescriptor<?, ?> method) {
+    Declared rpc = declared(method);
+    String request = named(rpc.request(), "no-topic", "no-group");
+    List<String> rules =
+        rpc.rules().stream().map(rule -> named(rule, "no-topic", "no-group")).toList();
+
+    clients.revokeAll("exact");
+    clients.grant("exact", rules.toArray(String[]::new));
+    assertThat(call("exact", method, request))
+        .doesNotContain(DENIED, "UNAUTHENTICATED", "INTERNAL");
+
+    for (String rule : rules) {
+      clients.revokeAll("exact");
+      clients.grant("exact", "ALL cluster *", "ALL group no-*", "ALL topic no-*", "DENY " + rule);
+      if (rpc.name().equals("CreateTopic") || rpc.name().equals("AllocateProducerId")) {
+        assertThat(call("exact", method, request))
+            .as("the alternative rule")
+            .doesNotContain(DENIED);
+        clients.grant("exact", "DENY CREATE cluster *", "DENY WRITE topic *");
+      }
+      assertThat(call("exact", method, request)).as("without " + rule).contains(DENIED);
+    }
+  }
+
+  @Test
+  void anyoneLearnsTheAddressesOfTheNodesAndNothingElse() {
+    String response =
+        call("stranger", ClusterServiceGrpc.getDescribeClusterMethod(), "addresses_only: true");
+
+    assertThat(response)
+        .contains("port")
+        .doesNotContain("raft_groups", "heap", "version", "members");
+  }
+
+  static Stream<Named<MethodDescriptor<?, ?>>> guarded() {
+    return rpcs(RpcAccess.CLIENTS)
+        .filter(method -> !FILTERED.contains(method.getBareMethodName()))
+        .map(method -> Named.of(method.getFullMethodName(), method));
+  }
+
+  private static Declared declared(MethodDescriptor<?, ?> method) {
+    return Objects.requireNonNull(
+        PERMISSIONS.get(method.getBareMethodName()), "the RPC declares no permission");
+  }
+
+  private static Stream<MethodDescriptor<?, ?>> rpcs(RpcAccess access) {
+    return served().filter(method -> RpcAccess.DECLARED.get(method.getFullMethodName()) == access);
+  }
+
+  /** The methods of the Funes services that the node lists through server reflection. */
+  private static Stream<MethodDescriptor<?, ?>> served() {
+    String services =
+        call("admin", ServerReflectionGrpc.getServerReflectionInfoMethod(), "list_services: ''");
+    return Pattern.compile("funes\\.v1\\.(\\w+)")
+        .matcher(services)
+        .results()
+        .flatMap(found -> descriptor(found.group(1)).getMethods().stream());
+  }
+
+  private static ServiceDescriptor descriptor(String service) {
+    try {
+      Class<?> stubs = Class.forName("dev.funes.proto.v1." + service + "Grpc");
+      return (ServiceDescriptor) stubs.getMethod("getServiceDescriptor").invoke(null);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(service, e);
+    }
+  }
+
+  private static String call(String user, MethodDescriptor<?, ?> method, String request) {
+    RawStream stream = new RawStream(clients.channel(user, 1), method, request);
+    try {
+      return stream.next();
+    } finally {
+      stream.cancel();
+    }
+  }
+
+  private static String named(String text, String topic, String group) {
+    return text.replace("$topic", topic).replace("$group", group);
+  }
+
+  private static Declared rpc(String name, String request, String... rules) {
+    return new Declared(name, request, List.of(rules));
+  }
+}

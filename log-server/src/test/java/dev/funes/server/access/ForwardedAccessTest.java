@@ -1,0 +1,196 @@
+package dev.funes.server.access;
+
+import static dev.funes.server.access.SecureClients.PATIENCE;
+import static dev.funes.server.access.SecureClients.denial;
+import static dev.funes.server.access.SecureClients.record;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.client.Admin;
+import dev.funes.client.Consumer;
+import dev.funes.client.Producer;
+import dev.funes.client.Subscription;
+import dev.funes.client.TopicSettings;
+import dev.funes.cluster.Placement;
+import dev.funes.proto.v1.AlterUserRequest;
+import dev.funes.proto.v1.DeleteUserRequest;
+import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.server.testing.FunesCluster;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Authorization and revocation through every node. Each partition and group has one replica, so one
+ * of the nodes must forward or relay.
+ */
+@Tag("slow")
+final class ForwardedAccessTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(2).withReplicationFactor(1).withSecurity();
+
+  private static final List<Integer> NODES = List.of(1, 2);
+  private static final String PASSWORD = "first-password";
+  private static final String FETCH = "partitions {topic: 'orders'} follow: true";
+  private static final String PRODUCE = "topic: 'written' records {records {}}";
+
+  private static SecureClients clients;
+
+  @BeforeAll
+  static void createTopics() {
+    clients = new SecureClients(CLUSTER);
+    clients.createTopics("orders", "written", "secret");
+  }
+
+  @AfterAll
+  static void close() {
+    clients.close();
+  }
+
+  @Test
+  void forwardingNeitherNeedsNorGivesMorePermissions() {
+    clients.grant("app", "ALL topic app-*", "ALL group app-*");
+    for (int node : NODES) {
+      String name = "app-" + node;
+      try (Admin app =
+          Admin.open(clients.config("app").toBuilder().servers(CLUSTER.address(node)).build())) {
+        app.createTopic(name, 4, TopicSettings.DEFAULTS);
+        assertThat(app.describeTopic(name).partitions()).allMatch(each -> each.endOffset() != null);
+      }
+      Channel channel = clients.channel("app", node);
+      String commit = "group: 'app-group' offsets {topic: '%s'}";
+      assertThat(
+              new RawStream(
+                      channel, OffsetServiceGrpc.getCommitOffsetsMethod(), commit.formatted(name))
+                  .end())
+          .startsWith("OK");
+      assertThat(
+              new RawStream(
+                      channel,
+                      OffsetServiceGrpc.getResetOffsetsMethod(),
+                      "group: 'app-group' end: true")
+                  .next())
+          .contains(name);
+      assertThat(
+              Stream.of(
+                      new RawStream(
+                          channel,
+                          OffsetServiceGrpc.getCommitOffsetsMethod(),
+                          commit.formatted("secret")),
+                      new RawStream(channel, LogServiceGrpc.getProduceMethod(), PRODUCE),
+                      new RawStream(channel, LogServiceGrpc.getFetchMethod(), FETCH),
+                      member(channel, "app-group"),
+                      member(channel, "other-group"))
+                  .map(RawStream::next))
+          .allMatch(response -> response.contains("PERMISSION_DENIED"));
+    }
+  }
+
+  /** One test for all kinds of revocation, so that they wait together. */
+  @Test
+  void aRevocationEndsStreamsAndMemberships() {
+    Map<String, List<RawStream>> streams = new HashMap<>();
+    for (String user : List.of("removed", "denied", "deleted", "changed", "untouched")) {
+      setPassword(user, PASSWORD);
+      clients.grant(user, "READ topic orders", "WRITE topic written", "READ group " + user);
+      streams.put(user, NODES.stream().flatMap(node -> openStreams(user, node)).toList());
+      assertThat(clients.admin().describeGroup(user).members()).hasSameSizeAs(NODES);
+    }
+
+    clients.revokeAll("removed");
+    clients.grant("denied", "DENY ALL topic *");
+    var _ =
+        clients.security().deleteUser(DeleteUserRequest.newBuilder().setName("deleted").build());
+    setPassword("changed", "second-password");
+
+    Map.of(
+            "removed",
+            "PERMISSION_DENIED",
+            "denied",
+            "PERMISSION_DENIED",
+            "deleted",
+            "UNAUTHENTICATED",
+            "changed",
+            "UNAUTHENTICATED")
+        .forEach(
+            (user, code) -> {
+              assertThat(streams.get(user))
+                  .as(user)
+                  .allSatisfy(each -> assertThat(each.end()).startsWith(code));
+              await()
+                  .atMost(PATIENCE)
+                  .until(() -> clients.admin().describeGroup(user).members().isEmpty());
+            });
+    assertThat(streams.get("untouched")).allMatch(RawStream::isOpen);
+    assertThat(clients.admin().describeGroup("untouched").members()).hasSameSizeAs(NODES);
+  }
+
+  @Test
+  void theJavaClientReportsARevocation() {
+    clients.grant("java", "READ topic orders", "WRITE topic written", "READ group java");
+    try (Consumer consumer = Consumer.open(clients.config("java"), "java");
+        Producer producer = Producer.open(clients.config("java"))) {
+      consumer.subscribe(Subscription.to("orders"));
+      assertThat(consumer.poll(PATIENCE)).hasSize(1);
+      consumer.commit();
+      producer.send(record("written")).join();
+
+      clients.revokeAll("java");
+
+      denial(() -> consumer.poll(PATIENCE));
+      denial(() -> producer.send(record("written")).join());
+    }
+  }
+
+  private static Stream<RawStream> openStreams(String user, int node) {
+    Metadata headers = new Metadata();
+    headers.put(
+        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+        "Basic "
+            + Base64.getEncoder()
+                .encodeToString((user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8)));
+    Channel channel =
+        ClientInterceptors.intercept(
+            clients.channel("", node), MetadataUtils.newAttachHeadersInterceptor(headers));
+    RawStream fetch = new RawStream(channel, LogServiceGrpc.getFetchMethod(), FETCH);
+    RawStream produce = new RawStream(channel, LogServiceGrpc.getProduceMethod(), PRODUCE);
+    RawStream member = member(channel, user);
+    assertThat(fetch.next()).contains("batches");
+    assertThat(produce.next()).contains("appended");
+    assertThat(member.next()).contains("joined");
+    return Stream.of(fetch, produce, member);
+  }
+
+  /** Joins with the longest session timeout, so that only a revocation removes the member. */
+  private static RawStream member(Channel channel, String group) {
+    Placement placement = CLUSTER.node(1).replica().placement();
+    int coordinator = placement.preferredLeader(placement.raftGroupOfConsumerGroup(group)).value();
+    return new RawStream(
+        channel,
+        GroupServiceGrpc.getMemberMethod(),
+        "join {group: '%s' topics: 'orders' session_timeout_millis: 1800000 forward_to_node_id: %d}"
+            .formatted(group, coordinator));
+  }
+
+  private static void setPassword(String user, String password) {
+    var _ =
+        clients
+            .security()
+            .alterUser(AlterUserRequest.newBuilder().setName(user).setPassword(password).build());
+  }
+}
