@@ -12,11 +12,8 @@ import dev.funes.client.TopicSettings;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.security.pki.CertificateAuthority;
-import io.grpc.ChannelCredentials;
-import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,13 +80,7 @@ class CertificateRenewalTest {
 
   /** Whether a node accepts a new connection with the certificate in the named files. */
   private static boolean accepts(SecureNodes nodes, int id, String name) throws IOException {
-    ChannelCredentials tls =
-        TlsChannelCredentials.newBuilder()
-            .trustManager(nodes.file("ca.pem").toFile())
-            .keyManager(nodes.file(name + ".pem").toFile(), nodes.file(name + ".key").toFile())
-            .build();
-    ManagedChannel channel =
-        Grpc.newChannelBuilderForAddress("127.0.0.1", nodes.port(id), tls).build();
+    ManagedChannel channel = nodes.channel(id, name);
     try {
       return ClusterServiceGrpc.newBlockingStub(channel)
               .describeCluster(DescribeClusterRequest.getDefaultInstance())

@@ -8,6 +8,9 @@ import dev.funes.client.ClientConfig;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.tls.Pem;
 import dev.funes.testing.FreePorts;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Nodes in this process that run from a configuration file and PEM files, which a test changes. */
 final class SecureNodes implements AutoCloseable {
@@ -134,6 +138,16 @@ final class SecureNodes implements AutoCloseable {
 
   ClientConfig admin() {
     return tls().certificate(file("admin.pem"), file("admin.key")).build();
+  }
+
+  /** Opens a channel to a node with the certificate in the named files, or with none. */
+  ManagedChannel channel(int id, @Nullable String name) throws IOException {
+    TlsChannelCredentials.Builder tls =
+        TlsChannelCredentials.newBuilder().trustManager(file("ca.pem").toFile());
+    if (name != null) {
+      tls.keyManager(file(name + ".pem").toFile(), file(name + ".key").toFile());
+    }
+    return Grpc.newChannelBuilderForAddress("127.0.0.1", port(id), tls.build()).build();
   }
 
   /** Waits as {@code cluster status --wait-healthy} does. */

@@ -21,7 +21,6 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyServerBuilder;
@@ -162,13 +161,8 @@ class TlsPortTest {
 
   @Test
   void idleConnectionsDisplaceOnlyThoseThatHaveNotAuthenticated() throws IOException {
-    TlsChannelCredentials.Builder tls =
-        TlsChannelCredentials.newBuilder().trustManager(nodes.file("ca.pem").toFile());
-    ManagedChannel stranger =
-        Grpc.newChannelBuilderForAddress("127.0.0.1", nodes.port(1), tls.build()).build();
-    tls.keyManager(nodes.file("admin.pem").toFile(), nodes.file("admin.key").toFile());
-    ManagedChannel admin =
-        Grpc.newChannelBuilderForAddress("127.0.0.1", nodes.port(1), tls.build()).build();
+    ManagedChannel stranger = nodes.channel(1, null);
+    ManagedChannel admin = nodes.channel(1, "admin");
     List<SocketChannel> idle = new ArrayList<>();
     try {
       var _ = ClusterServiceGrpc.newBlockingStub(admin).describeCluster(DESCRIBE);
