@@ -1,5 +1,10 @@
 package dev.funes.client;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -38,6 +43,19 @@ final class ClientTls {
       }
     }
     return context;
+  }
+
+  /** Retries the calls that a node rejects on a channel whose context has been replaced since. */
+  ClientInterceptor retryAfterRenewal(SslContext used) {
+    return new ClientInterceptor() {
+      @Override
+      @SuppressWarnings("ReferenceEquality")
+      public <Q, R> ClientCall<Q, R> interceptCall(
+          MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        return new RenewableCall<>(
+            next.newCall(method, options), method, "certificate", () -> context() != used);
+      }
+    };
   }
 
   private static SslContext load(ClientSecurity security) {

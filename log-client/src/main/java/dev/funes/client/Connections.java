@@ -8,6 +8,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -236,11 +237,12 @@ final class Connections implements AutoCloseable {
     if (tls == null) {
       builder.usePlaintext();
     } else {
-      builder
-          .sslContext(tls.context())
-          .intercept(new TlsFailureInterceptor(address, security, this));
+      SslContext context = tls.context();
+      builder.sslContext(context).intercept(new TlsFailureInterceptor(address, security, this));
       if (security.credentials() != null) {
         builder.intercept(new CredentialsInterceptor(security.credentials()));
+      } else {
+        builder.intercept(tls.retryAfterRenewal(context));
       }
     }
     return builder

@@ -1,13 +1,10 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.ProduceResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -41,58 +38,8 @@ final class CredentialsInterceptor implements ClientInterceptor {
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
     Attempt attempt = new Attempt();
-    return new SimpleForwardingClientCall<>(
-        next.newCall(method, options.withCallCredentials(attempt))) {
-      @Override
-      public void start(Listener<R> listener, Metadata headers) {
-        super.start(
-            new SimpleForwardingClientCallListener<>(listener) {
-              private boolean abandoned;
-
-              @Override
-              public void onMessage(R message) {
-                if (!abandoned && rejectsCredentials(message) && attempt.isOutdated()) {
-                  abandoned = true;
-                  cancel("the token has expired", null);
-                }
-                if (!abandoned) {
-                  super.onMessage(message);
-                }
-              }
-
-              @Override
-              public void onHeaders(Metadata received) {
-                accepted();
-                super.onHeaders(received);
-              }
-
-              @Override
-              public void onClose(Status status, Metadata trailers) {
-                if (abandoned
-                    || (status.getCode() == Status.Code.UNAUTHENTICATED && attempt.isOutdated())) {
-                  super.onClose(retry(method), new Metadata());
-                } else {
-                  super.onClose(status, trailers);
-                }
-              }
-            },
-            headers);
-      }
-    };
-  }
-
-  /** A node rejects each batch with an expired token until it ends the stream. */
-  private static boolean rejectsCredentials(Object message) {
-    return message instanceof ProduceResponse response
-        && response.getError().getCode() == dev.funes.proto.v1.ErrorCode.UNAUTHENTICATED;
-  }
-
-  /** The requests that were in flight on a stream may have been executed. */
-  private static Status retry(MethodDescriptor<?, ?> method) {
-    String message = "the token has expired";
-    return method.getType().clientSendsOneMessage()
-        ? Status.UNAVAILABLE.withCause(new NotAcceptedException(message, null))
-        : Status.UNAVAILABLE.withDescription(message);
+    return new RenewableCall<>(
+        next.newCall(method, options.withCallCredentials(attempt)), method, "token", attempt);
   }
 
   private synchronized void accepted() {
@@ -109,7 +56,7 @@ final class CredentialsInterceptor implements ClientInterceptor {
   }
 
   /** The credentials of one call. gRPC asks for them after the node has been verified. */
-  private final class Attempt extends CallCredentials {
+  private final class Attempt extends CallCredentials implements RenewableCall.Presented {
     private volatile @Nullable String sent;
     private volatile long sentNanos;
 
@@ -129,7 +76,13 @@ final class CredentialsInterceptor implements ClientInterceptor {
       applier.apply(headers);
     }
 
-    boolean isOutdated() {
+    @Override
+    public void onAccepted() {
+      accepted();
+    }
+
+    @Override
+    public boolean isOutdated() {
       String header = sent;
       if (header == null) {
         return false;

@@ -134,7 +134,7 @@ final class StartupCheck {
       }
     }
     throw new StartException(
-        "node %s cannot join: no node of an existing cluster responded at %s"
+        "node %s cannot join: no node of an existing cluster responded at %s; check the addresses, and that the 'security' section matches the cluster's"
             .formatted(
                 config.self(),
                 String.join(", ", others.stream().map(NodeEndpoint::clientAddress).toList())));

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class CertificateRenewalTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
+
+  /** The certificate with which the clients first connect expires while they run. */
+  private static final Duration FIRST_VALIDITY = Duration.ofSeconds(10);
 
   @Test
   void certificatesAndTheAuthorityAreReplacedUnderLoadWithoutARestart(@TempDir Path directory)
@@ -35,9 +40,16 @@ class CertificateRenewalTest {
       SecureNodes.awaitHealthy(nodes.admin());
       try (Admin admin = Admin.open(nodes.admin())) {
         admin.createTopic("events", LiveTraffic.PARTITIONS, TopicSettings.DEFAULTS);
-        try (LiveTraffic traffic = new LiveTraffic(nodes.admin(), "events")) {
-          traffic.awaitProgress();
-          CertificateAuthority old = nodes.authority();
+        CertificateAuthority old = nodes.authority();
+        Instant firstExpiry = Instant.now().plus(FIRST_VALIDITY);
+        old.issueUser("admin", firstExpiry).write(nodes.file("admin.pem"), nodes.file("admin.key"));
+        try (LiveTraffic traffic = new LiveTraffic(nodes.admin(), "events");
+            Admin idle = Admin.open(nodes.admin())) {
+          // However slow the machine is, the renewal must come before the expiry.
+          CompletableFuture.runAsync(idle::listTopics)
+              .thenRun(traffic::awaitProgress)
+              .completeOnTimeout(null, FIRST_VALIDITY.toMillis() / 2, TimeUnit.MILLISECONDS)
+              .join();
           CertificateAuthority next = CertificateAuthority.create(inDays(365));
           old.issueUser("admin", inDays(1)).write(nodes.file("old.pem"), nodes.file("old.key"));
 
@@ -58,6 +70,8 @@ class CertificateRenewalTest {
           admin.addNode(new ClusterNode(3, "127.0.0.1", nodes.port(3), nodes.raftPort(3)));
           SecureNodes.awaitHealthy(nodes.admin());
           assertThat(admin.describeCluster().nodes()).hasSize(3);
+          await().atMost(WAIT).until(() -> Instant.now().isAfter(firstExpiry));
+          assertThat(idle.listTopics()).hasSize(1);
           traffic.awaitProgress();
           traffic.finish();
         }

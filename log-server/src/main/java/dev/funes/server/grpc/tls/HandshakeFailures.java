@@ -36,8 +36,12 @@ final class HandshakeFailures {
       suppressed++;
       return;
     }
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
     // The reason may quote what the client sent.
-    String reason = String.valueOf(failure.getMessage()).replaceAll("[^ -~]", "?");
+    String reason = String.valueOf(root.getMessage()).replaceAll("[^ -~]", "?");
     LOG.warn(
         "TLS handshake with {} on the gRPC port failed: {}{}",
         remote,
