@@ -1,6 +1,7 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.broker.PrintableText;
+import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
 import io.netty.buffer.ByteBuf;
@@ -52,6 +53,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   private final MemoryBudget.Share requestMemory;
   private final MemoryBudget.Share responseMemory;
   private final IdleTimer idle;
+  private final ProducePause pause = new ProducePause();
   private final Frames frames = new Frames();
   private final Queue<Exchange> inFlight = new ArrayDeque<>();
   private final Map<Class<?>, AutoCloseable> states = new HashMap<>();
@@ -227,14 +229,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
         || !channel.isWritable();
   }
 
-  /** A produce request is read only when the node has capacity for more appends. */
+  /** A produce request is read only within the quota, and when the node has capacity for it. */
   private boolean isAdmitted(FrameHeader header) {
     if (admission == Admission.NOT_REQUESTED && header.apiKey() == ApiKeys.PRODUCE.id) {
       admission = Admission.WAITING;
-      login
-          .connection()
-          .quota()
-          .whenCapacity(header.length(), () -> update(() -> admission = Admission.GRANTED));
+      RequestContext context = login.context();
+      Runnable grant = () -> update(() -> admission = Admission.GRANTED);
+      pause.whenOver(
+          context.produceThrottle(),
+          () -> context.connection().quota().whenCapacity(header.length(), grant));
     }
     return admission != Admission.WAITING;
   }

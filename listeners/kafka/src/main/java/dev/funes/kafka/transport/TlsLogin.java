@@ -225,6 +225,10 @@ final class TlsLogin implements Login {
 
   /** Returns why the node cannot serve the connection; null if it now runs as the principal. */
   private @Nullable String use(Principal principal) {
+    if (!connection.quota().admit(principal)) {
+      int limit = connection.quota().connectionsMax(principal);
+      return dev.funes.broker.Errors.connectionQuotaReached(principal.name(), limit).message();
+    }
     if (!connection.quota().admit(false)) {
       return KafkaServer.noFreeSlot(broker);
     }
