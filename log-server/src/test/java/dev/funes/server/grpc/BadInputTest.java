@@ -32,6 +32,8 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TopicSettings;
+import dev.funes.record.Compression;
+import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
@@ -162,6 +164,22 @@ class BadInputTest {
       assertThat(calls.ask(batch(TOPIC, whole)).getAppended().getBaseOffset()).isEqualTo(before);
     }
     assertThat(end()).isEqualTo(before + 3);
+  }
+
+  @Test
+  void aDecompressionBombIsRejected() throws InterruptedException {
+    long before = end();
+    try (ProduceCalls calls = new ProduceCalls(channel)) {
+      for (Compression codec : List.of(Compression.GZIP, Compression.ZSTD)) {
+        RecordBatchBuilder bomb = new RecordBatchBuilder(codec, 64 << 20);
+        for (int i = 0; i < 40; i++) {
+          assertThat(bomb.append(1, null, new byte[900_000], List.of())).isTrue();
+        }
+        assertError(
+            calls.ask(batch(TOPIC, bomb.build())), ErrorCode.CORRUPT_BATCH, "record.length");
+      }
+    }
+    assertThat(end()).isEqualTo(before);
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.funes.kafka.KafkaSocket;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -110,12 +112,23 @@ class ProduceProtocolTest {
                 7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 0)),
             Errors.INVALID_RECORD,
             "control"),
+        new BadBatch(
+            "gzip bomb", bomb(Compression.gzip().build()), Errors.INVALID_RECORD, "at most"),
+        new BadBatch(
+            "zstd bomb", bomb(Compression.zstd().build()), Errors.INVALID_RECORD, "at most"),
         new BadBatch("large record", batch(large + large), Errors.MESSAGE_TOO_LARGE, "1048576"),
         new BadBatch(
             "large batch",
             batch(large, large, large, large, large),
             Errors.MESSAGE_TOO_LARGE,
             "4194304"));
+  }
+
+  /** A small batch whose records are each within the limit, and together 36 MB. */
+  private static MemoryRecords bomb(Compression codec) {
+    SimpleRecord[] records = new SimpleRecord[40];
+    Arrays.fill(records, new SimpleRecord(1, new byte[900_000]));
+    return MemoryRecords.withRecords(codec, records);
   }
 
   @ParameterizedTest
