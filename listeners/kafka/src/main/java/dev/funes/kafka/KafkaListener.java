@@ -10,6 +10,7 @@ import dev.funes.kafka.cluster.ClusterApis;
 import dev.funes.kafka.consumer.ConsumerApis;
 import dev.funes.kafka.group.GroupApis;
 import dev.funes.kafka.log.LogApis;
+import dev.funes.kafka.security.SecurityApis;
 import dev.funes.kafka.topic.TopicApis;
 import dev.funes.kafka.transport.KafkaServer;
 import java.io.IOException;
@@ -44,7 +45,8 @@ public final class KafkaListener implements Listener {
             TopicApis.of(node),
             GroupApis.of(node),
             ClassicApis.of(node),
-            ConsumerApis.of(node))
+            ConsumerApis.of(node),
+            SecurityApis.of(node))
         .flatMap(List::stream)
         .toList();
   }

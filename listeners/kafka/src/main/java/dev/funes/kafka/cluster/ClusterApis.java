@@ -5,16 +5,12 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.common.message.DescribeAclsRequestData;
-import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 
 /** Lists the APIs of this package. */
 public final class ClusterApis {
@@ -52,16 +48,6 @@ public final class ClusterApis {
             0,
             0,
             ListPartitionReassignmentsRequestData.class,
-            new ReassignmentsHandler(broker)::handle),
-        KafkaApi.of(
-            ApiKeys.DESCRIBE_ACLS, 1, 3, DescribeAclsRequestData.class, (_, _) -> noAcls()));
-  }
-
-  /** Kafka's response when it has no authorizer. MirrorMaker and UIs expect it. */
-  private static CompletableFuture<DescribeAclsResponseData> noAcls() {
-    return CompletableFuture.completedFuture(
-        new DescribeAclsResponseData()
-            .setErrorCode(Errors.SECURITY_DISABLED.code())
-            .setErrorMessage("Funes has no access control"));
+            new ReassignmentsHandler(broker)::handle));
   }
 }

@@ -23,13 +23,13 @@ import java.util.List;
 import java.util.Set;
 
 /** Signs tokens with its newest key, and publishes its keys in a temporary JWKS file. */
-final class TokenIssuer {
+public final class TokenIssuer {
   private static final String AUDIENCE = "funes";
 
   private final Path file;
   private final List<ECKey> keys = new ArrayList<>();
 
-  TokenIssuer() {
+  public TokenIssuer() {
     try {
       file = Files.createTempFile("funes-keys", ".json");
     } catch (IOException e) {
@@ -39,7 +39,7 @@ final class TokenIssuer {
     addKey();
   }
 
-  TokenSettings settings() {
+  public TokenSettings settings() {
     return new TokenSettings(file, Set.of("ES256"), AUDIENCE, null, "sub");
   }
 
@@ -57,7 +57,7 @@ final class TokenIssuer {
     publish();
   }
 
-  synchronized String token(String user, Instant expiry) {
+  public synchronized String token(String user, Instant expiry) {
     ECKey key = keys.getLast();
     var claims = new JWTClaimsSet.Builder().subject(user).audience(AUDIENCE);
     SignedJWT jwt =
