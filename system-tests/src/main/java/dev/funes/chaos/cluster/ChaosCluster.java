@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes, their networks and disks. Closing it takes everything away but the run's directory.
@@ -36,6 +37,7 @@ public final class ChaosCluster implements AutoCloseable {
   private final Journal journal;
   private final TreeMap<Integer, ChaosNode> nodes = new TreeMap<>();
   private int highestId;
+  private @Nullable SecuritySetup security; // Set by open.
 
   private ChaosCluster(
       Path directory,
@@ -70,6 +72,9 @@ public final class ChaosCluster implements AutoCloseable {
         cluster.addNode(id, false);
       }
       cluster.writeConfig();
+      if (options.has(ClusterOptions.Feature.SECURITY)) {
+        cluster.security = SecuritySetup.init(options.funes(), directory.resolve("cluster.yaml"));
+      }
       return cluster;
     } catch (IOException e) {
       leftovers.close();
@@ -186,6 +191,11 @@ public final class ChaosCluster implements AutoCloseable {
     return options;
   }
 
+  /** Null in a cluster without security. */
+  public @Nullable SecuritySetup security() {
+    return security;
+  }
+
   public String runId() {
     return runId;
   }
@@ -213,7 +223,8 @@ public final class ChaosCluster implements AutoCloseable {
 
   /** A client's settings, with short timeouts. */
   public Admin admin() {
-    return Admin.open(ClientConfig.builder().servers(servers()).requestTimeout(ANSWER).build());
+    ClientConfig.Builder config = ClientConfig.builder().servers(servers()).requestTimeout(ANSWER);
+    return Admin.open((security == null ? config : security.asAdmin(config)).build());
   }
 
   /** All processes that have ended, of nodes that are still there. */

@@ -36,7 +36,9 @@ public record ClusterOptions(
     /** The disks are behind block devices that can fail, if the machine has the tools. */
     FAULTY_DEVICES,
     /** The nodes serve Kafka clients. */
-    KAFKA
+    KAFKA,
+    /** TLS, authentication and access control. Nodes cannot be added. */
+    SECURITY
   }
 
   public ClusterOptions {

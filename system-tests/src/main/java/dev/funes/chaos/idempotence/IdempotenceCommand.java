@@ -6,6 +6,7 @@ import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.Machine;
 import dev.funes.chaos.proxy.UnsureAcks;
 import dev.funes.chaos.scenario.Places;
+import dev.funes.chaos.workload.Access;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.client.NodeAddress;
 import java.io.IOException;
@@ -201,7 +202,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
       if (moves.asked() >= MOVES_UNSEEN_MAX && moves.seen() == 0) {
         throw new IOException("none of " + moves.asked() + " leadership transfers completed");
       }
-      String problem = Quiescence.await(nodes, QUIESCENT_SECONDS);
+      String problem = Quiescence.await(nodes, Access.PLAINTEXT, QUIESCENT_SECONDS);
       if (!problem.isEmpty()) {
         throw new IOException("the cluster did not become idle: " + problem);
       }

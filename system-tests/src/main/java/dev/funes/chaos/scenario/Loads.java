@@ -14,6 +14,10 @@ import java.util.List;
 final class Loads {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
+
+  /** How the name of every topic starts. */
+  static final String TOPIC_PREFIX = "chaos-";
+
   private static final String BULK_TOPIC = "chaos-bulk";
 
   /** One batch a second on average: as many bytes as the small records of the standard load. */

@@ -67,6 +67,11 @@ public final class RunCommand implements Callable<Integer> {
           "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition and short.")
   private @Nullable Boolean kafka;
 
+  @Option(
+      names = "--secure",
+      description = "Run with TLS, passwords and access rules. Not for replace-node and resize.")
+  private boolean secure;
+
   @Mixin private Places places;
 
   @SuppressWarnings("NullAway.Init") // picocli fills the fields.
@@ -88,6 +93,13 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (kafka != null && kafka != chosen.load().kafka().isEnabled()) {
       chosen = chosen.withLoad(chosen.load().withKafka(kafka ? Loads.KAFKA : KafkaLoad.NONE));
+    }
+    if (secure) {
+      if (chosen.changesMembership()) {
+        throw new ParameterException(
+            spec.commandLine(), "--secure cannot be used with " + scenario + ", which adds nodes");
+      }
+      chosen = chosen.withSecurity();
     }
     long usedSeed = seed == null ? Math.floorMod(System.nanoTime(), 1_000_000_000L) : seed;
     int count =
@@ -124,7 +136,7 @@ public final class RunCommand implements Callable<Integer> {
     if (kafka != null) {
       command.append(kafka ? " --kafka" : " --no-kafka");
     }
-    return command + (places.plain() ? " --plain" : "");
+    return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");
   }
 
   private Duration time(String text) {

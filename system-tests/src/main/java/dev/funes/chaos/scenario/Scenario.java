@@ -2,6 +2,8 @@ package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.fault.Fault;
+import dev.funes.chaos.fault.ReplaceNode;
+import dev.funes.chaos.fault.Resize;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.workload.WorkloadSettings;
 import java.util.List;
@@ -31,6 +33,26 @@ public record Scenario(
     UnaryOperator<ClusterOptions> options) {
   public Scenario {
     faults = List.copyOf(faults);
+  }
+
+  /** Whether a fault adds or removes nodes. */
+  boolean changesMembership() {
+    return faults.stream()
+        .anyMatch(fault -> fault instanceof Resize || fault instanceof ReplaceNode);
+  }
+
+  Scenario withSecurity() {
+    return new Scenario(
+        name,
+        text,
+        faults,
+        inOrder,
+        faultCount,
+        holdMillisMax,
+        gapMillisMax,
+        limits,
+        load,
+        base -> options.apply(base).with(ClusterOptions.Feature.SECURITY));
   }
 
   Scenario withLoad(WorkloadSettings other) {

@@ -6,6 +6,7 @@ import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.Machine;
+import dev.funes.chaos.cluster.SecuritySetup;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.fault.Members;
 import dev.funes.chaos.history.History;
@@ -13,8 +14,10 @@ import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.timeline.Timeline;
+import dev.funes.chaos.workload.Access;
 import dev.funes.chaos.workload.FinalReads;
 import dev.funes.chaos.workload.Quiescence;
+import dev.funes.chaos.workload.SecureAccess;
 import dev.funes.chaos.workload.Workload;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
@@ -98,6 +101,7 @@ final class ScenarioRun {
     Duration started = cluster.awaitHealthy(FIRST_START);
     journal.say(
         "%d nodes up after %.1f s".formatted(cluster.nodeIds().size(), started.toMillis() / 1e3));
+    Access access = access(cluster);
     Sampling sampling = new Sampling(cluster, nemesis);
     Exits exits = new Exits(cluster, journal, nemesis);
     try (sampling;
@@ -105,6 +109,7 @@ final class ScenarioRun {
             Workload.start(
                 addresses(cluster),
                 cluster::kafkaServers,
+                access,
                 plan.scenario().load(),
                 info,
                 history,
@@ -137,15 +142,33 @@ final class ScenarioRun {
       exits.look();
       journal.say(load.acknowledged() + " records acknowledged, " + faults.inflicted() + " faults");
     }
-    String problem = Quiescence.await(addresses(cluster), info.limits().healSeconds());
+    String problem = Quiescence.await(addresses(cluster), access, info.limits().healSeconds());
     nemesis.mark(problem.isEmpty() ? "quiescent" : "stuck", problem);
     sampling.atRestNow();
     try {
-      readBack(cluster, problem.isEmpty() ? READ_MAX : READ_MAX_WHEN_STUCK, info, exits);
+      readBack(cluster, access, problem.isEmpty() ? READ_MAX : READ_MAX_WHEN_STUCK, info, exits);
     } catch (FunesException e) {
       journal.say("RED the final read failed: " + e.getMessage());
       nemesis.mark("red", "the final read failed: " + e.getMessage());
     }
+  }
+
+  /** Creates the workload's user if the cluster has security. */
+  private Access access(ChaosCluster cluster) throws IOException {
+    SecuritySetup security = cluster.security();
+    if (security == null) {
+      return Access.PLAINTEXT;
+    }
+    security.addUser(cluster.servers(), Loads.TOPIC_PREFIX);
+    journal.say("security is on: requests without credentials or rights are rejected");
+    int node = cluster.nodeIds().getFirst();
+    return new SecureAccess(
+        security.ca(),
+        SecuritySetup.USER,
+        security.password(),
+        security::asAdmin,
+        security.nodeCertificate(node),
+        security.nodeKey(node));
   }
 
   /** The load reads from nodes that join, too. */
@@ -166,10 +189,11 @@ final class ScenarioRun {
   /**
    * @param patience for each replica
    */
-  private void readBack(ChaosCluster cluster, Duration patience, RunInfo info, Exits exits)
+  private void readBack(
+      ChaosCluster cluster, Access access, Duration patience, RunInfo info, Exits exits)
       throws IOException {
     journal.say("reading everything from every node");
-    FinalReads.fromNodes(addresses(cluster), patience, info, history, clock);
+    FinalReads.fromNodes(addresses(cluster), access, patience, info, history, clock);
     exits.look();
     Map<Integer, Path> data = new TreeMap<>();
     for (ChaosNode node : cluster.nodes()) {

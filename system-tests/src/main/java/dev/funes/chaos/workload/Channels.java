@@ -1,8 +1,9 @@
 package dev.funes.chaos.workload;
 
 import dev.funes.client.NodeAddress;
+import io.grpc.ChannelCredentials;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,14 +15,18 @@ final class Channels implements AutoCloseable {
   private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
 
   private final Map<NodeAddress, ManagedChannel> open = new HashMap<>();
+  private final ChannelCredentials credentials;
 
-  synchronized ManagedChannel to(NodeAddress node) {
-    return open.computeIfAbsent(node, Channels::connect);
+  Channels(ChannelCredentials credentials) {
+    this.credentials = credentials;
   }
 
-  private static ManagedChannel connect(NodeAddress node) {
-    return ManagedChannelBuilder.forAddress(node.host(), node.port())
-        .usePlaintext()
+  synchronized ManagedChannel to(NodeAddress node) {
+    return open.computeIfAbsent(node, this::connect);
+  }
+
+  private ManagedChannel connect(NodeAddress node) {
+    return Grpc.newChannelBuilderForAddress(node.host(), node.port(), credentials)
         .disableRetry()
         .maxInboundMessageSize(MESSAGE_BYTES_MAX)
         .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)

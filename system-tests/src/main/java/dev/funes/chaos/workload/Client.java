@@ -1,6 +1,7 @@
 package dev.funes.chaos.workload;
 
 import dev.funes.chaos.history.WorkLog;
+import dev.funes.proto.v1.ErrorCode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,10 +47,17 @@ abstract class Client {
   }
 
   /** Fails the run if this is an error that no fault should cause. */
-  final void reportIfFatal(RuntimeException failure) {
+  final void reportIfFatal(Throwable failure) {
     if (Outcomes.isFatal(failure)) {
       LOG.error("workload client {} got a fatal error", name(), failure);
       log.red("%s got a fatal error: %s".formatted(name(), failure));
+    }
+  }
+
+  /** The same for an error in a gRPC response. */
+  final void reportIfFatal(ErrorCode code) {
+    if (code == ErrorCode.UNAUTHENTICATED || code == ErrorCode.PERMISSION_DENIED) {
+      log.red("%s got a fatal error: %s".formatted(name(), code));
     }
   }
 

@@ -59,6 +59,7 @@ final class EndWatcher extends Client {
           .getOffsetsList()
           .forEach(
               listed -> {
+                reportIfFatal(listed.getError().getCode());
                 Integer part =
                     shared.numbers.get(
                         new TopicPartition(listed.getTopic(), listed.getPartition()));
@@ -67,6 +68,7 @@ final class EndWatcher extends Client {
                 }
               });
     } catch (StatusRuntimeException e) {
+      reportIfFatal(e);
       LockSupport.parkNanos(PAUSE_NANOS); // it said nothing
     }
   }

@@ -48,14 +48,20 @@ public final class FinalReads {
    * @param patience for each replica: one that lacks entries may answer nothing
    */
   public static void fromNodes(
-      List<NodeAddress> nodes, Duration patience, RunInfo info, Path dir, RunClock clock) {
+      List<NodeAddress> nodes,
+      Access access,
+      Duration patience,
+      RunInfo info,
+      Path dir,
+      RunClock clock) {
     ClientConfig config =
-        ClientConfig.builder()
+        access
+            .admin()
             .servers(nodes.stream().map(NodeAddress::server).toList())
             .requestTimeout(ADMIN_TIMEOUT)
             .build();
     try (WorkLog log = WorkLog.open(dir, "final", clock);
-        Channels channels = new Channels();
+        Channels channels = new Channels(access.nodeChannel());
         Admin admin = Admin.open(config)) {
       FinalReads reads = new FinalReads(info, log, channels, patience);
       Map<TopicPartition, Integer> numbers = info.numbers();

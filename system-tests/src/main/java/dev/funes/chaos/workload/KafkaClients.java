@@ -19,7 +19,7 @@ final class KafkaClients {
 
   /** Returns a map that the caller may add to. */
   static Map<String, Object> config(Shared shared, String clientId) {
-    Map<String, Object> config = new HashMap<>();
+    Map<String, Object> config = new HashMap<>(shared.access.kafka());
     config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, shared.kafkaServers.get());
     config.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
     config.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);

@@ -1,6 +1,5 @@
 package dev.funes.chaos.workload;
 
-import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.RecordPosition;
@@ -19,7 +18,7 @@ final class NativeSender implements Sender {
     producer =
         Producer.open(
             bursts
-                .configure(ClientConfig.builder())
+                .configure(shared.access.user())
                 .servers(shared.servers())
                 .requestTimeout(REQUEST_TIMEOUT)
                 .deliveryTimeout(shared.settings.deliveryTimeout())

@@ -18,7 +18,9 @@ final class NativeSource implements Source {
 
   NativeSource(Shared shared, String group, String clientId) {
     ClientConfig config =
-        ClientConfig.builder()
+        shared
+            .access
+            .user()
             .servers(shared.servers())
             .deliveryTimeout(shared.settings.deliveryTimeout())
             .build();

@@ -36,9 +36,9 @@ final class NodeReader extends Client {
   @Override
   void run() {
     while (!isStopped()) {
-      shared.channels.hurry(node);
+      shared.replicaChannels.hurry(node);
       Responses responses = new Responses();
-      LogServiceGrpc.newStub(shared.channels.to(node)).fetch(request(), responses);
+      LogServiceGrpc.newStub(shared.replicaChannels.to(node)).fetch(request(), responses);
       while (!isStopped() && !responses.isOver()) {
         LockSupport.parkNanos(LOOK_NANOS);
       }
@@ -140,6 +140,7 @@ final class NodeReader extends Client {
 
     @Override
     public void onError(Throwable failure) {
+      reportIfFatal(failure);
       ended = true;
     }
 

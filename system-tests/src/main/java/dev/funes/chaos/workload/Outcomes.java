@@ -3,6 +3,8 @@ package dev.funes.chaos.workload;
 import dev.funes.chaos.history.Outcome;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +41,19 @@ final class Outcomes {
     };
   }
 
-  /** Whether an application would have to treat this error of a consumer as permanent. */
-  static boolean isFatal(RuntimeException failure) {
-    return !(failure instanceof FunesException) && !KafkaClients.isTransient(failure);
+  /**
+   * Whether an application would have to treat this error as permanent. The workload's credentials
+   * and rights never change, so no fault may cause a security error.
+   */
+  static boolean isFatal(Throwable failure) {
+    return switch (failure) {
+      case FunesException e ->
+          e.code() == ErrorCode.UNAUTHENTICATED || e.code() == ErrorCode.PERMISSION_DENIED;
+      case StatusRuntimeException e ->
+          e.getStatus().getCode() == Status.Code.UNAUTHENTICATED
+              || e.getStatus().getCode() == Status.Code.PERMISSION_DENIED;
+      default -> !KafkaClients.isTransient(failure);
+    };
   }
 
   /** The code, or the kind, of a failure. */

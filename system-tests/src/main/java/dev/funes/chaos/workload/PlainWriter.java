@@ -147,12 +147,14 @@ final class PlainWriter extends Client {
         shared.acknowledged.addAndGet(sent.count);
       } else {
         dev.funes.proto.v1.ErrorCode code = response.getError().getCode();
+        reportIfFatal(code);
         end(sent, Outcomes.of(code), code.name());
       }
     }
 
     @Override
     public void onError(Throwable failure) {
+      reportIfFatal(failure);
       broken = String.valueOf(failure.getMessage());
     }
 

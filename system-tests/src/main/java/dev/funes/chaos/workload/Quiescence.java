@@ -24,10 +24,10 @@ public final class Quiescence {
    *
    * @return empty, or what was still wrong after that time
    */
-  public static String await(List<NodeAddress> nodes, int secondsMax) {
+  public static String await(List<NodeAddress> nodes, Access access, int secondsMax) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);
     ClientConfig config =
-        ClientConfig.builder().servers(nodes.stream().map(NodeAddress::server).toList()).build();
+        access.admin().servers(nodes.stream().map(NodeAddress::server).toList()).build();
     try (Admin admin = Admin.open(config)) {
       List<Long> before = List.of();
       String problem = "the cluster was not polled";

@@ -19,7 +19,9 @@ final class Shared {
   final RunInfo info;
   final Path dir;
   final RunClock clock;
-  final Channels channels = new Channels();
+  final Access access;
+  final Channels channels;
+  final Channels replicaChannels;
   final List<NodeAddress> nodes;
   final List<TopicPartition> partitions;
   final Map<TopicPartition, Integer> numbers;
@@ -35,11 +37,15 @@ final class Shared {
   Shared(
       List<NodeAddress> nodes,
       Supplier<String> kafkaServers,
+      Access access,
       WorkloadSettings settings,
       RunInfo info,
       Path dir,
       RunClock clock) {
     this.nodes = new CopyOnWriteArrayList<>(nodes);
+    this.access = access;
+    this.channels = new Channels(access.userChannel());
+    this.replicaChannels = new Channels(access.nodeChannel());
     this.kafkaServers = kafkaServers;
     this.kafkaLag = new KafkaLag(settings.kafkaPlan());
     this.settings = settings;

@@ -1,7 +1,6 @@
 package dev.funes.chaos.workload;
 
 import dev.funes.client.Admin;
-import dev.funes.client.ClientConfig;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicPartition;
 import java.util.HashMap;
@@ -26,7 +25,7 @@ final class StoredWatcher extends Client {
 
   @Override
   void run() {
-    try (Admin admin = Admin.open(ClientConfig.builder().servers(shared.servers()).build())) {
+    try (Admin admin = Admin.open(shared.access.user().servers(shared.servers()).build())) {
       while (!isStopped()) {
         groups.forEach(group -> look(admin, group));
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -45,6 +44,7 @@ final class StoredWatcher extends Client {
           (partition, part) ->
               log.stored(invoked, group, part, stored.getOrDefault(partition, NONE)));
     } catch (FunesException e) {
+      reportIfFatal(e);
       LockSupport.parkNanos(PAUSE_NANOS); // nobody knew
     }
   }

@@ -45,25 +45,27 @@ public final class Workload implements AutoCloseable {
   public static Workload start(
       List<NodeAddress> nodes,
       Supplier<String> kafkaServers,
+      Access access,
       WorkloadSettings settings,
       RunInfo info,
       Path dir,
       RunClock clock) {
-    Workload workload = new Workload(new Shared(nodes, kafkaServers, settings, info, dir, clock));
+    Workload workload =
+        new Workload(new Shared(nodes, kafkaServers, access, settings, info, dir, clock));
     workload.createTopics();
     workload.startClients();
     return workload;
   }
 
-  /** Starts a workload that has no Kafka clients. */
+  /** Starts a workload without Kafka clients and without security. */
   public static Workload start(
       List<NodeAddress> nodes, WorkloadSettings settings, RunInfo info, Path dir, RunClock clock) {
-    return start(nodes, () -> "", settings, info, dir, clock);
+    return start(nodes, () -> "", Access.PLAINTEXT, settings, info, dir, clock);
   }
 
   private void createTopics() {
     ClientConfig config =
-        ClientConfig.builder().servers(shared.servers()).requestTimeout(CREATE_TIMEOUT).build();
+        shared.access.admin().servers(shared.servers()).requestTimeout(CREATE_TIMEOUT).build();
     try (Admin admin = Admin.open(config)) {
       for (RunInfo.TopicPlan topic : shared.info.topics()) {
         TopicSettings settings = TopicSettings.DEFAULTS;
@@ -190,6 +192,7 @@ public final class Workload implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       shared.channels.close();
+      shared.replicaChannels.close();
     }
   }
 

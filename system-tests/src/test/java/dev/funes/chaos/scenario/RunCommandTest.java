@@ -29,6 +29,12 @@ class RunCommandTest {
   }
 
   @Test
+  void rejectsSecurityInAScenarioThatAddsNodes() {
+    assertThat(run("resize", "--secure")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--secure cannot be used with resize");
+  }
+
+  @Test
   void everyScenarioHasFaultsAndCanBeAskedForByName() {
     Scenarios.all()
         .forEach(

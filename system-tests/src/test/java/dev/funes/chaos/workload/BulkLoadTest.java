@@ -65,8 +65,8 @@ final class BulkLoadTest {
                     .hasSizeGreaterThan(5);
               });
     }
-    assertThat(Quiescence.await(nodes, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
 
     Report report = Checks.all().run(History.load(dir));
 
@@ -80,7 +80,7 @@ final class BulkLoadTest {
             .addPartitions(FetchPartition.newBuilder().setTopic(TOPIC).setPartition(0).setOffset(0))
             .build();
     List<Integer> sizes = new ArrayList<>();
-    try (Channels channels = new Channels()) {
+    try (Channels channels = new Channels(Access.PLAINTEXT.nodeChannel())) {
       LogServiceGrpc.newBlockingStub(channels.to(node))
           .fetch(request)
           .forEachRemaining(

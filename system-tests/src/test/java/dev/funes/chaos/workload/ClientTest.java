@@ -23,7 +23,9 @@ final class ClientTest {
     History.begin(dir, info);
     Client client =
         new Client(
-            new Shared(List.of(), () -> "", settings, info, dir, RunClock.started()), "one") {
+            new Shared(
+                List.of(), () -> "", Access.PLAINTEXT, settings, info, dir, RunClock.started()),
+            "one") {
           @Override
           void run() {
             if (throwing) {

@@ -53,14 +53,21 @@ final class KafkaWorkloadTest {
     RunClock clock = RunClock.started();
     History.begin(dir, info);
     try (Workload workload =
-        Workload.start(nodes, () -> cluster.addresses("kafka"), SETTINGS, info, dir, clock)) {
+        Workload.start(
+            nodes,
+            () -> cluster.addresses("kafka"),
+            Access.PLAINTEXT,
+            SETTINGS,
+            info,
+            dir,
+            clock)) {
       await()
           .atMost(Duration.ofSeconds(90))
           .pollInterval(Duration.ofMillis(500))
           .until(() -> workload.delivered() > 0 && hasEnoughOperations(History.load(dir)));
     }
-    assertThat(Quiescence.await(nodes, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
     history = History.load(dir);
   }
 

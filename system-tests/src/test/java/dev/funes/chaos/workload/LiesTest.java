@@ -98,7 +98,7 @@ final class LiesTest {
                       && workload.delivered() > 300
                       && lies.count() >= liesMin);
     }
-    FinalReads.fromNodes(nodes, Duration.ofMinutes(1), info, dir, clock);
+    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
     return Checks.all().run(History.load(dir));
   }
 }

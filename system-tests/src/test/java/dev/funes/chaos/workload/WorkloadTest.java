@@ -43,8 +43,8 @@ final class WorkloadTest {
       cluster.restart(2);
       await().atMost(PATIENCE).until(() -> workload.delivered() > 600);
     }
-    assertThat(Quiescence.await(nodes, 60)).isEmpty();
-    FinalReads.fromNodes(nodes, Duration.ofMinutes(1), info, dir, clock);
+    assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
+    FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
 
     Report report = Checks.all().run(History.load(dir));
 
