@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class ScenarioRun {
   private static final Duration FIRST_START = Duration.ofMinutes(3);
   private static final long FIRST_ACKNOWLEDGED = 100;
-  private static final int FIRST_SECONDS_MAX = 60;
+  private static final int FIRST_SECONDS_MAX = 120;
   private static final long LAST_LOAD_MILLIS = 2_000;
   private static final Duration READ_MAX = Duration.ofMinutes(10);
 
@@ -205,9 +205,12 @@ final class ScenarioRun {
   }
 
   private void awaitAcknowledged(Workload load, long count) throws IOException {
-    for (int i = 0; load.acknowledged() < count; i++) {
+    for (int i = 0; load.acknowledged() < count || !load.hasKafkaStarted(); i++) {
       if (i == FIRST_SECONDS_MAX * 10) {
-        throw new IOException("nothing was acknowledged in " + FIRST_SECONDS_MAX + " s");
+        throw new IOException(
+            "%s was acknowledged in %d s"
+                .formatted(
+                    load.hasKafkaStarted() ? "too little" : "no Kafka record", FIRST_SECONDS_MAX));
       }
       Shell.pause(100);
     }

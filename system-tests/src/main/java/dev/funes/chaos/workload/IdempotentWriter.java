@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /**
  * A producer as a program has it: sends with de-duplication, repeated by the client until they are
@@ -25,23 +25,23 @@ final class IdempotentWriter extends Client {
   private final int producer;
   private final SplittableRandom random;
   private final Bursts bursts;
-  private final Supplier<Sender> senders;
+  private final IntFunction<Sender> senders; // By epoch.
   private final AtomicIntegerArray inFlight;
   private final long[] seqs;
 
   static IdempotentWriter ofNative(Shared shared, int producer, Bursts bursts) {
     return new IdempotentWriter(
-        shared, "producer-" + producer, producer, bursts, () -> new NativeSender(shared, bursts));
+        shared, "producer-" + producer, producer, bursts, _ -> new NativeSender(shared, bursts));
   }
 
   static IdempotentWriter ofKafka(Shared shared, int producer, Bursts bursts) {
     String name = "kafka-producer-" + producer;
     return new IdempotentWriter(
-        shared, name, producer, bursts, () -> new KafkaSender(shared, name));
+        shared, name, producer, bursts, epoch -> new KafkaSender(shared, name, epoch == 0));
   }
 
   private IdempotentWriter(
-      Shared shared, String name, int producer, Bursts bursts, Supplier<Sender> senders) {
+      Shared shared, String name, int producer, Bursts bursts, IntFunction<Sender> senders) {
     super(shared, name);
     this.senders = senders;
     this.shared = shared;
@@ -64,7 +64,7 @@ final class IdempotentWriter extends Client {
     long life = random.nextLong(LIFE_MILLIS_MIN, LIFE_MILLIS_MAX);
     long end =
         epoch == RecordKey.EPOCH_MAX ? Long.MAX_VALUE : shared.clock.nanos() + life * 1_000_000;
-    try (Sender open = senders.get()) {
+    try (Sender open = senders.apply(epoch)) {
       while (!isStopped() && shared.clock.nanos() < end) {
         int part = bursts.nextPartition(random);
         if (inFlight.get(part) >= bursts.inFlightMax()) {

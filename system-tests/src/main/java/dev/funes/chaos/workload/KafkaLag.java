@@ -35,6 +35,11 @@ final class KafkaLag {
     }
   }
 
+  /** Whether a Kafka record has been acknowledged, or there are no Kafka producers. */
+  synchronized boolean hasStarted() {
+    return plan.producers().isEmpty() || !ends.isEmpty();
+  }
+
   synchronized boolean isCaughtUp() {
     return consumers.values().stream()
         .allMatch(

@@ -12,7 +12,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class KafkaSender implements Sender {
   private final KafkaProducer<byte[], byte[]> producer;
 
-  KafkaSender(Shared shared, String clientId) {
+  /**
+   * @param warmUp whether to connect before the first send, so that C12 does not count the time
+   *     that the client and the nodes take to load Kafka's classes
+   */
+  KafkaSender(Shared shared, String clientId, boolean warmUp) {
     int deliveryMillis = (int) shared.settings.deliveryTimeout().toMillis();
     Map<String, Object> config = KafkaClients.config(shared, clientId);
     config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
@@ -20,6 +24,9 @@ final class KafkaSender implements Sender {
     config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, deliveryMillis);
     config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, deliveryMillis);
     producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer());
+    if (warmUp) {
+      shared.settings.topics().forEach(topic -> producer.partitionsFor(topic.name()));
+    }
   }
 
   @Override

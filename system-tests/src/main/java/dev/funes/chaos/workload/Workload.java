@@ -170,6 +170,11 @@ public final class Workload implements AutoCloseable {
     return shared.acknowledged.get();
   }
 
+  /** Whether a Kafka record has been acknowledged, or the workload has no Kafka clients. */
+  public boolean hasKafkaStarted() {
+    return shared.kafkaLag.hasStarted();
+  }
+
   /** Records delivered to members of consumer groups so far. */
   public long delivered() {
     return shared.delivered.get();
