@@ -1,0 +1,415 @@
+package dev.funes.kafka.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.kafka.KafkaSocket;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeAclsRequestData;
+import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Calls every advertised API, with and without the permissions that it declares here. */
+final class EveryApiTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1)
+          .withListener("kafka")
+          .withInitialRebalanceDelayMillis(0)
+          .withSecurity();
+
+  private static final Errors TOPIC = Errors.TOPIC_AUTHORIZATION_FAILED;
+  private static final Errors GROUP = Errors.GROUP_AUTHORIZATION_FAILED;
+  private static final Errors WHOLE_CLUSTER = Errors.CLUSTER_AUTHORIZATION_FAILED;
+
+  /** These need no permission. The last two return only what the principal may describe. */
+  private static final Set<ApiKeys> OPEN =
+      Set.of(
+          ApiKeys.API_VERSIONS,
+          ApiKeys.SASL_HANDSHAKE,
+          ApiKeys.SASL_AUTHENTICATE,
+          ApiKeys.DESCRIBE_CLUSTER,
+          ApiKeys.LIST_GROUPS);
+
+  private static SecureKafka kafka;
+  private static Map<ApiKeys, Short> advertised;
+
+  /** A request, and the rules that it needs in the order in which they are checked. */
+  private record Declared(ApiMessage request, List<String> rules) {
+    ApiKeys key() {
+      return ApiKeys.forId(request.apiKey());
+    }
+  }
+
+  @BeforeAll
+  static void createResources() throws Exception {
+    kafka = new SecureKafka(CLUSTER);
+    kafka.createTopics("payments");
+    kafka
+        .admin()
+        .alterConsumerGroupOffsets(
+            "billing", Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(0)))
+        .all()
+        .get();
+    try (KafkaSocket socket = kafka.socket("stranger")) {
+      advertised =
+          socket
+              .call(new ApiVersionsRequestData(), 0, new ApiVersionsResponseData())
+              .apiKeys()
+              .stream()
+              .collect(
+                  Collectors.toMap(api -> ApiKeys.forId(api.apiKey()), api -> api.maxVersion()));
+    }
+  }
+
+  @AfterAll
+  static void close() {
+    kafka.close();
+  }
+
+  @Test
+  void everyApiDeclaresItsPermissions() {
+    assertThat(advertised.keySet())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(OPEN.stream(), declared("t", "g").stream().map(Declared::key)).toList());
+  }
+
+  @Test
+  void everyApiIsDeniedInTheSameWayWhetherOrNotItsResourcesExist() throws Exception {
+    kafka.grant("elsewhere", "DESCRIBE TOPIC pay", "ALL GROUP bill");
+    kafka.grant(
+        "banned",
+        "ALL TOPIC payments",
+        "ALL GROUP billing",
+        "DENY ALL TOPIC *",
+        "DENY ALL GROUP *");
+    List<Declared> existing = declared("payments", "billing");
+    List<Declared> missing = declared("no-topic", "no-group");
+    try (KafkaSocket stranger = kafka.socket("stranger");
+        KafkaSocket elsewhere = kafka.socket("elsewhere");
+        KafkaSocket banned = kafka.socket("banned")) {
+      for (int i = 0; i < existing.size(); i++) {
+        Declared api = existing.get(i);
+        ApiMessage response = call(stranger, api.request());
+        assertThat(Stream.of(response, call(elsewhere, api.request()), call(banned, api.request())))
+            .as(api.key().name)
+            .allSatisfy(
+                each -> assertThat(errors(each)).containsExactly(denial(api.rules().getFirst())));
+        assertThat(call(stranger, missing.get(i).request()))
+            .hasToString(
+                response.toString().replace("payments", "no-topic").replace("billing", "no-group"));
+      }
+    }
+  }
+
+  @Test
+  void everyApiNeedsExactlyItsPermissions() throws Exception {
+    try (KafkaSocket socket = kafka.socket("exact")) {
+      for (Declared api : declared("unused-topic", "unused-group")) {
+        for (String rule : api.rules()) {
+          assertThat(errors(call(socket, api.request())))
+              .as(api.key() + " without " + rule)
+              .containsExactly(denial(rule));
+          kafka.grant("exact", rule);
+        }
+        assertThat(errors(call(socket, api.request())))
+            .as(api.key().name)
+            .doesNotContain(TOPIC, GROUP, WHOLE_CLUSTER, Errors.UNKNOWN_SERVER_ERROR);
+        kafka.revokeAll("exact");
+      }
+    }
+  }
+
+  @Test
+  void listsAreEmptyWithoutARule() throws IOException {
+    try (KafkaSocket stranger = kafka.socket("stranger");
+        KafkaSocket admin = kafka.socket("admin")) {
+      for (ApiMessage list :
+          List.of(new ListGroupsRequestData(), new MetadataRequestData().setTopics(null))) {
+        assertThat(call(admin, list).toString()).containsAnyOf("payments", "billing");
+        ApiMessage filtered = call(stranger, list);
+        assertThat(filtered.toString()).doesNotContain("payments", "billing");
+        assertThat(errors(filtered)).isEmpty();
+      }
+      var cluster = new DescribeClusterRequestData().setIncludeClusterAuthorizedOperations(true);
+      assertThat(call(stranger, cluster).toString())
+          .contains("brokerId=1", "clusterAuthorizedOperations=0");
+    }
+  }
+
+  private static List<Declared> declared(String topic, String group) {
+    return Stream.of(topicApis(topic), groupApis(topic, group), clusterApis())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Declared> topicApis(String topic) {
+    var produce = new ProduceRequestData().setAcks((short) -1);
+    produce
+        .topicData()
+        .add(
+            new ProduceRequestData.TopicProduceData()
+                .setName(topic)
+                .setPartitionData(
+                    List.of(
+                        new ProduceRequestData.PartitionProduceData()
+                            .setRecords(MemoryRecords.EMPTY))));
+    var fetch =
+        new FetchRequestData.FetchTopic()
+            .setTopic(topic)
+            .setPartitions(List.of(new FetchRequestData.FetchPartition()));
+    var offsets =
+        new ListOffsetsRequestData.ListOffsetsTopic()
+            .setName(topic)
+            .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()));
+    var metadata =
+        new MetadataRequestData()
+            .setAllowAutoTopicCreation(false)
+            .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(topic)));
+    var create = new CreateTopicsRequestData().setValidateOnly(true);
+    create
+        .topics()
+        .add(
+            new CreateTopicsRequestData.CreatableTopic()
+                .setName(topic)
+                .setNumPartitions(1)
+                .setReplicationFactor((short) 1));
+    var grow = new CreatePartitionsRequestData();
+    grow.topics()
+        .add(new CreatePartitionsRequestData.CreatePartitionsTopic().setName(topic).setCount(2));
+    var delete = new DeleteTopicsRequestData.DeleteTopicState().setName(topic);
+    var trim =
+        new DeleteRecordsRequestData.DeleteRecordsTopic()
+            .setName(topic)
+            .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition()));
+    byte type = ConfigResource.Type.TOPIC.id();
+    var configs =
+        new DescribeConfigsRequestData.DescribeConfigsResource()
+            .setResourceType(type)
+            .setResourceName(topic);
+    var replace = new AlterConfigsRequestData();
+    replace
+        .resources()
+        .add(
+            new AlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(type)
+                .setResourceName(topic));
+    var alter = new IncrementalAlterConfigsRequestData();
+    alter
+        .resources()
+        .add(
+            new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(type)
+                .setResourceName(topic));
+    String on = " TOPIC " + topic;
+    return List.of(
+        api(produce, "WRITE" + on),
+        api(new FetchRequestData().setTopics(List.of(fetch)), "READ" + on),
+        api(new ListOffsetsRequestData().setTopics(List.of(offsets)), "DESCRIBE" + on),
+        api(metadata, "DESCRIBE" + on),
+        api(create, "CREATE" + on),
+        api(grow, "ALTER" + on),
+        api(new DeleteTopicsRequestData().setTopics(List.of(delete)), "DELETE" + on),
+        api(new DeleteRecordsRequestData().setTopics(List.of(trim)), "DELETE" + on),
+        api(
+            new DescribeConfigsRequestData().setResources(List.of(configs)),
+            "DESCRIBE_CONFIGS" + on),
+        api(replace, "ALTER_CONFIGS" + on),
+        api(alter, "ALTER_CONFIGS" + on));
+  }
+
+  private static List<Declared> groupApis(String topic, String group) {
+    var commit =
+        new OffsetCommitRequestData.OffsetCommitRequestTopic()
+            .setName(topic)
+            .setPartitions(List.of(new OffsetCommitRequestData.OffsetCommitRequestPartition()));
+    var fetch =
+        new OffsetFetchRequestData.OffsetFetchRequestGroup()
+            .setGroupId(group)
+            .setTopics(
+                List.of(
+                    new OffsetFetchRequestData.OffsetFetchRequestTopics()
+                        .setName(topic)
+                        .setPartitionIndexes(List.of(0))));
+    var delete = new OffsetDeleteRequestData().setGroupId(group);
+    delete
+        .topics()
+        .add(
+            new OffsetDeleteRequestData.OffsetDeleteRequestTopic()
+                .setName(topic)
+                .setPartitions(
+                    List.of(new OffsetDeleteRequestData.OffsetDeleteRequestPartition())));
+    var heartbeat =
+        new ConsumerGroupHeartbeatRequestData()
+            .setGroupId(group)
+            .setMemberId("m")
+            .setRebalanceTimeoutMs(60_000)
+            .setSubscribedTopicNames(List.of(topic));
+    String read = "READ GROUP " + group;
+    String describe = "DESCRIBE GROUP " + group;
+    return List.of(
+        api(new FindCoordinatorRequestData().setCoordinatorKeys(List.of(group)), describe),
+        api(
+            new OffsetCommitRequestData().setGroupId(group).setTopics(List.of(commit)),
+            read,
+            "READ TOPIC " + topic),
+        api(
+            new OffsetFetchRequestData().setGroups(List.of(fetch)),
+            describe,
+            "DESCRIBE TOPIC " + topic),
+        api(delete, "DELETE GROUP " + group, "READ TOPIC " + topic),
+        api(new JoinGroupRequestData().setGroupId(group), read),
+        api(new SyncGroupRequestData().setGroupId(group), read),
+        api(new HeartbeatRequestData().setGroupId(group), read),
+        api(new LeaveGroupRequestData().setGroupId(group), read),
+        api(new DescribeGroupsRequestData().setGroups(List.of(group)), describe),
+        api(new DeleteGroupsRequestData().setGroupsNames(List.of(group)), "DELETE GROUP " + group),
+        api(new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group)), describe),
+        api(heartbeat, read, "DESCRIBE TOPIC " + topic));
+  }
+
+  private static List<Declared> clusterApis() {
+    byte any = 1;
+    var describeAcls =
+        new DescribeAclsRequestData()
+            .setResourceTypeFilter(any)
+            .setPatternTypeFilter(any)
+            .setOperation(any)
+            .setPermissionType(any)
+            .setResourceNameFilter(null)
+            .setPrincipalFilter(null)
+            .setHostFilter(null);
+    var create =
+        new CreateAclsRequestData.AclCreation()
+            .setResourceType(ResourceType.TOPIC.code())
+            .setResourceName("t")
+            .setResourcePatternType(PatternType.LITERAL.code())
+            .setPrincipal("User:nobody")
+            .setHost("*")
+            .setOperation(AclOperation.READ.code())
+            .setPermissionType(AclPermissionType.ALLOW.code());
+    var delete =
+        new DeleteAclsRequestData.DeleteAclsFilter()
+            .setResourceTypeFilter(any)
+            .setPatternTypeFilter(any)
+            .setOperation(any)
+            .setPermissionType(any)
+            .setResourceNameFilter(null)
+            .setPrincipalFilter("User:nobody")
+            .setHostFilter(null);
+    var deletion =
+        new AlterUserScramCredentialsRequestData.ScramCredentialDeletion()
+            .setName("nobody")
+            .setMechanism((byte) 1);
+    var quota =
+        new AlterClientQuotasRequestData.EntryData()
+            .setEntity(
+                List.of(
+                    new AlterClientQuotasRequestData.EntityData()
+                        .setEntityType("user")
+                        .setEntityName("nobody")))
+            .setOps(
+                List.of(
+                    new AlterClientQuotasRequestData.OpData()
+                        .setKey("producer_byte_rate")
+                        .setRemove(true)));
+    String on = " CLUSTER kafka-cluster";
+    return List.of(
+        api(new InitProducerIdRequestData().setTransactionalId(null), "IDEMPOTENT_WRITE" + on),
+        api(new DescribeLogDirsRequestData().setTopics(null), "DESCRIBE" + on),
+        api(new ListPartitionReassignmentsRequestData(), "DESCRIBE" + on),
+        api(describeAcls, "DESCRIBE" + on),
+        api(new CreateAclsRequestData().setCreations(List.of(create)), "ALTER" + on),
+        api(new DeleteAclsRequestData().setFilters(List.of(delete)), "ALTER" + on),
+        api(
+            new DescribeUserScramCredentialsRequestData()
+                .setUsers(
+                    List.of(
+                        new DescribeUserScramCredentialsRequestData.UserName().setName("nobody"))),
+            "DESCRIBE" + on),
+        api(
+            new AlterUserScramCredentialsRequestData().setDeletions(List.of(deletion)),
+            "ALTER" + on),
+        api(new DescribeClientQuotasRequestData(), "DESCRIBE_CONFIGS" + on),
+        api(new AlterClientQuotasRequestData().setEntries(List.of(quota)), "ALTER_CONFIGS" + on));
+  }
+
+  private static Declared api(ApiMessage request, String... rules) {
+    return new Declared(request, List.of(rules));
+  }
+
+  private static Errors denial(String rule) {
+    return rule.contains(" TOPIC ") ? TOPIC : rule.contains(" GROUP ") ? GROUP : WHOLE_CLUSTER;
+  }
+
+  private static ApiMessage call(KafkaSocket socket, ApiMessage request) {
+    ApiKeys key = ApiKeys.forId(request.apiKey());
+    return socket.call(
+        request, Objects.requireNonNull(advertised.get(key)), key.messageType.newResponse());
+  }
+
+  /** The error codes at every level of a response. */
+  private static Set<Errors> errors(ApiMessage response) {
+    return Pattern.compile("[eE]rrorCode=(-?[1-9]\\d*)")
+        .matcher(response.toString().replaceAll("topicConfigErrorCode=\\d+", ""))
+        .results()
+        .map(code -> Errors.forCode(Short.parseShort(code.group(1))))
+        .collect(Collectors.toSet());
+  }
+}
