@@ -15,6 +15,9 @@ final class KafkaClients {
 
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
+  /** The timeout includes the TLS handshake and the login, so it has to grow on a slow machine. */
+  private static final int CONNECT_TIMEOUT_MILLIS_MAX = 10_000;
+
   private KafkaClients() {}
 
   /** Returns a map that the caller may add to. */
@@ -26,7 +29,8 @@ final class KafkaClients {
     config.put(
         CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_TIMEOUT_MILLIS);
     config.put(
-        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, CONNECT_TIMEOUT_MILLIS);
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG,
+        CONNECT_TIMEOUT_MILLIS_MAX);
     return config;
   }
 
