@@ -3,6 +3,7 @@ package dev.funes.security.token;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.util.JSONObjectUtils;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsFileException;
 import java.io.IOException;
@@ -15,10 +16,15 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads a JWKS file (RFC 7517). Every method throws {@link TlsFileException} if it is unusable. */
 final class KeyFile {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
+
   private static final int BYTES_MAX = 1 << 20;
 
   private KeyFile() {}
@@ -45,40 +51,46 @@ final class KeyFile {
 
   /** Returns the usable keys. The result is empty only if the file lists no key at all. */
   static List<SigningKey> parse(String text, TokenSettings settings) {
-    List<JWK> listed = listedKeys(text, settings.keys());
+    Path file = settings.keys();
     List<SigningKey> usable = new ArrayList<>();
-    for (int i = 0; i < listed.size(); i++) {
-      if (listed.get(i).isPrivate()) {
-        throw new TlsFileException(
-            settings.keys(), "must hold only public keys, but key %d is secret".formatted(i + 1));
+    int listed;
+    try {
+      Map<String, Object> json = JSONObjectUtils.parse(text);
+      for (JWK key : JWKSet.parse(json).getKeys()) { // Without the keys of unknown types.
+        if (key.isPrivate()) {
+          throw new TlsFileException(file, "must hold only public keys, but has a secret one");
+        }
+        SigningKey.of(key, settings.algorithms()).ifPresent(usable::add);
       }
-      try {
-        SigningKey.of(listed.get(i), settings.algorithms()).ifPresent(usable::add);
-      } catch (JOSEException e) {
-        throw new TlsFileException(settings.keys(), "has an invalid key at position " + (i + 1));
-      }
+      listed = JSONObjectUtils.getJSONArray(json, "keys").size();
+    } catch (TlsFileException e) {
+      throw e;
+    } catch (ParseException | JOSEException | RuntimeException e) {
+      throw new TlsFileException(
+          file, "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
     }
-    if (usable.isEmpty() && !listed.isEmpty()) {
-      throw noUsableKey(settings);
+    if (usable.size() < listed) {
+      if (usable.isEmpty()) {
+        throw noUsableKey(settings);
+      }
+      LOG.warn(
+          "ignoring {} of the {} keys in {}: each must be {}",
+          listed - usable.size(),
+          listed,
+          file,
+          requirement(settings));
     }
     return List.copyOf(usable);
   }
 
   static TlsFileException noUsableKey(TokenSettings settings) {
     return new TlsFileException(
-        settings.keys(),
-        "has no signature key for %s (an RSA key needs at least %d bits)"
-            .formatted(
-                String.join(" or ", new TreeSet<>(settings.algorithms())),
-                SigningKey.RSA_BITS_MIN));
+        settings.keys(), "has no usable key: one must be " + requirement(settings));
   }
 
-  private static List<JWK> listedKeys(String text, Path file) {
-    try {
-      return JWKSet.parse(text).getKeys();
-    } catch (ParseException | RuntimeException e) {
-      throw new TlsFileException(
-          file, "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
-    }
+  private static String requirement(TokenSettings settings) {
+    return "a signature key for %s, with kty \"EC\", or kty \"RSA\" and at least %d bits"
+        .formatted(
+            String.join(" or ", new TreeSet<>(settings.algorithms())), SigningKey.RSA_BITS_MIN);
   }
 }

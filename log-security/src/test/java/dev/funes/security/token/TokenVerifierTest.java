@@ -91,9 +91,11 @@ final class TokenVerifierTest {
     TokenVerifier verifier = load(set(key));
     Principal principal = verifier.verify(sign(JWSAlgorithm.RS256, CLAIMS), NOW);
 
-    Files.writeString(file(), "{\"keys\": [");
-    verifier.reloadIfChanged();
-    assertThat(verifier.hasKeyOf(principal)).isTrue();
+    for (String broken : List.of("{\"keys\": [", set(key).replace("\"RSA\"", "\"rsa\""))) {
+      Files.writeString(file(), broken);
+      verifier.reloadIfChanged();
+      assertThat(verifier.hasKeyOf(principal)).isTrue();
+    }
 
     Files.writeString(file(), "{\"keys\": []}");
     verifier.reloadIfChanged();
@@ -113,13 +115,13 @@ final class TokenVerifierTest {
   @Test
   void anUnusableFileGetsAnErrorThatNamesItAndTheCause() throws Exception {
     assertThatThrownBy(this::load).hasMessage(file() + " does not exist");
-    String noKey = "has no signature key for PS256 or RS256";
+    String noKey = "has no usable key: one must be a signature key for PS256 or RS256";
     assertUnusable("", "is not a JSON Web Key Set");
     assertUnusable(key.toPublicJWK().toString(), "is not a JSON Web Key Set");
     assertUnusable("{\"keys\": []}", noKey);
     assertUnusable(set(new RSAKeyGenerator(1024, true).generate()), noKey);
     assertUnusable(set(new RSAKey.Builder(key).keyUse(KeyUse.ENCRYPTION).build()), noKey);
-    assertUnusable(new JWKSet(key).toString(false), "must hold only public keys, but key 1 is");
+    assertUnusable(new JWKSet(key).toString(false), "must hold only public keys, but has a secret");
   }
 
   private void assertUnusable(String content, String problem) {

@@ -5,6 +5,7 @@ import static dev.funes.server.grpc.TestTokens.sign;
 import static dev.funes.server.grpc.TestTokens.validClaims;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.JWSAlgorithm;
@@ -18,6 +19,8 @@ import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
+import dev.funes.server.SecurityConfig;
+import dev.funes.server.StartException;
 import dev.funes.server.grpc.transport.RpcAccess;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Grpc;
@@ -35,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -215,6 +219,29 @@ final class AuthenticationTest {
     for (String flag : List.of("forwarded", "lead_only")) {
       assertNodesOnly(call(rpc -> rpc.fields().containsKey(flag), admin, new Metadata(), flag));
     }
+  }
+
+  @Test
+  void aMemberCannotNameAnotherHost() throws InterruptedException {
+    try (RawMember member = RawMember.open(admin)) {
+      member.send(RawMember.group("group", "topic").setForwardedHost("192.0.2.1"));
+
+      assertThat(Objects.requireNonNull(member.end()).getMessage())
+          .isEqualTo("only a node of this cluster may set the field forwarded_host");
+    }
+  }
+
+  @Test
+  void anUnusableKeyFileStopsTheStart() throws IOException {
+    SecurityConfig running = Objects.requireNonNull(CLUSTER.node(1).config().security());
+    Path file = Files.writeString(files.resolve("keys.json"), "not JSON");
+    var tokens = new TokenSettings(file, TOKENS.algorithms(), "funes", null, "sub");
+    var config =
+        new SecurityConfig(running.tls(), running.superUsers(), tokens, running.auditLog());
+
+    assertThatThrownBy(config::load)
+        .isInstanceOf(StartException.class)
+        .hasMessageStartingWith("node 1: " + file + " is not a JSON Web Key Set");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.security.KeyStore;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.security.auth.callback.Callback;
@@ -31,7 +32,11 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -136,7 +141,7 @@ final class SaslProtocolTest {
     assertFails("OAUTHBEARER", bearer("", "alice", -60), "the token expired at");
     assertFails("PLAIN", "\0nobody\0" + PASSWORD, WRONG);
     assertFails("PLAIN", PASSWORD, "the PLAIN message is malformed");
-    assertFails(SCRAM, "n,,n=alice,r=nonce,tokenauth=true", "message is malformed");
+    assertFails(SCRAM, "n,,n=alice,r=nonce,tokenauth=true", "delegation tokens are not supported");
     assertFails(SCRAM, "n,,n=" + "a".repeat(15_000) + ",r=nonce", "message is malformed");
     assertFails("OAUTHBEARER", "n,,\1" + "a=b\1".repeat(3_900) + "\1", "message is malformed");
     assertFails("OAUTHBEARER", "n,a=" + "a".repeat(15_000) + ",\1\1", "message is malformed");
@@ -157,6 +162,25 @@ final class SaslProtocolTest {
     try (KafkaSocket socket = connect(SCRAM)) {
       assertThat(send(socket, first).errorCode()).isZero();
       assertFails(socket, last, WRONG);
+    }
+  }
+
+  @Test
+  void aValidProofNeedsTheServersNonce() throws Exception {
+    var formatter = new ScramFormatter(ScramMechanism.SCRAM_SHA_256);
+    var first = new ClientFirstMessage("alice", "nonce", Map.of());
+    for (String prefix : List.of("", "nonce", "other")) {
+      try (KafkaSocket socket = connect(SCRAM)) {
+        var salted =
+            new ServerFirstMessage(send(socket, new String(first.toBytes(), UTF_8)).authBytes());
+        var last = new ClientFinalMessage("n,,".getBytes(UTF_8), prefix + salted.nonce());
+        byte[] hash = formatter.saltedPassword(PASSWORD, salted.salt(), salted.iterations());
+        last.proof(formatter.clientProof(hash, first, salted, last));
+
+        // Older versions of librdkafka repeat their own nonce.
+        assertThat(send(socket, new String(last.toBytes(), UTF_8)).errorCode() == 0)
+            .isEqualTo(!prefix.equals("other"));
+      }
     }
   }
 
