@@ -128,8 +128,8 @@ final class SecureClientsTest {
 
   private static void roundTrip(Map<String, Object> config, String topic) throws Exception {
     createTopic(config, topic);
-    // The value spans several TLS records.
-    String value = topic.repeat(20_000);
+    // The value spans several TLS records. In plaintext it would be sent from the segment file.
+    String value = "x".repeat(300_000);
     try (var producer = producer(config)) {
       producer.send(new ProducerRecord<>(topic, value)).get();
     }
