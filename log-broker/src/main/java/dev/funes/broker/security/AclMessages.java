@@ -19,6 +19,7 @@ import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
 
 /** Converts access rules and filters. Throws {@code BrokerException} for an invalid one. */
 final class AclMessages {
-  private static final int FILTER_TEXT_MAX = GroupName.BYTES_MAX;
+  private static final int FILTER_BYTES_MAX = GroupName.BYTES_MAX;
   private static final String NAME = "resource_name";
 
   private static final Map<AclResourceType, ResourceType> TYPES =
@@ -150,11 +151,10 @@ final class AclMessages {
   }
 
   private static String filterText(String field, String text) {
-    if (text.length() > FILTER_TEXT_MAX) {
+    int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > FILTER_BYTES_MAX) {
       throw invalid(
-          field,
-          "%s must have at most %d characters, has %d"
-              .formatted(field, FILTER_TEXT_MAX, text.length()));
+          field, "%s must have at most %d bytes, has %d".formatted(field, FILTER_BYTES_MAX, bytes));
     }
     return text;
   }

@@ -59,7 +59,7 @@ public final class SecurityAdmin implements SecurityApi {
   private static final int QUOTAS_MAX = 10_000;
 
   /** Keeps a command well below the size limit of a Raft entry. */
-  private static final int ACLS_PER_REQUEST_MAX = 1_000;
+  static final int ACLS_PER_REQUEST_MAX = 1_000;
 
   private static final Comparator<Acl> ACL_ORDER =
       Comparator.comparing(Acl::principal)
