@@ -274,8 +274,8 @@ final class Scenarios {
   }
 
   /**
-   * The defaults of a node. A checkpoint fsyncs the segments, so frequent ones would hide a missing
-   * fsync; and with this threshold a red run proves that the bulk load is appended directly.
+   * A checkpoint fsyncs the segments, so frequent ones would hide a missing fsync. With this
+   * threshold, a red run proves that the bulk load is appended directly.
    */
   private static ClusterOptions bulkOnlyDirect(ClusterOptions options) {
     return options
