@@ -52,7 +52,8 @@ class BadValuesTest {
       Map.of("WHERE", "start", "A", "now", "TOPIC/PARTITION=OFFSET", "t/0=0", "HOST", "127.0.0.1");
 
   /** These start nodes or read directories, so they only get values that stop the parser. */
-  private static final Set<String> LOCAL = Set.of("dev", "server", "dump", "verify");
+  private static final Set<String> LOCAL =
+      Set.of("dev", "server", "dump", "verify", "init", "issue");
 
   private final List<String> faults = new ArrayList<>();
   private final Set<Object> seenFields = new HashSet<>();
@@ -123,7 +124,7 @@ class BadValuesTest {
     if (type == Path.class) {
       return List.of("a\0b");
     }
-    return type == boolean.class ? List.of("maybe") : NUMBERS;
+    return type == boolean.class || type == Boolean.class ? List.of("maybe") : NUMBERS;
   }
 
   /** Values that pass the parser, and that the command may accept or reject. */
