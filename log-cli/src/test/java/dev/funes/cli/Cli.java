@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,22 @@ record Cli(String server) {
     int exitCode = commandLine.execute(args);
     commandLine.getOut().flush();
     return new Result(exitCode, out.toByteArray(), withoutWaits(err.toString()));
+  }
+
+  /** Returns the words that run a command in a process of its own. */
+  static List<String> commandLine(String... args) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--sun-misc-unsafe-memory-access=allow",
+                "--enable-native-access=ALL-UNNAMED",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Funes.class.getName()));
+    command.addAll(List.of(args));
+    return command;
   }
 
   /** Whether a command reports a wait depends on how busy the machine is. */
