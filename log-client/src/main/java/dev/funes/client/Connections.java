@@ -59,6 +59,8 @@ final class Connections implements AutoCloseable {
   private final Map<ServerAddress, ManagedChannel> channels = new HashMap<>();
   private final ClientSecurity security;
   private final @Nullable ClientTls tls;
+  // Shared, because its count of rejected tokens must outlive a channel.
+  private final @Nullable CredentialsInterceptor credentials;
   private final MultiThreadIoEventLoopGroup eventLoops;
   private long learnedNanos;
   private boolean metNode;
@@ -71,6 +73,7 @@ final class Connections implements AutoCloseable {
   Connections(List<ServerAddress> servers, LongSupplier nanoClock, WaitListener waitListener) {
     this.security = Servers.securityOf(servers);
     this.tls = security.tls() ? new ClientTls(security) : null;
+    this.credentials = security.credentials() == null ? null : new CredentialsInterceptor(security.credentials());
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("funes-client", true), NioIoHandler.newFactory());
@@ -239,8 +242,8 @@ final class Connections implements AutoCloseable {
     } else {
       SslContext context = tls.context();
       builder.sslContext(context).intercept(new TlsFailureInterceptor(address, security, this));
-      if (security.credentials() != null) {
-        builder.intercept(new CredentialsInterceptor(security.credentials()));
+      if (credentials != null) {
+        builder.intercept(credentials);
       } else {
         builder.intercept(tls.retryAfterRenewal(context));
       }

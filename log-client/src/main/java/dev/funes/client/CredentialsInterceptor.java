@@ -37,7 +37,7 @@ final class CredentialsInterceptor implements ClientInterceptor {
   @Override
   public <Q, R> ClientCall<Q, R> interceptCall(
       MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-    Attempt attempt = new Attempt();
+    Attempt attempt = new Attempt(method.getType() != MethodDescriptor.MethodType.UNARY);
     return new RenewableCall<>(
         next.newCall(method, options.withCallCredentials(attempt)), method, "token", attempt);
   }
@@ -57,8 +57,13 @@ final class CredentialsInterceptor implements ClientInterceptor {
 
   /** The credentials of one call. gRPC asks for them after the node has been verified. */
   private final class Attempt extends CallCredentials implements RenewableCall.Presented {
+    private final boolean isStream;
     private volatile @Nullable String sent;
     private volatile long sentNanos;
+
+    Attempt(boolean isStream) {
+      this.isStream = isStream;
+    }
 
     @Override
     public void applyRequestMetadata(RequestInfo info, Executor executor, MetadataApplier applier) {
@@ -87,7 +92,7 @@ final class CredentialsInterceptor implements ClientInterceptor {
       if (header == null) {
         return false;
       }
-      if (System.nanoTime() - sentNanos >= ACCEPTED_NANOS) {
+      if (isStream && System.nanoTime() - sentNanos >= ACCEPTED_NANOS) {
         accepted();
       }
       try {

@@ -174,6 +174,11 @@ record Failure(
     };
   }
 
+  /** True when no connection could be opened, as opposed to one that a node did not accept. */
+  boolean isConnectionRefused() {
+    return surelyUnsent && (cause == null || !(cause.getCause() instanceof NotAcceptedException));
+  }
+
   /** True when the client's identity or its permissions were rejected. */
   boolean isDenial() {
     return isDenial(code);

@@ -138,7 +138,7 @@ final class UnaryCalls {
         connections.succeeded(address);
         reached = true;
       } else {
-        connections.failed(address, failure.surelyUnsent());
+        connections.failed(address, failure.isConnectionRefused());
       }
       if (!failure.isTransient()) {
         return new Result<>(null, failure, maybeDone);
