@@ -73,7 +73,8 @@ final class Connections implements AutoCloseable {
   Connections(List<ServerAddress> servers, LongSupplier nanoClock, WaitListener waitListener) {
     this.security = Servers.securityOf(servers);
     this.tls = security.tls() ? new ClientTls(security) : null;
-    this.credentials = security.credentials() == null ? null : new CredentialsInterceptor(security.credentials());
+    this.credentials =
+        security.credentials() == null ? null : new CredentialsInterceptor(security.credentials());
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("funes-client", true), NioIoHandler.newFactory());
