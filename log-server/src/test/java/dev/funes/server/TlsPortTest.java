@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.proto.v1.ClusterServiceGrpc;
@@ -16,6 +18,7 @@ import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.Pem;
 import dev.funes.server.grpc.tls.PendingConnections;
 import dev.funes.server.grpc.tls.TlsPort;
+import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -24,6 +27,8 @@ import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,6 +101,45 @@ class TlsPortTest {
           .hasMessageContaining("requires TLS");
     } finally {
       channel.shutdownNow();
+    }
+  }
+
+  @Test
+  void aHealthRequestIsLimitedBecauseItNeedsNoIdentity() throws IOException {
+    ManagedChannel stranger = nodes.channel(1, null);
+    try {
+      var health = HealthGrpc.newBlockingStub(stranger).withDeadlineAfter(WAIT);
+      HealthCheckRequest large =
+          HealthCheckRequest.newBuilder().setService("x".repeat(100_000)).build();
+
+      for (var stub : List.of(health, health.withCompression("gzip"))) {
+        assertThatThrownBy(() -> stub.watch(large).next())
+            .hasMessageStartingWith("RESOURCE_EXHAUSTED");
+        assertThatThrownBy(() -> stub.check(large)).hasMessageStartingWith("RESOURCE_EXHAUSTED");
+        assertThatThrownBy(
+                () -> stub.check(HealthCheckRequest.newBuilder().setService("x").build()))
+            .hasMessageStartingWith("NOT_FOUND");
+      }
+    } finally {
+      stranger.shutdownNow();
+    }
+  }
+
+  @Test
+  void aMalformedHealthRequestIsTheClientsMistake() throws IOException {
+    var check =
+        HealthGrpc.getCheckMethod().toBuilder(
+                ProtoUtils.marshaller(BytesValue.getDefaultInstance()),
+                HealthGrpc.getCheckMethod().getResponseMarshaller())
+            .build();
+    BytesValue notUtf8 = BytesValue.of(ByteString.copyFrom(new byte[] {-1}));
+    ManagedChannel stranger = nodes.channel(1, null);
+    try {
+      assertThatThrownBy(
+              () -> ClientCalls.blockingUnaryCall(stranger, check, CallOptions.DEFAULT, notUtf8))
+          .hasMessageStartingWith("INVALID_ARGUMENT");
+    } finally {
+      stranger.shutdownNow();
     }
   }
 

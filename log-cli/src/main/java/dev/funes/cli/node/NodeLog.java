@@ -7,6 +7,7 @@ import java.util.logging.Logger;
 final class NodeLog {
   // Held here, since the level goes when the logger is collected.
   private static final Logger STREAMS = Logger.getLogger("io.grpc.netty.NettyServerHandler");
+  private static final Logger MESSAGES = Logger.getLogger("io.grpc.netty.NettyServerStream");
 
   private NodeLog() {}
 
@@ -15,5 +16,7 @@ final class NodeLog {
     Logger.getLogger("").setLevel(Level.WARNING);
     // A client that goes away in the middle of an answer is worth no forty lines.
     STREAMS.setLevel(Level.SEVERE);
+    // Any client could fill the log with the stack traces of oversized messages.
+    MESSAGES.setLevel(Level.SEVERE);
   }
 }

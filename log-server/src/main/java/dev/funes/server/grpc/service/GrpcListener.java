@@ -87,7 +87,7 @@ public final class GrpcListener implements Listener {
             .callExecutor(produceOnEventLoop())
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
             .intercept(new CallGate(broker, context.executor()))
-            .addService(health.service())
+            .addService(MalformedRequests.rejecting(health.service()))
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(new DiskService(replica, unary))
             .addService(new NodeReportService(broker.topology(), unary))

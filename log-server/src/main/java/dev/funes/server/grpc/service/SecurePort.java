@@ -6,6 +6,7 @@ import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.tls.PendingConnections;
 import dev.funes.server.grpc.tls.TlsPort;
 import dev.funes.server.grpc.transport.ErrorMapping;
+import dev.funes.server.grpc.transport.UnauthenticatedRequests;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -31,6 +32,7 @@ final class SecurePort {
             Math.max(PENDING_CONNECTIONS_MIN, limits.connectionsMax()),
             PendingConnections.LIFETIME);
     return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending))
+        .addStreamTracerFactory(new UnauthenticatedRequests())
         .intercept(new ConfirmConnection());
   }
 

@@ -55,11 +55,14 @@ public final class MalformedRequests implements ServerInterceptor {
             super.onMessage(message);
           }
         } catch (StatusRuntimeException e) {
-          if (!(e.getCause() instanceof InvalidProtocolBufferException malformed)) {
+          if (e.getCause() instanceof InvalidProtocolBufferException malformed) {
+            reject(call, malformed);
+          } else if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+            call.close(e.getStatus(), new Metadata()); // It was too large once decompressed.
+          } else {
             throw e;
           }
           rejected = true;
-          reject(call, malformed);
         }
       }
 
