@@ -39,7 +39,9 @@ public final class MetadataTarget implements FuzzTarget {
             Acl.Pattern.PREFIX,
             Operation.READ,
             Acl.Effect.ALLOW);
-    ScramCredential credential = ScramCredential.ofPassword(ScramMechanism.SHA_256, 4096, "p");
+    // A random salt would make every run try other inputs, despite the fixed seed.
+    ScramCredential credential =
+        ScramCredential.ofSaltedPassword(ScramMechanism.SHA_256, 4096, new byte[24], new byte[32]);
     User user = new User("alice", Map.of(credential.mechanism(), credential), 1);
     Quota quota = new Quota(1, 2, 3);
     ProducerOwners owners = new ProducerOwners();
