@@ -29,7 +29,7 @@ class CertificateRenewalTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
 
   /** The certificate with which the clients first connect expires while they run. */
-  private static final Duration FIRST_VALIDITY = Duration.ofSeconds(10);
+  private static final Duration FIRST_VALIDITY = Duration.ofSeconds(15);
 
   @Test
   void certificatesAndTheAuthorityAreReplacedUnderLoadWithoutARestart(@TempDir Path directory)
@@ -48,8 +48,9 @@ class CertificateRenewalTest {
           // However slow the machine is, the renewal must come before the expiry.
           CompletableFuture.runAsync(idle::listTopics)
               .thenRun(traffic::awaitProgress)
-              .completeOnTimeout(null, FIRST_VALIDITY.toMillis() / 2, TimeUnit.MILLISECONDS)
+              .completeOnTimeout(null, FIRST_VALIDITY.toMillis() / 3, TimeUnit.MILLISECONDS)
               .join();
+          old.issueUser("admin", inDays(1)).write(nodes.file("admin.pem"), nodes.file("admin.key"));
           CertificateAuthority next = CertificateAuthority.create(inDays(365));
           old.issueUser("admin", inDays(1)).write(nodes.file("old.pem"), nodes.file("old.key"));
 

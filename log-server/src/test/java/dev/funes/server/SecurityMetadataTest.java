@@ -36,6 +36,7 @@ import io.grpc.TlsChannelCredentials;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,12 +65,12 @@ class SecurityMetadataTest {
   }
 
   @Test
-  void everyNodeAcceptsChangesAndNoneStoresThePassword() throws IOException {
+  void everyNodeAcceptsChangesAndNoneStoresThePassword() {
     String password = "planted-password-marker";
     for (int node = 1; node <= 3; node++) {
       String name = "user-through-" + node;
       try (Admin admin = admin(node)) {
-        admin.security().createUser(name, password);
+        TestClients.createUser(admin, name, password);
         admin
             .security()
             .addRules(List.of(AccessRule.allow(name, Operation.READ, ResourceType.GROUP, "g")));
@@ -195,7 +196,16 @@ class SecurityMetadataTest {
             response -> !TRANSIENT.contains(response.getError().getCode()));
   }
 
-  private static boolean raftLogsContain(FunesNode node, String text) throws IOException {
+  /** Starts again if a change of leadership renames the open file of a log. */
+  private static boolean raftLogsContain(FunesNode node, String text) {
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .ignoreException(NoSuchFileException.class)
+        .until(() -> searchRaftLogs(node, text), _ -> true);
+  }
+
+  private static boolean searchRaftLogs(FunesNode node, String text) throws IOException {
     for (File group : node.config().raftData().toFile().listFiles(File::isDirectory)) {
       File[] logs = new File(group, "current").listFiles((_, name) -> name.startsWith("log_"));
       for (File log : logs == null ? new File[0] : logs) {

@@ -2,9 +2,12 @@ package dev.funes.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.RecordPosition;
@@ -63,5 +66,17 @@ final class TestClients {
   static String value(ConsumedRecord consumed) {
     byte[] value = consumed.record().value();
     return value == null ? "" : new String(value, UTF_8);
+  }
+
+  /** Creates a user, even if leadership moves and the response is lost. */
+  static void createUser(Admin admin, String name, String password) {
+    try {
+      admin.security().createUser(name, password);
+    } catch (FunesException e) {
+      if (e.code() != ErrorCode.UNKNOWN_OUTCOME) {
+        throw e;
+      }
+      admin.security().setPassword(name, password);
+    }
   }
 }

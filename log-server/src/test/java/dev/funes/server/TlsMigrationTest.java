@@ -3,22 +3,19 @@ package dev.funes.server;
 import static dev.funes.server.SecureNodes.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.NodeDetails;
 import dev.funes.client.TopicSettings;
-import dev.funes.proto.v1.AclEffect;
-import dev.funes.proto.v1.AclOperation;
-import dev.funes.proto.v1.AclPattern;
-import dev.funes.proto.v1.AclResourceType;
-import dev.funes.proto.v1.AclRule;
-import dev.funes.proto.v1.AddAclsRequest;
-import dev.funes.proto.v1.AlterUserRequest;
-import dev.funes.proto.v1.SecurityServiceGrpc;
-import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The documented steps from a plaintext cluster to a secure one, under load. */
 @Tag("slow")
 class TlsMigrationTest {
+  private static final Duration WAIT = Duration.ofSeconds(90);
   private static final int NODES = 3;
   private static final String USER = "app";
   private static final String PASSWORD = "a password for the test";
@@ -71,41 +69,30 @@ class TlsMigrationTest {
       }
     }
     try (Admin admin = Admin.open(operator)) {
-      var described = admin.describeClusterWithDetails().nodes();
-      assertThat(described).extracting(NodeDetails::tlsMode).containsOnly(mode);
-      assertThat(described)
-          .flatExtracting(NodeDetails::warnings)
-          .hasSize(mode.equals("required") ? 0 : NODES);
+      await() // A node that responds late is described without its details.
+          .atMost(WAIT)
+          .untilAsserted(
+              () -> {
+                var described = admin.describeClusterWithDetails().nodes();
+                assertThat(described).extracting(NodeDetails::tlsMode).containsOnly(mode);
+                assertThat(described)
+                    .flatExtracting(NodeDetails::warnings)
+                    .hasSize(mode.equals("required") ? 0 : NODES);
+              });
     }
   }
 
   /** Gives the user the topic and the group of one name. */
-  private static void createUser(SecureNodes nodes, String name) throws IOException {
+  private static void createUser(SecureNodes nodes, String name) {
     try (Admin admin = Admin.open(nodes.admin())) {
       var _ = admin.upgradeCluster(false);
-    }
-    AclRule.Builder rule =
-        AclRule.newBuilder()
-            .setPrincipal(USER)
-            .setHost("*")
-            .setResourceName(name)
-            .setPattern(AclPattern.ACL_PATTERN_LITERAL)
-            .setOperation(AclOperation.ACL_OPERATION_ALL)
-            .setEffect(AclEffect.ACL_EFFECT_ALLOW);
-    ManagedChannel channel = nodes.channel(1, "admin");
-    try {
-      var service = SecurityServiceGrpc.newBlockingStub(channel);
-      var _ =
-          service.alterUser(
-              AlterUserRequest.newBuilder().setName(USER).setPassword(PASSWORD).build());
-      var _ =
-          service.addAcls(
-              AddAclsRequest.newBuilder()
-                  .addRules(rule.setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC))
-                  .addRules(rule.setResourceType(AclResourceType.ACL_RESOURCE_TYPE_GROUP))
-                  .build());
-    } finally {
-      channel.shutdownNow();
+      TestClients.createUser(admin, USER, PASSWORD);
+      admin
+          .security()
+          .addRules(
+              List.of(
+                  AccessRule.allow(USER, Operation.ALL, ResourceType.TOPIC, name),
+                  AccessRule.allow(USER, Operation.ALL, ResourceType.GROUP, name)));
     }
   }
 }

@@ -44,6 +44,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,16 +66,21 @@ final class AuthenticationTest {
   @TempDir static Path files;
   private static CertificateAuthority authority;
   private static ManagedChannel admin;
-  private static ManagedChannel noCertificate;
   private static List<ServedRpc> served;
+  private ManagedChannel noCertificate;
 
   @BeforeAll
   static void connect() throws Exception {
     authority =
         CertificateAuthority.read(CLUSTER.caFile(), CLUSTER.caFile().resolveSibling("ca.key"));
     admin = channel(authority.issueUser("admin", tomorrow()));
-    noCertificate = channel(TlsChannelCredentials.newBuilder());
     served = ServedRpc.listOf(admin);
+  }
+
+  /** Not shared, because the node closes a connection that has not authenticated for 30 s. */
+  @BeforeEach
+  void connectWithoutACertificate() throws IOException {
+    noCertificate = channel(TlsChannelCredentials.newBuilder());
   }
 
   @AfterAll
