@@ -157,7 +157,8 @@ class ClientCredentialsTest {
       while (Instant.now().isBefore(swept) || issued.get() == issuedBefore) {
         exchange.run();
       }
-      assertThat(received).isEqualTo(sent).hasSize(sent.getLast().intValue() + 1);
+      // After a stall of 2 s the member rejoins, and receives its uncommitted records again.
+      assertThat(received.stream().distinct().toList()).isEqualTo(sent).hasSize(sent.getLast().intValue() + 1);
 
       frozen.set(token(KEY, TestTokens.inSeconds(-60)));
       assertFails(ErrorCode.UNAUTHENTICATED, () -> pollUntilFailure(member));

@@ -201,7 +201,9 @@ class ClientTlsTest {
 
   @Test
   void anRsaKeyInPkcs1FormatIsMatchedWithItsCertificate() throws Exception {
-    KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048); // The default size can take many seconds.
+    KeyPair pair = generator.generateKeyPair();
     Object certificate =
         new JcaX509v3CertificateBuilder(
                 Pem.certificates(CLUSTER.caFile()).getFirst(),
