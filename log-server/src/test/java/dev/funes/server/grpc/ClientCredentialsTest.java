@@ -158,7 +158,9 @@ class ClientCredentialsTest {
         exchange.run();
       }
       // After a stall of 2 s the member rejoins, and receives its uncommitted records again.
-      assertThat(received.stream().distinct().toList()).isEqualTo(sent).hasSize(sent.getLast().intValue() + 1);
+      assertThat(received.stream().distinct().toList())
+          .isEqualTo(sent)
+          .hasSize(sent.getLast().intValue() + 1);
 
       frozen.set(token(KEY, TestTokens.inSeconds(-60)));
       assertFails(ErrorCode.UNAUTHENTICATED, () -> pollUntilFailure(member));
