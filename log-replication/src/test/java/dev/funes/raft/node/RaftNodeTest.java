@@ -119,6 +119,13 @@ class RaftNodeTest {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
       cluster.commit(GROUP, first, "before");
+      // Ratis ignores the vote of a replica whose log is still empty.
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  cluster.up().stream()
+                      .noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
 
       cluster.stopNode(first);
       NodeId second = cluster.awaitLeader(GROUP);

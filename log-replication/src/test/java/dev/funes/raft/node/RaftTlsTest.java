@@ -87,9 +87,10 @@ final class RaftTlsTest {
           (name, builder) -> {
             ManagedChannel channel = builder.build();
             try {
+              // A vote has a deadline of a second, so it may fail in any way. It must not raise the
+              // term.
               assertThatThrownBy(() -> vote(channel, division), name)
-                  .isInstanceOfSatisfying(
-                      StatusRuntimeException.class, RaftTlsTest::isNotConnected);
+                  .isInstanceOf(StatusRuntimeException.class);
               assertThatThrownBy(() -> groupCount(channel), name)
                   .isInstanceOfSatisfying(
                       StatusRuntimeException.class, RaftTlsTest::isNotConnected);

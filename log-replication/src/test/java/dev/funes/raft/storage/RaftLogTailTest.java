@@ -86,7 +86,9 @@ class RaftLogTailTest {
     for (int cut = lastRecord + 1; cut < end; cut++) {
       byte[] zeroed = log.clone();
       Arrays.fill(zeroed, cut, end, (byte) 0);
-      check("zeroed from byte " + cut, zeroed);
+      if (!Arrays.equals(zeroed, log)) { // The checksum differs in each run, and may end in 0.
+        check("zeroed from byte " + cut, zeroed);
+      }
       check("file ends at byte " + cut, Arrays.copyOf(log, cut));
     }
   }
