@@ -1,6 +1,7 @@
 package dev.funes.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
@@ -49,7 +50,9 @@ class SparseReplicasTest {
         assertThat(admin.listGroups())
             .extracting(GroupInfo::name)
             .containsExactly("g1", "g2", "g3", "g4");
-        assertThat(admin.describeCluster().healthy()).isTrue();
+        await() // Leadership of the metadata may be moving to its preferred node.
+            .atMost(Duration.ofSeconds(30))
+            .until(() -> admin.describeCluster().healthy());
       }
     }
   }
