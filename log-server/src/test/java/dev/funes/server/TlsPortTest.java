@@ -10,13 +10,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
+import dev.funes.broker.quota.PendingLogins;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.Pem;
-import dev.funes.server.grpc.tls.PendingConnections;
 import dev.funes.server.grpc.tls.TlsPort;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
@@ -58,6 +58,7 @@ import org.slf4j.LoggerFactory;
 /** What the gRPC port of a secure node accepts before a client has authenticated. */
 @SuppressWarnings("NullAway.Init")
 class TlsPortTest {
+  private static final Duration LOGIN_LIFETIME = Duration.ofSeconds(30);
   private static final int CONNECTIONS_MAX = 100;
   private static final Duration WAIT = Duration.ofSeconds(60);
   private static final DescribeClusterRequest DESCRIBE =
@@ -153,7 +154,7 @@ class TlsPortTest {
 
   @Test
   void tls12IsAcceptedWithTheSettingButOnlyWithStrongCiphers() throws Exception {
-    Server port = barePort(security("tls-min-version: 1.2"), PendingConnections.LIFETIME);
+    Server port = barePort(security("tls-min-version: 1.2"), LOGIN_LIFETIME);
     try {
       assertThat(handshake(port.getPort(), "TLSv1.2")).isEqualTo("TLSv1.2");
       assertThatThrownBy(
@@ -170,7 +171,7 @@ class TlsPortTest {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     logger.addAppender(log);
-    Server port = barePort(security(), PendingConnections.LIFETIME);
+    Server port = barePort(security(), LOGIN_LIFETIME);
     try {
       for (int i = 0; i < 10; i++) {
         assertThatThrownBy(() -> handshake(port.getPort(), "TLSv1.2"))
@@ -226,7 +227,7 @@ class TlsPortTest {
 
       // The lifetime must not be what closes them.
       await()
-          .atMost(PendingConnections.LIFETIME.minusSeconds(5))
+          .atMost(LOGIN_LIFETIME.minusSeconds(5))
           .until(
               () ->
                   idle.stream().filter(TlsPortTest::isClosed).count() >= 50
@@ -256,7 +257,7 @@ class TlsPortTest {
     NodeTls tls = Objects.requireNonNull(nodes.config(1, 1, section).security()).load().tls();
     return NettyServerBuilder.forAddress(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            TlsPort.credentials(tls, new PendingConnections(CONNECTIONS_MAX, lifetime)))
+            TlsPort.credentials(tls, new PendingLogins(CONNECTIONS_MAX, lifetime)))
         .build()
         .start();
   }

@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.Connection;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.PrintableText;
+import dev.funes.broker.quota.PendingLogins;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.security.tls.NodeTls;
 import io.netty.buffer.ByteBuf;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * which is served only during a migration.
  */
 final class SecurePort {
-  private static final int PENDING_LOGINS_MIN = 100;
   private static final int REASON_LENGTH_MAX = 200;
 
   /** A client that does not read must not delay the end of its connection for long. */
@@ -56,24 +56,24 @@ final class SecurePort {
             .ciphers(NodeTls.CIPHER_SUITES)
             .sessionTimeout(NodeTls.SESSION_SECONDS)
             .build();
-    this.pending =
-        new PendingLogins(Math.max(PENDING_LOGINS_MIN, transport.limits().connectionsMax()));
+    this.pending = PendingLogins.of(transport.limits().connectionsMax());
   }
 
   void accept(SocketChannel channel) {
-    FirstByte first = new FirstByte(channel);
-    channel.pipeline().addLast(first);
-    pending.add(channel, first::overLimit);
+    channel.pipeline().addLast(new FirstByte(channel));
   }
 
   private final class FirstByte extends ChannelInboundHandlerAdapter {
     private final SocketChannel channel;
     private final String host;
     private @Nullable TlsLogin login;
+    private final PendingLogins.Login pendingLogin;
 
     FirstByte(SocketChannel channel) {
       this.channel = channel;
       this.host = KafkaServer.host(channel);
+      this.pendingLogin = pending.add(channel.eventLoop(), this::overLimit);
+      var _ = channel.closeFuture().addListener(_ -> pendingLogin.release());
     }
 
     @Override
@@ -82,7 +82,7 @@ final class SecurePort {
       if (bytes.getByte(bytes.readerIndex()) == NodeTls.HANDSHAKE_BYTE) {
         startTls();
       } else if (acceptsPlaintext) {
-        pending.remove(channel);
+        pendingLogin.release();
         plaintext.accept(channel);
       } else {
         close("it sent plaintext, but this port requires TLS");
@@ -110,7 +110,7 @@ final class SecurePort {
               connection,
               transport.log(),
               node.clock(),
-              () -> pending.remove(channel));
+              pendingLogin::release);
       channel
           .pipeline()
           .addLast(tls, new TlsFailures(this), new KafkaConnection(channel, transport, login));

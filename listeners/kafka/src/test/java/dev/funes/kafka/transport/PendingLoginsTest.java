@@ -2,20 +2,25 @@ package dev.funes.kafka.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.quota.PendingLogins;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class PendingLoginsTest {
-  private final PendingLogins pending = new PendingLogins(2);
+  private final PendingLogins pending = new PendingLogins(2, Duration.ofSeconds(30));
+  private final Map<String, PendingLogins.Login> logins = new HashMap<>();
   private final List<String> ended = new ArrayList<>();
 
   @Test
   void onlyAConnectionThatHasNotAuthenticatedTimesOut() {
     List<EmbeddedChannel> channels = List.of(open("idle"), open("authenticated"));
-    pending.remove(channels.getLast());
+    logins.get("authenticated").release();
 
     channels.forEach(channel -> advance(channel, 29));
     assertThat(ended).isEmpty();
@@ -25,7 +30,8 @@ final class PendingLoginsTest {
 
   @Test
   void theOldestOpenConnectionGivesWayToANewOne() {
-    var _ = open("closed").close();
+    open("closed");
+    logins.get("closed").release();
     List<EmbeddedChannel> channels = List.of(open("oldest"), open("second"), open("third"));
 
     channels.forEach(EmbeddedChannel::runPendingTasks);
@@ -36,7 +42,7 @@ final class PendingLoginsTest {
   private EmbeddedChannel open(String name) {
     EmbeddedChannel channel = new EmbeddedChannel();
     channel.freezeTime();
-    pending.add(channel, reason -> ended.add(name + ": " + reason));
+    logins.put(name, pending.add(channel.eventLoop(), reason -> ended.add(name + ": " + reason)));
     return channel;
   }
 

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.Errors;
+import dev.funes.broker.quota.PendingLogins;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.tls.PendingConnections;
@@ -20,17 +21,12 @@ import java.util.Objects;
 
 /** Sets up the gRPC port of a node that has security enabled. */
 final class SecurePort {
-  /** Leaves capacity for the handshakes of other nodes when the connection limit is low. */
-  private static final int PENDING_CONNECTIONS_MIN = 100;
 
   private SecurePort() {}
 
   /** The interceptors that are added to the result run before a call counts as authenticated. */
   static NettyServerBuilder builder(InetSocketAddress address, NodeTls tls, ApiLimits limits) {
-    PendingConnections pending =
-        new PendingConnections(
-            Math.max(PENDING_CONNECTIONS_MIN, limits.connectionsMax()),
-            PendingConnections.LIFETIME);
+    PendingLogins pending = PendingLogins.of(limits.connectionsMax());
     return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending))
         .addStreamTracerFactory(new UnauthenticatedRequests())
         .intercept(new ConfirmConnection());

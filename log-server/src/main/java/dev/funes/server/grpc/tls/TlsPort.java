@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.tls;
 
+import dev.funes.broker.quota.PendingLogins;
 import dev.funes.security.tls.NodeTls;
 import io.grpc.Attributes;
 import io.grpc.ServerCredentials;
@@ -24,16 +25,16 @@ import io.netty.util.AsciiString;
 public final class TlsPort implements ProtocolNegotiator {
   private final ProtocolNegotiator tls;
   private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
-  private final PendingConnections pending;
+  private final PendingLogins pending;
   private final HandshakeFailures failures = new HandshakeFailures();
 
-  private TlsPort(NodeTls node, PendingConnections pending) {
+  private TlsPort(NodeTls node, PendingLogins pending) {
     this.tls = InternalProtocolNegotiators.serverTls(TlsContexts.server(node));
     this.pending = pending;
   }
 
   /** The server must reject calls without a TLS session if the node's mode requires TLS. */
-  public static ServerCredentials credentials(NodeTls node, PendingConnections pending) {
+  public static ServerCredentials credentials(NodeTls node, PendingLogins pending) {
     return InternalNettyServerCredentials.create(new TlsPort(node, pending));
   }
 
@@ -66,8 +67,10 @@ public final class TlsPort implements ProtocolNegotiator {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
       if (event instanceof ProtocolNegotiationEvent negotiation) {
         Attributes attributes =
-            pending.add(
-                context.channel(), InternalProtocolNegotiationEvent.getAttributes(negotiation));
+            PendingConnections.add(
+                pending,
+                context.channel(),
+                InternalProtocolNegotiationEvent.getAttributes(negotiation));
         start = InternalProtocolNegotiationEvent.withAttributes(negotiation, attributes);
       } else {
         context.fireUserEventTriggered(event);
