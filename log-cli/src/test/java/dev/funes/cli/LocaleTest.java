@@ -69,6 +69,7 @@ class LocaleTest {
     Process process = shell.redirectErrorStream(true).start();
 
     assertThat(new String(process.getInputStream().readAllBytes(), ISO_8859_1).lines())
+        .filteredOn(line -> !line.startsWith("waiting for ")) // Progress, on a slow machine.
         .containsExactly(
             "\u00a7" + WORD + " " + WORD + " h=" + WORD,
             "\u00a7" + WORD + " from-file ",
