@@ -49,7 +49,17 @@ class BadValuesTest {
 
   /** Values that let a command get past its required arguments, by label. */
   private static final Map<String, String> VALID =
-      Map.of("WHERE", "start", "A", "now", "TOPIC/PARTITION=OFFSET", "t/0=0", "HOST", "127.0.0.1");
+      Map.of(
+          "WHERE",
+          "start",
+          "A",
+          "now",
+          "TOPIC/PARTITION=OFFSET",
+          "t/0=0",
+          "HOST",
+          "127.0.0.1",
+          "OPERATION",
+          "read");
 
   /** These start nodes or read directories, so they only get values that stop the parser. */
   private static final Set<String> LOCAL =
