@@ -26,7 +26,7 @@ final class Loads {
   private static final BulkLoad LIGHT_BULK = new BulkLoad(BULK_TOPIC, 256 * KIB, 512 * KIB);
 
   /** Kafka clients with every group protocol. */
-  static final KafkaLoad KAFKA = new KafkaLoad(2, 400, List.of(KafkaLoad.Protocol.values()));
+  static final KafkaLoad KAFKA = new KafkaLoad(2, 200, List.of(KafkaLoad.Protocol.values()));
 
   private static final KafkaLoad LIGHT_KAFKA =
       new KafkaLoad(1, 100, List.of(KafkaLoad.Protocol.EAGER, KafkaLoad.Protocol.CONSUMER));
@@ -36,7 +36,9 @@ final class Loads {
       standard(
           BULK, TopicPlan.of("chaos-a", 4, 2 * MIB), TopicPlan.of("chaos-b", 4, 0), bulkTopic(32));
 
-  static final WorkloadSettings WITH_KAFKA = STANDARD.withKafka(KAFKA);
+  /** Has fewer native clients, because the standard ones and Kafka's would overload two cores. */
+  static final WorkloadSettings WITH_KAFKA =
+      fewClients(400, BULK, STANDARD.topics().toArray(TopicPlan[]::new)).withKafka(KAFKA);
 
   /** Retention trims all topics within minutes, so that disk use levels off before C13 looks. */
   static final WorkloadSettings SHORT_RETENTION =
@@ -82,6 +84,11 @@ final class Loads {
       fewClients(400, BULK, TopicPlan.of("chaos-a", 3, MIB), TopicPlan.of(BULK_TOPIC, 1, 4 * MIB));
 
   private Loads() {}
+
+  /** Removes the Kafka clients, and restores the native ones that gave way to them. */
+  static WorkloadSettings withoutKafka(WorkloadSettings load) {
+    return load.equals(WITH_KAFKA) ? STANDARD : load.withKafka(KafkaLoad.NONE);
+  }
 
   /** One partition for each raft group, so that every node both leads and follows bulk load. */
   private static TopicPlan bulkTopic(long retentionMib) {

@@ -1,7 +1,6 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.Report;
-import dev.funes.chaos.workload.KafkaLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,11 +87,13 @@ public final class RunCommand implements Callable<Integer> {
               + "; choose from: "
               + String.join(", ", Scenarios.all().keySet()));
     }
+    if (kafka != null && kafka != chosen.load().kafka().isEnabled()) {
+      chosen =
+          chosen.withLoad(
+              kafka ? chosen.load().withKafka(Loads.KAFKA) : Loads.withoutKafka(chosen.load()));
+    }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
-    }
-    if (kafka != null && kafka != chosen.load().kafka().isEnabled()) {
-      chosen = chosen.withLoad(chosen.load().withKafka(kafka ? Loads.KAFKA : KafkaLoad.NONE));
     }
     if (secure) {
       if (chosen.changesMembership()) {

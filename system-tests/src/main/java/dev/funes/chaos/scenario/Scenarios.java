@@ -269,7 +269,7 @@ final class Scenarios {
         0,
         1_000,
         LIMITS,
-        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.WITH_KAFKA.withRecordsPerSecond(1_500),
+        bulkOnly ? Loads.ONE_BULK_PARTITION : Loads.STANDARD.withRecordsPerSecond(1_500),
         bulkOnly ? Scenarios::bulkOnlyDirect : UnaryOperator.identity());
   }
 
