@@ -28,7 +28,9 @@
     <module>log-client</module>
     <module>log-broker</module>
     <module>log-server</module>
+    <module>listeners/common</module>
     <module>listeners/kafka</module>
+    <module>listeners/http</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>
@@ -66,17 +68,23 @@
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <jline.version>4.6.0</jline.version>
     <jmh.version>1.37</jmh.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
     <!-- The version that grpc-netty is built with. -->
     <netty.version>4.2.17.Final</netty.version>
+    <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- The version that Micrometer is built with. -->
+    <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
@@ -85,6 +93,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <snappy.version>1.1.10.12</snappy.version>
+    <uplot.version>1.6.30</uplot.version>
     <zstd.version>1.5.7-28</zstd.version>
   </properties>
 
@@ -177,7 +186,17 @@
       </dependency>
       <dependency>
         <groupId>dev.funes</groupId>
+        <artifactId>listener-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
         <artifactId>listener-kafka</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-http</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -379,9 +398,63 @@
         <version>${netty.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
+      </dependency>
+      <!-- Nodes serve only the text formats. -->
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.prometheus</groupId>
+            <artifactId>prometheus-metrics-exposition-formats</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-ffm</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <!-- Its only dependency holds type declarations. -->
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -44,6 +44,15 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-http</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal-ffm</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

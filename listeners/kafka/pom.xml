@@ -31,6 +31,10 @@
       <artifactId>log-broker</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

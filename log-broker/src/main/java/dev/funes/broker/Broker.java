@@ -36,6 +36,12 @@ public interface Broker {
 
   SecurityApi security();
 
+  MetricsApi metrics();
+
+  ActivityApi activity();
+
+  DiagnosticsApi diagnostics();
+
   BrokerLimits limits();
 
   /** {@link AuditLog#NONE} if security is off. */

@@ -25,6 +25,8 @@ public final class Admin implements AutoCloseable {
   private final GroupCalls groups;
   private final ClusterCalls cluster;
   private final SecurityAdmin security;
+  private final ActivityAdmin activity;
+  private final DiagnosticsAdmin diagnostics;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -36,6 +38,8 @@ public final class Admin implements AutoCloseable {
     this.cluster = new ClusterCalls(calls);
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
+    this.activity = new ActivityAdmin(calls);
+    this.diagnostics = new DiagnosticsAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
 
@@ -508,6 +512,16 @@ public final class Admin implements AutoCloseable {
   /** Returns the calls for users, access rules and quotas. They use this client's connections. */
   public SecurityAdmin security() {
     return security;
+  }
+
+  /** Reads the rates and the lag of the cluster. */
+  public ActivityAdmin activity() {
+    return activity;
+  }
+
+  /** Explains lag and unavailability, and checks the nodes. */
+  public DiagnosticsAdmin diagnostics() {
+    return diagnostics;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

@@ -17,7 +17,7 @@ final class ConfiguredNodes {
   private static final int PORT_MAX = 65_535;
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
-  private static final List<String> LISTENERS = List.of("kafka");
+  private static final List<String> LISTENERS = List.of("kafka", "http");
 
   /**
    * One entry of the list.

@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.broker.metrics.NodeRegistry;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
@@ -125,6 +126,7 @@ public final class FunesNode implements AutoCloseable {
       broker =
           new LocalBroker(
               replica,
+              NodeRegistry.create(),
               brokerLimits(config.limits()),
               security,
               securityStatus,

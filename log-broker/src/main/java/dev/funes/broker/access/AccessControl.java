@@ -1,12 +1,15 @@
 package dev.funes.broker.access;
 
+import dev.funes.broker.ActivityApi;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
+import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.LogApi;
+import dev.funes.broker.MetricsApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.SecurityApi;
@@ -93,6 +96,18 @@ public final class AccessControl {
 
   public SecurityApi protect(SecurityApi security) {
     return enabled ? new AuthorizedSecurity(security, guard) : security;
+  }
+
+  public MetricsApi protect(MetricsApi api) {
+    return enabled ? new AuthorizedMetrics(api, guard) : api;
+  }
+
+  public ActivityApi protect(ActivityApi api) {
+    return enabled ? new AuthorizedActivity(api, guard) : api;
+  }
+
+  public DiagnosticsApi protect(DiagnosticsApi api) {
+    return enabled ? new AuthorizedDiagnostics(api, guard) : api;
   }
 
   private void sweep() {

@@ -1,5 +1,6 @@
 package dev.funes.broker.node;
 
+import dev.funes.broker.ActivityApi;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
@@ -7,11 +8,13 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
+import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
+import dev.funes.broker.MetricsApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
@@ -19,16 +22,20 @@ import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.access.AccessControl;
+import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.group.GroupOperations;
 import dev.funes.broker.group.OffsetOperations;
 import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
+import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.metrics.NodeMetrics;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
@@ -42,6 +49,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -76,6 +84,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final ClusterAdmin cluster;
   private final NodeReports reports;
   private final SecurityApi securityAdmin;
+  private final NodeMetrics metrics;
+  private final ClusterActivity activity;
+  private final Diagnostics diagnostics;
   private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
 
   /**
@@ -87,6 +98,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
    */
   public LocalBroker(
       Replica replica,
+      PrometheusMeterRegistry registry,
       BrokerLimits limits,
       @Nullable NodeSecurity security,
       SecurityStatus securityStatus,
@@ -124,18 +136,33 @@ public final class LocalBroker implements Broker, AutoCloseable {
                 audit(),
                 clock,
                 threads.requests()));
-    this.topics = access.protect(new TopicAdmin(routing));
+    TopicAdmin topicAdmin = new TopicAdmin(routing);
+    this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
-    this.groups =
-        access.protect(
-            new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests()),
-            coordinator);
+    GroupOperations groupOperations =
+        new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
+    this.groups = access.protect(groupOperations, coordinator);
     this.offsets = access.protect(new OffsetOperations(routing, coordinator));
     this.securityAdmin =
         access.protect(
             new SecurityAdmin(routing, peers, access.authorizer(), security, threads.requests()));
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
+    MonitoredNode monitored =
+        new MonitoredNode(
+            registry,
+            routing,
+            peers,
+            load,
+            topicAdmin,
+            groupOperations,
+            cluster,
+            reports,
+            clock,
+            threads.requests());
+    this.metrics = new NodeMetrics(monitored);
+    this.activity = new ClusterActivity(monitored);
+    this.diagnostics = new Diagnostics(monitored, this);
   }
 
   /**
@@ -168,6 +195,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     load.start(threads.timer());
     access.start(threads.timer());
     reports.start(threads.timer());
+    metrics.start(threads.timer());
+    activity.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 
@@ -217,6 +246,21 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   @Override
+  public MetricsApi metrics() {
+    return access.protect(metrics);
+  }
+
+  @Override
+  public ActivityApi activity() {
+    return access.protect(activity);
+  }
+
+  @Override
+  public DiagnosticsApi diagnostics() {
+    return access.protect(diagnostics);
+  }
+
+  @Override
   public BrokerLimits limits() {
     return limits;
   }
@@ -263,6 +307,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     coordinator.close(); // Before the connections close, so that members are told to move.
     classicGroups.close();
     listeners.forEach(Listener.Running::close);
+    activity.close();
+    metrics.close();
     authenticator.close();
     peers.close();
     network.close();

@@ -12,6 +12,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
@@ -20,6 +21,7 @@ import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.ListOffsetsRequest;
@@ -64,6 +66,8 @@ public final class GrpcPeerClient implements PeerClient {
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
               SecurityServiceGrpc.getServiceDescriptor(),
+              ActivityServiceGrpc.getServiceDescriptor(),
+              DiagnosticsServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),
               AddressServiceGrpc.getServiceDescriptor(),

@@ -102,6 +102,8 @@ public final class GrpcListener implements Listener {
             new OffsetService(broker.offsets(), unary),
             new GroupService(broker.groups(), unary, context.executor()),
             new ClusterService(broker.cluster(), unary),
+            new ActivityService(broker.activity(), unary),
+            new DiagnosticsService(broker.diagnostics(), unary),
             new ScrubService(replica, broker.cluster(), unary),
             new RaftGroupService(replica, peers, unary, blocking))) {
       builder.addService(

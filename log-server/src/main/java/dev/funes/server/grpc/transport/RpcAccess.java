@@ -1,7 +1,9 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -89,6 +91,9 @@ public enum RpcAccess {
                   "TestAccess",
                   "AlterQuota",
                   "ListQuotas"),
+              CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
+              CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
+              NODES.to(ActivityServiceGrpc.SERVICE_NAME, "SampleNode"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
               NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),

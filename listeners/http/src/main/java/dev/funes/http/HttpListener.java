@@ -1,0 +1,41 @@
+package dev.funes.http;
+
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.ListenerContext;
+import dev.funes.http.admin.AdminRoutes;
+import dev.funes.http.console.ConsoleRoutes;
+import dev.funes.http.monitoring.MonitoringRoutes;
+import dev.funes.http.records.RecordRoutes;
+import dev.funes.http.transport.HttpServer;
+import dev.funes.http.web.Route;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Serves the HTTP API, the metrics and the console on nodes that have an {@code http-port}. */
+public final class HttpListener implements Listener {
+  @Override
+  public String name() {
+    return "http";
+  }
+
+  @Override
+  public Optional<Running> start(ListenerContext node) throws IOException {
+    Optional<ListenerAddress> address = node.address(name());
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.of(HttpServer.start(node, address.get(), routes(node)));
+  }
+
+  static List<Route> routes(ListenerContext node) {
+    return Stream.of(
+            RecordRoutes.of(node),
+            AdminRoutes.of(node),
+            MonitoringRoutes.of(node),
+            ConsoleRoutes.of())
+        .flatMap(List::stream)
+        .toList();
+  }
+}

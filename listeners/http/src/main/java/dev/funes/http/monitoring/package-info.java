@@ -1,0 +1,5 @@
+/** The routes for metrics and health. */
+@NullMarked
+package dev.funes.http.monitoring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The HTTP listener. */
+@NullMarked
+package dev.funes.http;
+
+import org.jspecify.annotations.NullMarked;

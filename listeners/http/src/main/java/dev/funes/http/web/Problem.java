@@ -1,0 +1,102 @@
+package dev.funes.http.web;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Rejects a request with a problem document (RFC 9457). */
+public final class Problem extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+  private final String code;
+  private final String field;
+  private final long limit;
+
+  /**
+   * Creates a problem.
+   *
+   * @param code the name of an {@link ErrorCode}, or of an error that only HTTP has
+   * @param field the parameter or field at fault; empty if none
+   * @param limit the limit that was exceeded; 0 if none
+   */
+  public Problem(int status, String code, String detail, String field, long limit) {
+    super(detail, null, false, false);
+    this.status = status;
+    this.code = code;
+    this.field = field;
+    this.limit = limit;
+  }
+
+  public static Problem invalid(String field, String detail) {
+    return new Problem(400, ErrorCode.INVALID_ARGUMENT.name(), detail, field, 0);
+  }
+
+  public static Problem of(Throwable failure) {
+    return Errors.unwrap(failure) instanceof Problem problem ? problem : of(Errors.from(failure));
+  }
+
+  public static Problem of(BrokerError error) {
+    return new Problem(
+        status(error.code()), error.code().name(), error.message(), error.field(), error.limit());
+  }
+
+  /** The members of the problem document. */
+  public Map<String, Object> document() {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("type", "urn:funes:problem:" + code.toLowerCase(Locale.ROOT).replace('_', '-'));
+    document.put(
+        "title", code.charAt(0) + code.substring(1).toLowerCase(Locale.ROOT).replace('_', ' '));
+    document.put("status", status);
+    document.put("detail", String.valueOf(getMessage()));
+    document.put("code", code);
+    if (!field.isEmpty()) {
+      document.put("field", field);
+    }
+    if (limit != 0) {
+      document.put("limit", limit);
+    }
+    return document;
+  }
+
+  public Response.Full response() {
+    return Response.of(status, "application/problem+json", Json.write(document()));
+  }
+
+  private static int status(ErrorCode code) {
+    return switch (code) {
+      case INVALID_ARGUMENT, CORRUPT_BATCH, LIMIT_EXCEEDED -> 400;
+      case UNAUTHENTICATED -> 401;
+      case PERMISSION_DENIED -> 403;
+      case UNKNOWN_TOPIC,
+          UNKNOWN_PARTITION,
+          UNKNOWN_GROUP,
+          UNKNOWN_MEMBER,
+          UNKNOWN_BOOKMARK,
+          UNKNOWN_USER ->
+          404;
+      case TOPIC_EXISTS,
+          OUT_OF_ORDER_SEQUENCE,
+          PRODUCER_FENCED,
+          UNKNOWN_PRODUCER,
+          OFFSET_CONFLICT,
+          MEMBER_KICKED,
+          MEMBER_REPLACED,
+          NOT_OWNER,
+          GROUP_NOT_EMPTY,
+          GROUP_RESETTING,
+          BOOKMARK_EXISTS,
+          NOTHING_TO_UNDO,
+          USER_EXISTS ->
+          409;
+      case RECORD_TOO_LARGE, BATCH_TOO_LARGE -> 413;
+      case INTERNAL -> 500;
+      case NOT_LEADER, RETRY, UNAVAILABLE -> 503;
+      case UNKNOWN_OUTCOME -> 504;
+      case DISK_FULL -> 507;
+    };
+  }
+}

@@ -1,0 +1,35 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.DiagnosticsApi;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.CheckNodesRequest;
+import dev.funes.proto.v1.CheckNodesResponse;
+import dev.funes.proto.v1.ExplainRequest;
+import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.security.Operation;
+import java.util.concurrent.CompletableFuture;
+
+/** Authorizes {@link DiagnosticsApi}. */
+final class AuthorizedDiagnostics implements DiagnosticsApi {
+  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+
+  private final DiagnosticsApi api;
+  private final Guard guard;
+
+  AuthorizedDiagnostics(DiagnosticsApi api, Guard guard) {
+    this.api = api;
+    this.guard = guard;
+  }
+
+  @Override
+  public CompletableFuture<ExplainResponse> explain(
+      RequestContext context, ExplainRequest request) {
+    return guard.call(context, DESCRIBE, () -> api.explain(context, request));
+  }
+
+  @Override
+  public CompletableFuture<CheckNodesResponse> checkNodes(
+      RequestContext context, CheckNodesRequest request) {
+    return guard.call(context, DESCRIBE, () -> api.checkNodes(context, request));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.MetricsApi;
+import dev.funes.broker.Readiness;
+import dev.funes.broker.RequestContext;
+import dev.funes.security.Operation;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.CompletableFuture;
+
+/** Authorizes {@link MetricsApi}. */
+final class AuthorizedMetrics implements MetricsApi {
+  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
+
+  private final MetricsApi api;
+  private final Guard guard;
+
+  AuthorizedMetrics(MetricsApi api, Guard guard) {
+    this.api = api;
+    this.guard = guard;
+  }
+
+  @Override
+  public MeterRegistry registry() {
+    return api.registry();
+  }
+
+  @Override
+  public CompletableFuture<byte[]> scrape(RequestContext context) {
+    return guard.call(context, DESCRIBE, () -> api.scrape(context));
+  }
+
+  @Override
+  public CompletableFuture<Readiness> readiness() {
+    return api.readiness();
+  }
+}
