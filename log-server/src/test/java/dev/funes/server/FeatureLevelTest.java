@@ -232,6 +232,13 @@ class FeatureLevelTest {
               throw new AssertionError(why, cause);
             });
     assertThat(cluster.awaitReady(PATIENCE.toMillis())).isTrue();
+    // A cluster rejects an upgrade until it has stored its placement, and upgradeTo does not retry.
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                cluster.nodes().stream()
+                    .allMatch(node -> node.replica().view().members().founded()));
     return cluster;
   }
 
