@@ -123,6 +123,7 @@ public final class HttpServer implements Listener.Running {
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(full.status()),
                 Unpooled.wrappedBuffer(full.body()));
+        dev.funes.http.web.SecurityHeaders.DEFAULTS.forEach(out.headers()::set);
         full.headers().forEach(out.headers()::set);
         out.headers().set("Content-Length", full.body().length);
         var _ = channel.writeAndFlush(out);

@@ -15,6 +15,7 @@ public final class Problem extends RuntimeException {
   private final String code;
   private final String field;
   private final long limit;
+  private final transient Map<String, String> headers;
 
   /**
    * Creates a problem.
@@ -24,11 +25,22 @@ public final class Problem extends RuntimeException {
    * @param limit the limit that was exceeded; 0 if none
    */
   public Problem(int status, String code, String detail, String field, long limit) {
+    this(status, code, detail, field, limit, Map.of());
+  }
+
+  private Problem(
+      int status,
+      String code,
+      String detail,
+      String field,
+      long limit,
+      Map<String, String> headers) {
     super(detail, null, false, false);
     this.status = status;
     this.code = code;
     this.field = field;
     this.limit = limit;
+    this.headers = headers;
   }
 
   public static Problem invalid(String field, String detail) {
@@ -40,8 +52,24 @@ public final class Problem extends RuntimeException {
   }
 
   public static Problem of(BrokerError error) {
-    return new Problem(
-        status(error.code()), error.code().name(), error.message(), error.field(), error.limit());
+    int status = status(error.code());
+    Problem problem =
+        new Problem(status, error.code().name(), error.message(), error.field(), error.limit());
+    long seconds = Math.max(1, Math.ceilDiv(error.retryAfterMillis(), 1_000));
+    return status == 503 || error.retryAfterMillis() > 0
+        ? problem.withHeader("Retry-After", Long.toString(seconds))
+        : problem;
+  }
+
+  /** Returns a copy whose response also has this header. */
+  public Problem withHeader(String name, String value) {
+    Map<String, String> more = new LinkedHashMap<>(headers);
+    more.put(name, value);
+    return new Problem(status, code, String.valueOf(getMessage()), field, limit, more);
+  }
+
+  public int status() {
+    return status;
   }
 
   /** The members of the problem document. */
@@ -63,7 +91,8 @@ public final class Problem extends RuntimeException {
   }
 
   public Response.Full response() {
-    return Response.of(status, "application/problem+json", Json.write(document()));
+    return new Response.Full(status, headers, Json.write(document()))
+        .withHeader("Content-Type", "application/problem+json");
   }
 
   private static int status(ErrorCode code) {

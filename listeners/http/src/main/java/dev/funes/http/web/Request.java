@@ -1,6 +1,7 @@
 package dev.funes.http.web;
 
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import java.util.List;
@@ -8,15 +9,26 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** A request with its complete body. Methods that parse input throw {@link Problem}. */
 public final class Request {
   /** How long a handler waits for the broker. */
   public static final int WAIT_SECONDS_MAX = 30;
+
+  /** How long {@link #call} retries. An election takes less. */
+  private static final int RETRY_SECONDS_MAX = 5;
+
+  /** The errors of an operation that had no effect; otherwise the error is UNKNOWN_OUTCOME. */
+  private static final Set<ErrorCode> RETRIABLE =
+      Set.of(ErrorCode.RETRY, ErrorCode.NOT_LEADER, ErrorCode.UNAVAILABLE);
+
+  private static final long RETRY_PAUSE_MILLIS_MIN = 50;
 
   private final RequestContext context;
   private final Map<String, String> pathParameters;
@@ -128,6 +140,31 @@ public final class Request {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new BrokerException(Errors.unknownOutcome("the node is shutting down"));
+    }
+  }
+
+  /**
+   * Like {@link #await}, but repeats the operation for a few seconds while the broker rejects it
+   * without effect, as during an election. The supplier must start only one change.
+   */
+  public <T> T call(Supplier<CompletableFuture<T>> operation) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(RETRY_SECONDS_MAX);
+    while (true) {
+      try {
+        return await(operation.get());
+      } catch (BrokerException e) {
+        long pauseMillis = Math.max(RETRY_PAUSE_MILLIS_MIN, e.error().retryAfterMillis());
+        if (!RETRIABLE.contains(e.error().code())
+            || pauseMillis > TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())) {
+          throw e;
+        }
+        try {
+          Thread.sleep(pauseMillis);
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+          throw e;
+        }
+      }
     }
   }
 
