@@ -145,7 +145,7 @@ components:
       required: [timeMillis, series]
       properties:
         timeMillis: {type: array, items: {type: integer, format: int64}, description: "The time of each sample, oldest first."}
-        series: {type: array, items: {type: object, additionalProperties: {type: [number, "null"]}}, description: "One value per sample. The cluster, a node and a topic have producedRecords, producedBytes, fetchedRecords, fetchedBytes and errors, each per second. The cluster and a node have produceP99Millis. The cluster, a topic and a group have lagRecords. A group has lagMillis, and committedRecords per second."}
+        series: {type: object, additionalProperties: {type: array, items: {type: [number, "null"]}}, description: "One value per sample. The cluster, a node and a topic have producedRecords, producedBytes, fetchedRecords, fetchedBytes and errors, each per second. The cluster and a node have produceP99Millis. The cluster, a topic and a group have lagRecords. A group has lagMillis, and committedRecords per second."}
     Severity:
       type: string
       enum: [ok, warning, problem]

@@ -5,8 +5,8 @@ paths:
       tags: [topics]
       summary: Lists the topics
       description: >-
-        The names are current. The figures come from the latest sample, which is a few seconds old, and are null until a new
-        topic has been sampled. lagRecords sorts by the largest lag among the groups of a topic.
+        The names are current unless stale is true. The figures come from the latest sample, which is a few seconds old, and are
+        null until a new topic has been sampled. lagRecords sorts by the largest lag among the groups of a topic.
       parameters:
         - {$ref: "#/components/parameters/Search"}
         - {name: sort, in: query, schema: {type: string, enum: [name, partitionCount, sizeBytes, recordCount, producedRecords, producedBytes, fetchedRecords, fetchedBytes, lagRecords], default: name}, description: The field to sort by. Unknown values come last.}
@@ -93,10 +93,11 @@ components:
   schemas:
     TopicList:
       type: object
-      required: [total, sampleTimeMillis, topics]
+      required: [total, sampleTimeMillis, stale, topics]
       properties:
         total: {type: integer, description: The number of matches before paging.}
         sampleTimeMillis: {type: [integer, "null"], format: int64, description: When the figures were sampled. Null before the first sample.}
+        stale: {type: boolean, description: True if the metadata leader did not respond. The list is then what this node last knew.}
         topics: {type: array, items: {$ref: "#/components/schemas/TopicSummary"}}
     TopicSummary:
       type: object
@@ -121,7 +122,7 @@ components:
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
         leaderlessPartitionCount: {type: integer, description: The partitions for which this node knows no leader.}
-        configs: {type: array, items: {$ref: "#/components/schemas/TopicConfig"}, description: "The configs that have an effect, and any others that are set. Ordered by name."}
+        configs: {type: array, items: {$ref: "#/components/schemas/TopicConfig"}, description: "The configs that have an effect, and any others that are set. Ordered by name. Empty without DESCRIBE_CONFIGS on the topic."}
     TopicGroup:
       type: object
       description: The lag of one consumer group on this topic.
