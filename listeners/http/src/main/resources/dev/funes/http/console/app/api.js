@@ -1,0 +1,93 @@
+// The client of /api/v1.
+import { withQuery } from "./location.js";
+import { redraw } from "./redraw.js";
+
+/** @import { Query } from "./location.js" */
+
+const READ_TIMEOUT_MILLIS = 15_000;
+
+/** A problem document, or a failure to reach the node, which has the status 0. */
+export class ApiError extends Error {
+  /**
+   * @param {number} status
+   * @param {Record<string, unknown>} problem
+   */
+  constructor(status, problem) {
+    super(String(problem["detail"] ?? problem["title"] ?? `the node responded with status ${status}`));
+    this.status = status;
+    this.code = String(problem["code"] ?? "");
+    this.problem = problem;
+  }
+
+  /** Whether the same request may succeed later. */
+  get transient() {
+    return this.status === 0 || this.status === 429 || this.status >= 500;
+  }
+}
+
+/** The state of the connection to the node that served the console. */
+export const connection = { lost: false, lastResponseMillis: 0, onUnauthenticated: () => {} };
+
+/**
+ * @param {string} target a path below /api/v1
+ * @param {Query} [query]
+ */
+export function apiUrl(target, query) {
+  return withQuery(`/api/v1${target}`, query);
+}
+
+/**
+ * @param {string} target
+ * @param {Query} [query]
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<any>} the JSON of the response
+ */
+export function get(target, query = {}, signal) {
+  const timeout = AbortSignal.timeout(READ_TIMEOUT_MILLIS);
+  return request("GET", target, { query, signal: signal ? AbortSignal.any([signal, timeout]) : timeout });
+}
+
+/**
+ * Sends `json` as JSON, or `body` as it is with `contentType`. Rejects with an ApiError unless it is aborted.
+ * @param {"GET" | "POST" | "PUT" | "PATCH" | "DELETE"} method
+ * @param {string} target
+ * @param {{query?: Query, json?: unknown, body?: BodyInit, contentType?: string, signal?: AbortSignal}} [options]
+ * @returns {Promise<any>} the JSON of the response, or null if it has none
+ */
+export async function request(method, target, { query, json, body, contentType, signal } = {}) {
+  // X-Requested-With tells the node not to ask for Basic credentials, which would open the browser's own dialog.
+  const headers = new Headers({ Accept: "application/json", "X-Requested-With": "funes-console" });
+  if (json !== undefined || contentType) headers.set("Content-Type", contentType ?? "application/json");
+  const content = json === undefined ? (body ?? null) : JSON.stringify(json);
+  let response, text;
+  try {
+    response = await fetch(apiUrl(target, query), { method, headers, body: content, signal: signal ?? null });
+    text = await response.text();
+  } catch (error) {
+    if (error instanceof DOMException && error.name === "AbortError") throw error;
+    setLost(true);
+    const outcome = method === "GET" ? "" : "; the change may or may not have been made";
+    throw new ApiError(0, { detail: `cannot reach this node${outcome}` });
+  }
+  setLost(false);
+  const result = text && response.headers.get("Content-Type")?.includes("json") ? JSON.parse(text) : null;
+  if (response.ok) return result;
+  if (response.status === 401 && target !== "/session") connection.onUnauthenticated();
+  throw new ApiError(response.status, result ?? {});
+}
+
+/** @param {boolean} lost */
+function setLost(lost) {
+  if (!lost) connection.lastResponseMillis = Date.now();
+  if (connection.lost !== lost) redraw();
+  connection.lost = lost;
+}
+
+/**
+ * Converts anything that was thrown to an ApiError.
+ * @param {unknown} error
+ */
+export function asApiError(error) {
+  if (error instanceof ApiError) return error;
+  return new ApiError(400, { detail: error instanceof Error ? error.message : String(error) });
+}

@@ -1,0 +1,19 @@
+/** @import { Route } from "./app/router.js" */
+/** @import { IconName } from "./ui/icons.js" */
+
+/** @type {{label: string, path: string, icon: IconName, sections: string[]}[]} */
+export const navigation = [
+  { label: "Overview", path: "/", icon: "overview", sections: ["", "nodes"] },
+  { label: "Topics", path: "/topics", icon: "topic", sections: ["topics"] },
+  { label: "Groups", path: "/groups", icon: "group", sections: ["groups"] },
+];
+
+/** @type {Route[]} */
+export const routes = [
+  { path: "/", load: () => import("./cluster/overview.js") },
+  { path: "/nodes/:name", load: () => import("./cluster/node.js") },
+  { path: "/topics", load: () => import("./topics/list.js") },
+  { path: "/topics/:name", tabs: true, load: () => import("./topics/page.js") },
+  { path: "/groups", load: () => import("./groups/list.js") },
+  { path: "/groups/:name", tabs: true, load: () => import("./groups/page.js") },
+];

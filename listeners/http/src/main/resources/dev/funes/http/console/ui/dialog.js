@@ -1,0 +1,119 @@
+import { asApiError } from "../app/api.js";
+import { mount, redraw } from "../app/redraw.js";
+import { html, nothing } from "../lib.js";
+import { sentence } from "./format.js";
+import { icon } from "./icons.js";
+import { notice } from "./states.js";
+
+/**
+ * @typedef {object} Dialog
+ * @property {string} title
+ * @property {(form: FormData) => unknown} body rendered again after every input, with the current values
+ * @property {string | (() => string)} [submit] the label of the main button; without it, the dialog only closes
+ * @property {(form: FormData) => unknown} [onSubmit] may be async; an error is shown in the dialog, and false keeps it open
+ * @property {(form: FormData) => boolean} [canSubmit]
+ * @property {boolean} [danger]
+ * @property {boolean} [wide]
+ */
+
+/**
+ * Opens a modal form. The element with `autofocus`, or else the first field, gets the focus.
+ * @param {Dialog} options
+ * @returns {Promise<boolean>} whether it was submitted, once it has closed
+ */
+export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, wide }) {
+  const dialog = document.createElement("dialog");
+  dialog.className = wide ? "dialog wide" : "dialog";
+  dialog.setAttribute("aria-label", title);
+  let busy = false;
+  let error = "";
+  const values = () => new FormData(dialog.querySelector("form") ?? undefined);
+  const allowed = () => !busy && (canSubmit?.(values()) ?? true);
+  const close = () => dialog.close();
+
+  /** @param {Event} event */
+  async function submitted(event) {
+    event.preventDefault();
+    if (!allowed()) return;
+    busy = true;
+    error = "";
+    redraw();
+    try {
+      if ((await onSubmit?.(values())) !== false) dialog.close("submitted");
+    } catch (thrown) {
+      error = sentence(asApiError(thrown).message);
+    }
+    busy = false;
+    redraw();
+  }
+
+  const view = () =>
+    html`<form autocomplete="off" @submit=${submitted} @input=${redraw}>
+      <h2>${title}</h2>
+      <div class="dialog-body">${body(values())}</div>
+      ${error ? notice("problem", error) : nothing}
+      <footer>
+        <button type="button" class="button" @click=${close}>${submit ? "Cancel" : "Close"}</button>
+        ${submit
+          ? html`<button class="button ${danger ? "danger" : "primary"}" aria-disabled=${!allowed()} aria-busy=${busy}>
+              ${typeof submit === "string" ? submit : submit()}
+            </button>`
+          : nothing}
+      </footer>
+      <button type="button" class="button quiet dialog-close" aria-label="Close dialog" @click=${close}>${icon("close")}</button>
+    </form>`;
+
+  document.body.append(dialog);
+  const unmount = mount(dialog, view);
+  // The first rendering had no form to read the initial values from.
+  redraw();
+  window.addEventListener("hashchange", close);
+  dialog.showModal();
+  return new Promise((resolve) =>
+    dialog.addEventListener("close", () => {
+      window.removeEventListener("hashchange", close);
+      unmount();
+      dialog.remove();
+      resolve(dialog.returnValue === "submitted");
+    }),
+  );
+}
+
+/**
+ * Asks before a destructive action. With `typed`, the user has to type that name.
+ * @param {{title: string, text: unknown, submit: string, typed?: string, action: () => Promise<unknown>}} options
+ */
+export function confirmAction({ title, text, submit, typed, action }) {
+  const input = html`<input name="confirmation" spellcheck="false" autocapitalize="off" />`;
+  return openDialog({
+    title,
+    submit,
+    danger: true,
+    body: () => html`<p>${text}</p>${typed === undefined ? nothing : field(html`Type <code>${typed}</code> to confirm`, input)}`,
+    canSubmit: (form) => typed === undefined || formText(form, "confirmation") === typed.trim(),
+    onSubmit: action,
+  });
+}
+
+/**
+ * A labeled form control.
+ * @param {unknown} label
+ * @param {unknown} control
+ * @param {unknown} [hint]
+ */
+export function field(label, control, hint) {
+  return html`<div class="field">
+    <label><span class="field-label">${label}</span>${control}</label>
+    ${hint ? html`<p class="field-hint">${hint}</p>` : nothing}
+  </div>`;
+}
+
+/**
+ * Returns the value of a text field without surrounding white space.
+ * @param {FormData} form
+ * @param {string} name
+ */
+export function formText(form, name) {
+  const value = form.get(name);
+  return typeof value === "string" ? value.trim() : "";
+}

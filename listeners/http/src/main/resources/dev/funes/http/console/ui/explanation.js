@@ -1,0 +1,55 @@
+// The node's explanation of a topic, a group or a node: what is wrong, the figures behind it, and what to do.
+import { html, nothing } from "../lib.js";
+import { byteRate, bytes, compact, count, duration, sentence } from "./format.js";
+import { icon } from "./icons.js";
+
+/** @import { Poll } from "../app/poll.js" */
+
+/** @typedef {{name: string, value: number, unit: string}} Figure */
+/** @typedef {{severity: "ok" | "warning" | "problem", text: string, advice?: string | null, figures?: Figure[]}} Finding */
+/** @typedef {{severity: "ok" | "warning" | "problem", summary: string, findings: Finding[]}} Explanation */
+
+/** @type {Record<string, (value: number) => string>} */
+const UNITS = {
+  records: (value) => `${count(value)} records`,
+  "records/s": (value) => `${compact(value)} records/s`,
+  bytes,
+  "bytes/s": byteRate,
+  ms: duration,
+};
+
+/** @param {Poll<Explanation>} poll */
+export function explanation({ data, error }) {
+  if (data) return findingsPanel(data);
+  if (error && !error.transient) return nothing;
+  const text = error ? `No explanation: ${error.message}.` : "Checking…";
+  return html`<section class="explanation" aria-label="Explanation">${icon("clock")}<p class="muted">${text}</p></section>`;
+}
+
+/** @param {Explanation} explained */
+export function findingsPanel({ severity, summary, findings }, label = "Explanation") {
+  return html`<section class="explanation ${severity}" aria-label=${label}>
+    ${icon(severity)}
+    <div>
+      <p class="explanation-summary">${sentence(summary)}</p>
+      ${findings.length > 0 ? html`<ul>${findings.map((found) => finding(found, summary))}</ul>` : nothing}
+    </div>
+  </section>`;
+}
+
+/**
+ * @param {Finding} found
+ * @param {string} summary
+ */
+function finding({ severity, text, advice, figures = [] }, summary) {
+  return html`<li class="finding ${severity}">
+    ${text === summary ? nothing : html`<p>${sentence(text)}</p>`}
+    ${advice ? html`<p class="muted">${sentence(advice)}</p>` : nothing}
+    ${figures.length > 0 ? html`<dl class="figures">${figures.map(figure)}</dl>` : nothing}
+  </li>`;
+}
+
+/** @param {Figure} shown */
+function figure({ name, value, unit }) {
+  return html`<div><dt>${name}</dt><dd>${(UNITS[unit] ?? count)(value)}</dd></div>`;
+}
