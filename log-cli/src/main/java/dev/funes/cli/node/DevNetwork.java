@@ -1,0 +1,232 @@
+package dev.funes.cli.node;
+
+import dev.funes.cluster.HostPort;
+import dev.funes.server.DevAddresses;
+import dev.funes.server.DevCluster;
+import dev.funes.server.DevListener;
+import dev.funes.server.DevSecurity;
+import dev.funes.server.StartException;
+import java.io.IOException;
+import java.net.BindException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code funes dev} that say where the nodes listen. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+final class DevNetwork {
+  static final String KAFKA = "kafka";
+  static final String HTTP = "http";
+
+  private static final int NODES_MAX = DevCluster.NODES_MAX;
+  private static final int DEFAULT_PORT = 7070;
+  private static final int KAFKA_PORT_DEFAULT = 9092;
+  private static final int HTTP_PORT_DEFAULT = 7090;
+  private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
+
+  /**
+   * The options of one optional listener.
+   *
+   * @param port null if the option is absent
+   */
+  record ListenerOptions(
+      String name, int defaultPort, @Nullable Integer port, @Nullable Integer advertisedPort) {}
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "Number of nodes, 1 to " + NODES_MAX + ". Default: ${DEFAULT-VALUE}.")
+  private int nodes;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = "" + DEFAULT_PORT,
+      description =
+          "Client port of the first node. The other nodes use the following ports. Default:"
+              + " 7070.")
+  private int port;
+
+  @Option(
+      names = "--kafka-port",
+      paramLabel = "PORT",
+      description =
+          "Kafka port of the first node. The other nodes use the following ports. 0 disables the Kafka listener. Default: "
+              + KAFKA_PORT_DEFAULT
+              + ", or free ports if those are in use.")
+  private @Nullable Integer kafkaPort;
+
+  @Option(
+      names = "--http-port",
+      paramLabel = "PORT",
+      description =
+          "Port of the first node for the console, the HTTP API and the metrics. The other nodes use the following ports. 0 disables the HTTP listener. Default: "
+              + HTTP_PORT_DEFAULT
+              + ", or free ports if those are in use.")
+  private @Nullable Integer httpPort;
+
+  @Option(
+      names = "--bind",
+      paramLabel = "ADDRESS",
+      description =
+          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication without --secure. Default: loopback only.")
+  private @Nullable String bind;
+
+  @Option(
+      names = "--advertised-host",
+      paramLabel = "HOST",
+      description =
+          "Host that clients are told to connect to. Default: --bind if that is a single"
+              + " address, otherwise 127.0.0.1.")
+  private @Nullable String advertisedHost;
+
+  @Option(
+      names = "--advertised-port",
+      paramLabel = "PORT",
+      description =
+          "Port that clients are told to use for the first node, if ports are mapped. The"
+              + " other nodes advertise the following ports. Default: --port.")
+  private @Nullable Integer advertisedPort;
+
+  @Option(
+      names = "--kafka-advertised-port",
+      paramLabel = "PORT",
+      description = "Like --advertised-port, for Kafka clients. Default: --kafka-port.")
+  private @Nullable Integer kafkaAdvertisedPort;
+
+  @Option(
+      names = "--http-advertised-port",
+      paramLabel = "PORT",
+      description = "Like --advertised-port, for HTTP clients. Default: --http-port.")
+  private @Nullable Integer httpAdvertisedPort;
+
+  /** Returns the listeners that are not disabled. */
+  List<ListenerOptions> listeners() {
+    return Stream.of(
+            new ListenerOptions(KAFKA, KAFKA_PORT_DEFAULT, kafkaPort, kafkaAdvertisedPort),
+            new ListenerOptions(HTTP, HTTP_PORT_DEFAULT, httpPort, httpAdvertisedPort))
+        .filter(listener -> !Objects.equals(listener.port(), 0))
+        .toList();
+  }
+
+  DevCluster start(Path directory, @Nullable DevSecurity security) throws IOException {
+    try {
+      return DevCluster.start(nodes, directory, port, addresses(true), security);
+    } catch (StartException e) {
+      if (!isBindFailure(e) || listeners().stream().allMatch(each -> each.port() != null)) {
+        throw e;
+      }
+      // A cluster that started at the same moment may have taken default ports since the check.
+      return DevCluster.start(nodes, directory, port, addresses(false), security);
+    }
+  }
+
+  /** Chooses the ports that no option specifies. They give way to those that one does. */
+  DevAddresses addresses(boolean preferDefaults) throws IOException {
+    List<Integer> reserved = new ArrayList<>(DevCluster.ports(nodes, port));
+    for (ListenerOptions listener : listeners()) {
+      if (listener.port() != null) {
+        reserved.addAll(DevPorts.from(listener.port(), nodes));
+      }
+    }
+    DevAddresses addresses =
+        new DevAddresses(bind, advertisedHost, Objects.requireNonNullElse(advertisedPort, 0));
+    for (ListenerOptions listener : listeners()) {
+      List<Integer> ports;
+      if (listener.port() != null) {
+        ports = DevPorts.from(listener.port(), nodes);
+      } else {
+        ports =
+            preferDefaults
+                ? DevPorts.preferring(listener.defaultPort(), nodes, bind, reserved)
+                : DevPorts.free(nodes, reserved);
+        reserved.addAll(ports);
+      }
+      addresses =
+          addresses.with(
+              new DevListener(
+                  listener.name(),
+                  id -> ports.get(id - 1),
+                  Objects.requireNonNullElse(listener.advertisedPort(), 0)));
+    }
+    return addresses;
+  }
+
+  private static boolean isBindFailure(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof BindException || isBindFailure(failure.getCause()));
+  }
+
+  void validate() {
+    requireRange("--nodes", nodes, NODES_MAX);
+    requireRange("--port", port, PORT_MAX);
+    if (advertisedPort != null) {
+      requireRange("--advertised-port", advertisedPort, 65_536 - nodes);
+    }
+    validateListeners();
+    requireHost("--bind", bind);
+    requireHost("--advertised-host", advertisedHost);
+    if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--advertised-host: clients cannot connect to "
+              + advertisedHost
+              + "; to listen on all addresses, use --bind");
+    }
+  }
+
+  private void validateListeners() {
+    Map<String, List<Integer>> taken = new LinkedHashMap<>();
+    taken.put("the client or Raft ports", DevCluster.ports(nodes, port));
+    for (ListenerOptions listener : listeners()) {
+      if (listener.advertisedPort() != null) {
+        requireRange(
+            "--" + listener.name() + "-advertised-port", listener.advertisedPort(), 65_536 - nodes);
+      }
+      if (listener.port() != null) {
+        String option = "--" + listener.name() + "-port";
+        requireRange(option, listener.port(), 65_536 - nodes);
+        List<Integer> ports = DevPorts.from(listener.port(), nodes);
+        taken.forEach(
+            (owner, others) -> {
+              if (!Collections.disjoint(ports, others)) {
+                throw new ParameterException(
+                    spec.commandLine(),
+                    "%s: the ports from %d overlap %s, %s"
+                        .formatted(option, ports.getFirst(), owner, others));
+              }
+            });
+        taken.put("those of " + option, ports);
+      }
+    }
+  }
+
+  private void requireRange(String option, int value, int max) {
+    if (value < 1 || value > max) {
+      throw new ParameterException(
+          spec.commandLine(), option + ": " + value + " is not between 1 and " + max);
+    }
+  }
+
+  private void requireHost(String option, @Nullable String host) {
+    if (host != null && !HostPort.isHost(host)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          option + ": '" + host + "' is not a host name or an IP address without a port");
+    }
+  }
+}

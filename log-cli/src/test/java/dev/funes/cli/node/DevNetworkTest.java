@@ -1,0 +1,62 @@
+package dev.funes.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.server.DevListener;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+class DevNetworkTest {
+  @Command
+  private static final class Dev {
+    @Mixin DevNetwork network;
+  }
+
+  @Test
+  void theDefaultHttpPortsGiveWayToPortsFromOptions() throws IOException {
+    // The Raft ports are ten above the client ports.
+    assertThat(ports("http", "--port=7080")).doesNotContain(7090, 7091, 7092);
+    assertThat(ports("http", "--port=7092")).doesNotContain(7092, 7093, 7094);
+    assertThat(ports("http", "--kafka-port=7090")).doesNotContain(7090, 7091, 7092);
+    assertThat(ports("kafka", "--http-port=9092")).doesNotContain(9092, 9093, 9094);
+  }
+
+  @Test
+  void theNodesUseConsecutivePortsFromTheOption() throws IOException {
+    assertThat(ports("http", "--http-port=8080")).containsExactly(8080, 8081, 8082);
+  }
+
+  @Test
+  void zeroDisablesAListener() throws IOException {
+    assertThat(parse("--http-port=0").addresses(true).listeners())
+        .extracting(DevListener::name)
+        .containsExactly("kafka");
+  }
+
+  @Test
+  void overlappingPortsAreRejected() {
+    assertThatThrownBy(() -> parse("--kafka-port=8000", "--http-port=8002"))
+        .hasMessageStartingWith("--http-port: the ports from 8002 overlap those of --kafka-port");
+    assertThatThrownBy(() -> parse("--http-port=7082"))
+        .hasMessageContaining("overlap the client or Raft ports");
+  }
+
+  private static List<Integer> ports(String name, String... args) throws IOException {
+    return parse(args).addresses(true).listeners().stream()
+        .filter(listener -> listener.name().equals(name))
+        .flatMap(listener -> IntStream.rangeClosed(1, 3).map(listener.portOfNode()).boxed())
+        .toList();
+  }
+
+  private static DevNetwork parse(String... args) {
+    Dev dev = CommandLine.populateCommand(new Dev(), args);
+    dev.network.validate();
+    return dev.network;
+  }
+}
