@@ -8,7 +8,9 @@ import { formatXml } from "../../../../listeners/http/src/main/resources/dev/fun
 const textOf = (tokens) => tokens.map((token) => token.text).join("");
 
 test("JSON keeps its numbers, escapes, key order and duplicate keys", () => {
-  const tokens = formatJson('{"b":12345678901234567890,"2":[1.10,1E+400,-0],"b":"\\u00e9\\"{,","e":{},"f":[ ],"n":null}');
+  const tokens = formatJson(
+    '{"b":12345678901234567890,"2":[1.10,1E+400,-0],"b":"\\u00e9\\"{,","e":{},"f":[ ],"n":null}',
+  );
   assert.equal(
     textOf(tokens),
     `{
