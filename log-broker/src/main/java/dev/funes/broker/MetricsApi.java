@@ -1,7 +1,9 @@
 package dev.funes.broker;
 
+import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The metrics and the readiness of this node. */
 public interface MetricsApi {
@@ -9,7 +11,15 @@ public interface MetricsApi {
   MeterRegistry registry();
 
   /** Returns the metrics in the Prometheus text format, version 0.0.4. */
-  CompletableFuture<byte[]> scrape(RequestContext context);
+  default CompletableFuture<byte[]> scrape(RequestContext context) {
+    return scrape(context, _ -> true);
+  }
+
+  /** Returns the metrics without the series of the topics and groups that are not visible. */
+  CompletableFuture<byte[]> scrape(RequestContext context, Predicate<Resource> visible);
+
+  /** For use within the node: it checks no permission. Never blocks. */
+  RecentReplication recent();
 
   /** Needs no permission. */
   CompletableFuture<Readiness> readiness();

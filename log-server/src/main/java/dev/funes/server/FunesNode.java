@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.broker.metrics.NodeMeters;
 import dev.funes.broker.metrics.NodeRegistry;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
@@ -15,6 +16,7 @@ import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.grpc.transport.PeerDialer;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -123,10 +125,14 @@ public final class FunesNode implements AutoCloseable {
       for (String shortage : ProcessLimits.ofThisProcess().shortages(replica.partitionCount())) {
         LOG.warn("node {}: {}", config.self(), shortage);
       }
+      PrometheusMeterRegistry registry = NodeRegistry.create();
+      if (tls != null) {
+        NodeMeters.registerCertificate(registry, tls);
+      }
       broker =
           new LocalBroker(
               replica,
-              NodeRegistry.create(),
+              registry,
               brokerLimits(config.limits()),
               security,
               securityStatus,
@@ -217,6 +223,7 @@ public final class FunesNode implements AutoCloseable {
   private synchronized boolean isFirstToClose() {
     boolean first = !closing;
     closing = true;
+    replica.monitor().markShuttingDown();
     return first;
   }
 

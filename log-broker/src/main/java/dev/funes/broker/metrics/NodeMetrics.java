@@ -2,43 +2,123 @@ package dev.funes.broker.metrics;
 
 import dev.funes.broker.MetricsApi;
 import dev.funes.broker.Readiness;
+import dev.funes.broker.RecentReplication;
 import dev.funes.broker.RequestContext;
-import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.StageTimes.Stage;
+import dev.funes.replication.node.Replica;
+import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Implements {@link MetricsApi}. */
+/**
+ * Implements {@link MetricsApi}. Meters that only read existing values are registered by the first
+ * scrape, so they do not slow down the start of the node. Any thread.
+ */
 public final class NodeMetrics implements MetricsApi, AutoCloseable {
-  private final MonitoredNode node;
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
+  private static final long SAMPLE_MILLIS = 500;
+
+  private record Meters(NodeMeters node, ReplicaMeters replicas, JvmMeters jvm) {}
+
+  private final PrometheusMeterRegistry registry;
+  private final Replica replica;
+  private final InstantSource clock;
+  private final StageTimers stages;
+  private final ReplicaSampler sampler = new ReplicaSampler();
+  private final ScrapeQueue scrapes = new ScrapeQueue();
+  private @Nullable Meters meters; // Guarded by this, like closed.
+  private boolean closed;
 
   public NodeMetrics(MonitoredNode node) {
-    this.node = node;
+    this.registry = node.registry();
+    this.replica = node.routing().replica();
+    this.clock = node.clock();
+    this.stages = new StageTimers(registry);
+    replica.monitor().stageTimes().reportTo(stages::record);
+  }
+
+  /** Starts the periodic tasks. They end when the timer shuts down. */
+  public void start(ScheduledExecutorService timer) {
+    var _ = timer.scheduleWithFixedDelay(this::sample, 0, SAMPLE_MILLIS, TimeUnit.MILLISECONDS);
+    int seconds = StageTimers.MARK_SECONDS;
+    var _ = timer.scheduleWithFixedDelay(stages::mark, seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  private void sample() {
+    try {
+      sampler.sample(replica.monitor().replicas(), System.nanoTime(), clock.millis());
+    } catch (RuntimeException e) {
+      LOG.warn("failed to sample the replicas", e); // An exception would cancel the task.
+    }
   }
 
   @Override
   public MeterRegistry registry() {
-    return node.registry();
+    return registry;
   }
 
   @Override
-  public CompletableFuture<byte[]> scrape(RequestContext context) {
-    return CompletableFuture.supplyAsync(
-        () -> node.registry().scrape().getBytes(StandardCharsets.UTF_8), node.executor());
+  public CompletableFuture<byte[]> scrape(RequestContext context, Predicate<Resource> visible) {
+    return scrapes.submit(
+        () -> {
+          updateMeters();
+          return ScrapeFilter.apply(registry.scrape(), visible).getBytes(StandardCharsets.UTF_8);
+        });
+  }
+
+  private synchronized void updateMeters() {
+    if (closed) {
+      return;
+    }
+    if (meters == null) {
+      meters =
+          new Meters(
+              new NodeMeters(registry, replica),
+              new ReplicaMeters(registry, clock),
+              new JvmMeters(registry));
+    }
+    meters.node().update(checkReadiness().isReady());
+    meters.replicas().update(sampler.latest().values());
+  }
+
+  @Override
+  public RecentReplication recent() {
+    return new RecentReplication(
+        stages.recent(Stage.QUEUE),
+        stages.recent(Stage.REPLICATION),
+        stages.recent(Stage.RAFT_LOG_FSYNC),
+        stages.recent(Stage.SEGMENT_FSYNC),
+        stages.recent(Stage.APPLY),
+        sampler.elections());
   }
 
   @Override
   public CompletableFuture<Readiness> readiness() {
-    boolean led = node.routing().replica().leader(RaftGroupId.METADATA) != null;
-    return CompletableFuture.completedFuture(
-        new Readiness(led ? List.of() : List.of("the metadata raft group has no leader")));
+    return CompletableFuture.completedFuture(checkReadiness());
   }
 
-  /** Starts the periodic tasks. */
-  public void start(ScheduledExecutorService timer) {}
+  private Readiness checkReadiness() {
+    return ReadinessRules.check(
+        replica.monitor().isShuttingDown(),
+        replica.placement().raftGroupsOf(replica.self()),
+        sampler.latest());
+  }
 
   @Override
-  public void close() {}
+  public synchronized void close() {
+    closed = true;
+    scrapes.close();
+    if (meters != null) {
+      meters.jvm().close();
+    }
+  }
 }

@@ -8,9 +8,11 @@ import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RaftVoters;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.Submission;
 import dev.funes.raft.ratis.Proposal;
 import dev.funes.raft.ratis.PurgeableFiles;
+import dev.funes.raft.ratis.RaftLogFsyncTimer;
 import dev.funes.raft.ratis.RatisCalls;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.StateMachineAdapter;
@@ -64,6 +66,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   private final AtomicLong calls = new AtomicLong();
   private final int proposalMillisMax;
   private final Backlogs backlogs;
+  private final StageTimes times;
   private final RatisCalls ratis;
   private final FastFailover failover;
   private final Deadlines<Submission> submissions;
@@ -75,7 +78,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
       RaftServer.Division division,
       ClientId client,
       int proposalMillisMax,
-      Backlogs backlogs) {
+      Backlogs backlogs,
+      StageTimes times) {
     this.id = id;
     this.server = server;
     this.division = division;
@@ -86,6 +90,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     this.client = client;
     this.proposalMillisMax = proposalMillisMax;
     this.backlogs = backlogs;
+    this.times = times;
+    RaftLogFsyncTimer.connect(division.getRaftLog(), times);
     this.ratis = new RatisCalls(id);
     this.failover = new FastFailover(id, server, division);
     this.submissions =
@@ -123,13 +129,18 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
                   + RaftSettings.COMMAND_BYTES_MAX));
     }
     CompletableFuture<Submission> result = new CompletableFuture<>();
+    long startNanos = System.nanoTime();
     try {
       var _ =
           requests
               .submitClientRequestAsync(request(proposal, RaftClientRequest.writeRequestType()))
               .whenComplete(
-                  (reply, failure) ->
-                      result.complete(Submissions.of(proposal, reply, failure, leader())));
+                  (reply, failure) -> {
+                    if (reply != null && reply.isSuccess()) {
+                      times.ended(StageTimes.Stage.REPLICATION, startNanos);
+                    }
+                    result.complete(Submissions.of(proposal, reply, failure, leader()));
+                  });
     } catch (IOException | RuntimeException e) {
       result.complete(Submissions.of(proposal, null, e, leader()));
     }

@@ -11,6 +11,7 @@ import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RaftVoters;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.Submission;
 import dev.funes.raft.entries.EntryListener;
 import dev.funes.raft.ratis.AppliedMark;
@@ -61,6 +62,7 @@ public final class RaftNode implements AutoCloseable {
   private final Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters;
   private final Map<RaftGroupId, LocalRaftGroup> groups = new ConcurrentSkipListMap<>();
   private final Backlogs backlogs = new Backlogs();
+  private final StageTimes times = new StageTimes();
   private final RaftWatch watch;
   private final LeaderLoss leaderLoss;
   private final EntryListener entries;
@@ -163,7 +165,8 @@ public final class RaftNode implements AutoCloseable {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     StateMachineAdapter adapter =
-        new StateMachineAdapter(id, state, applied, settings.segmentBytes(), fatal, () -> left(id));
+        new StateMachineAdapter(
+            id, state, applied, settings.segmentBytes(), times, fatal, () -> left(id));
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
     boolean begun = false;
     try {
@@ -203,7 +206,8 @@ public final class RaftNode implements AutoCloseable {
               server.getDivision(ratisId),
               client,
               settings.proposalMillisMax(),
-              backlogs));
+              backlogs,
+              times));
     } catch (IOException e) {
       throw new CompletionException(e);
     }
@@ -256,6 +260,10 @@ public final class RaftNode implements AutoCloseable {
     } finally {
       close(id, adapter);
     }
+  }
+
+  public StageTimes stageTimes() {
+    return times;
   }
 
   /** Where the files of a raft group are, whether it is here or not. */

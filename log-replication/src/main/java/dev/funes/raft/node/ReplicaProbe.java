@@ -40,6 +40,15 @@ public final class ReplicaProbe {
     }
   }
 
+  public long term() {
+    return division.getInfo().getCurrentTerm();
+  }
+
+  /** The leader; null if none is known, or if this replica is elected but not yet ready. */
+  public @Nullable NodeId readyLeader() {
+    return group.isLeader() && !group.isLeaderReady() ? null : group.leader();
+  }
+
   /** Takes no lock that a stuck replica may hold. */
   public ReplicaProgress progress() {
     DivisionInfo info = division.getInfo();

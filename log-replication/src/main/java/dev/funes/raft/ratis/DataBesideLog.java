@@ -1,6 +1,7 @@
 package dev.funes.raft.ratis;
 
 import dev.funes.raft.EntryData;
+import dev.funes.raft.StageTimes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class DataBesideLog implements StateMachine.DataApi {
 
   private final EntryData data;
   private final Failures failures;
+  private final StageTimes times;
   private final LongSupplier committedIndex;
   private final LongSupplier nanos;
   private final int fileBytesMax;
@@ -64,7 +66,9 @@ final class DataBesideLog implements StateMachine.DataApi {
       int fileBytesMax,
       LongSupplier committedIndex,
       LongSupplier nanos,
+      StageTimes times,
       Failures failures) {
+    this.times = times;
     this.committedIndex = committedIndex;
     this.nanos = nanos;
     this.withheldLastNanos = nanos.getAsLong() - WITHHELD_NANOS_MAX;
@@ -121,7 +125,9 @@ final class DataBesideLog implements StateMachine.DataApi {
       together.add(queue.remove());
     }
     try {
+      long startNanos = System.nanoTime();
       data.force();
+      times.ended(StageTimes.Stage.SEGMENT_FSYNC, startNanos);
     } catch (IOException | RuntimeException | Error e) {
       throw failures.stop("cannot fsync the data of index " + first.entry.getIndex(), e);
     }

@@ -11,12 +11,13 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.UncheckedAutoCloseable;
 
 /**
- * Counts nothing of what Ratis would count: histograms for every step of every entry, which nobody
- * reads here, since a node has metrics of its own.
+ * Disables the metrics of Ratis, which would keep a histogram for every step of every entry. Only
+ * the fsync of the Raft log is timed, by {@link RaftLogFsyncTimer}.
  *
  * <p>Found by Ratis as a service. Thread-safe.
  */
@@ -64,7 +65,9 @@ public final class NoRatisMetrics extends MetricRegistries {
 
     @Override
     public Timekeeper timer(String name) {
-      return () -> Stopped.CLOCK;
+      return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
+          ? new RaftLogFsyncTimer()
+          : () -> Stopped.CLOCK;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.GroupStateMachine;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,6 +63,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final GroupStateMachine state;
   private final FatalHandler fatal;
   private final Runnable onLeft;
+  private final StageTimes times;
   private final AppliedMark applied;
   private final AppliedEntries entries = new AppliedEntries();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -87,6 +89,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       GroupStateMachine state,
       AppliedMark applied,
       int fileBytesMax,
+      StageTimes times,
       FatalHandler fatal,
       Runnable onLeft) {
     this.group = group;
@@ -94,10 +97,11 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.applied = applied;
     this.fatal = fatal;
     this.onLeft = onLeft;
+    this.times = times;
     this.snapshotInstall = new SnapshotInstall(group);
     this.data =
         new DataBesideLog(
-            state.data(), fileBytesMax, this::committedIndex, System::nanoTime, this::stop);
+            state.data(), fileBytesMax, this::committedIndex, System::nanoTime, times, this::stop);
     // Not above the checkpoint: Ratis applies again from there and insists on going forward.
     setLastAppliedTermIndex(termIndex(state.latestCheckpoint()));
   }
@@ -171,6 +175,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
+    long startNanos = System.nanoTime();
     ByteBuffer reply;
     try {
       reply =
@@ -182,6 +187,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     } catch (Throwable e) {
       throw stop("cannot apply index " + entry.getIndex(), e);
     }
+    times.ended(StageTimes.Stage.APPLY, startNanos);
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     if (entries.add(entry.getSerializedSize())) {
       release(entry.getIndex());

@@ -3,12 +3,18 @@ package dev.funes.replication.checkpoint;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.disk.DiskReserve;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the copies of checkpoints that a node makes at one time share. Any thread. */
 public final class CatchUp {
 
+  /** The copies that have ended since the node started. A cancelled copy has failed. */
+  public record Totals(long completed, long failed) {}
+
+  private final AtomicLong completed = new AtomicLong();
+  private final AtomicLong failed = new AtomicLong();
   private final Throttle throttle;
   private final FatalHandler fatal;
   private final Supplier<DiskReserve.State> disk;
@@ -27,6 +33,14 @@ public final class CatchUp {
   /** How to reach the other nodes; nothing is copied before that is known. */
   public void readFrom(RemoteCheckpoints others) {
     remote = others;
+  }
+
+  public Totals totals() {
+    return new Totals(completed.get(), failed.get());
+  }
+
+  void copyEnded(boolean succeeded) {
+    (succeeded ? completed : failed).incrementAndGet();
   }
 
   RemoteCheckpoints remote() throws IOException {

@@ -124,6 +124,7 @@ public final class CheckpointCopies implements AutoCloseable {
       return CompletableFuture.failedFuture(new IOException("this node is shutting down"));
     }
     Running next = new Running(from, catchUp.throttle(), catchUp.disk());
+    var _ = next.done.whenComplete((copied, _) -> catchUp.copyEnded(copied != null));
     Thread former = thread;
     running = next;
     thread =

@@ -52,6 +52,8 @@ public final class Checkpointer {
   private final CheckpointSwitch copied;
 
   private volatile TermIndexed latest = TermIndexed.NONE;
+  private volatile long latestMillis;
+  private volatile CheckpointTotals totals = CheckpointTotals.NONE; // written under the lock
   private volatile boolean running;
   private boolean closed; // guarded by this
   private TermIndexed captured = TermIndexed.NONE; // apply thread only, as all below
@@ -86,12 +88,14 @@ public final class Checkpointer {
     this.pins = new CheckpointPins(directory, System::nanoTime);
     this.copied = new CheckpointSwitch(directory);
     this.capturedMillis = clock.millis();
+    this.latestMillis = capturedMillis;
   }
 
   /** The state was restored from this checkpoint. Before the first call of anything else. */
   public void restored(Checkpoint checkpoint) {
     Manifest manifest = checkpoint.manifest();
     latest = new TermIndexed(manifest.term(), manifest.index());
+    latestMillis = manifest.timeMillis();
     captured = latest;
     keeping.add(latest, manifest.timeMillis(), 0);
   }
@@ -104,6 +108,16 @@ public final class Checkpointer {
   /** The newest durable checkpoint. Any thread. */
   public TermIndexed latest() {
     return latest;
+  }
+
+  /** The time of the newest checkpoint, or of the start if there is none. Any thread. */
+  public long latestMillis() {
+    return latestMillis;
+  }
+
+  /** Counts the checkpoints since the state was restored. Any thread. */
+  public CheckpointTotals totals() {
+    return totals;
   }
 
   /** Apply thread: begins a checkpoint when enough was applied, or when it is time. */
@@ -166,14 +180,19 @@ public final class Checkpointer {
   }
 
   private record Job(
-      TermIndexed at, long timeMillis, long appliedBytes, List<Captured> partitions) {}
+      TermIndexed at,
+      long timeMillis,
+      long startNanos,
+      long appliedBytes,
+      List<Captured> partitions) {}
 
   private Job capture(TermIndexed applied, long appliedBytes) throws IOException {
+    long startNanos = System.nanoTime();
     keyed.checkpoint(store.prepare(applied.index()).resolve(STATE));
     captured = applied;
     capturedBytes = appliedBytes;
     capturedMillis = clock.millis();
-    return new Job(applied, capturedMillis, appliedBytes, partitions.capture());
+    return new Job(applied, capturedMillis, startNanos, appliedBytes, partitions.capture());
   }
 
   private void finishInBackground(Job job) {
@@ -202,6 +221,10 @@ public final class Checkpointer {
             job.timeMillis,
             job.partitions.stream().map(Captured::manifest).toList()));
     latest = job.at;
+    latestMillis = job.timeMillis;
+    totals =
+        new CheckpointTotals(
+            totals.count() + 1, totals.nanos() + System.nanoTime() - job.startNanos);
     keeping.add(job.at, job.timeMillis, job.appliedBytes);
     pins.deleteUnlessPinned(
         () -> {

@@ -71,7 +71,8 @@ public final class DataGroup {
                 limits.directAppendBytes()),
             clock,
             limits,
-            new BulkThrottle(others, System::nanoTime));
+            new BulkThrottle(others, System::nanoTime),
+            raft.stageTimes());
   }
 
   public RaftGroupId id() {

@@ -63,6 +63,7 @@ public final class DiskReserve {
   private final Map<NodeId, Known> peers = new ConcurrentHashMap<>();
   private final long reserveBytes;
   private volatile Known own;
+  private volatile long totalBytes;
   private boolean hasFailed; // guarded by this
 
   /**
@@ -98,6 +99,7 @@ public final class DiskReserve {
     long free;
     try {
       free = Math.max(0, fileSystem.usableBytes() - expectedBytes.getAsLong());
+      totalBytes = fileSystem.totalBytes();
     } catch (IOException e) {
       if (!hasFailed) {
         LOG.error("node {} cannot determine its free disk space", self, e);
@@ -128,6 +130,11 @@ public final class DiskReserve {
   /** How this node stands, as of the last look. */
   public State own() {
     return own.state;
+  }
+
+  /** The size of the file system, as of the last look. */
+  public long totalBytes() {
+    return totalBytes;
   }
 
   /** To be asked for before another node is asked how it stands. */

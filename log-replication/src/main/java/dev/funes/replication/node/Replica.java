@@ -54,10 +54,12 @@ public final class Replica implements AutoCloseable {
   private final ReplicaConfig config;
   private final ReplicaParts parts;
   private final Scrubber scrubber;
+  private final ReplicaMonitor monitor;
 
   private Replica(ReplicaConfig config, ReplicaParts parts, FatalHandler fatal) {
     this.config = config;
     this.parts = parts;
+    this.monitor = new ReplicaMonitor(parts);
     this.scrubber =
         new Scrubber(
             config.self().toString(),
@@ -272,6 +274,10 @@ public final class Replica implements AutoCloseable {
   /** The replicas of a raft group that have work to do and make no progress. */
   public Stalls stalls(RaftGroupId id) {
     return parts.stalls(id);
+  }
+
+  public ReplicaMonitor monitor() {
+    return monitor;
   }
 
   ReplicaParts parts() {

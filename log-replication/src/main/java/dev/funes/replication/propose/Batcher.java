@@ -2,6 +2,7 @@ package dev.funes.replication.propose;
 
 import dev.funes.raft.Deadlines;
 import dev.funes.raft.RaftSettings;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.Submission;
 import dev.funes.raft.Submission.Committed;
 import dev.funes.raft.Submission.NotLeader;
@@ -58,6 +59,7 @@ public final class Batcher implements AutoCloseable {
   private final Proposals proposals;
   private final InstantSource clock;
   private final ReplicaLimits limits;
+  private final StageTimes times;
   private final Thread sender;
   private final Deadlines<Outcome> deadlines;
 
@@ -79,8 +81,9 @@ public final class Batcher implements AutoCloseable {
       Proposals proposals,
       InstantSource clock,
       ReplicaLimits limits,
-      BulkThrottle bulkThrottle) {
-    this(name, proposals, clock, limits, bulkThrottle, new RefillWait(System::nanoTime));
+      BulkThrottle bulkThrottle,
+      StageTimes times) {
+    this(name, proposals, clock, limits, bulkThrottle, times, new RefillWait(System::nanoTime));
   }
 
   Batcher(
@@ -89,7 +92,9 @@ public final class Batcher implements AutoCloseable {
       InstantSource clock,
       ReplicaLimits limits,
       BulkThrottle bulkThrottle,
+      StageTimes times,
       RefillWait refill) {
+    this.times = times;
     this.refill = refill;
     this.proposals = proposals;
     this.clock = clock;
@@ -124,7 +129,7 @@ public final class Batcher implements AutoCloseable {
           new Outcome.Invalid(
               "a command must have at most " + COMMAND_BYTES_MAX + " bytes, has " + sizeBytes));
     }
-    Pending pending = new Pending(command, sizeBytes, new CompletableFuture<>());
+    Pending pending = new Pending(command, sizeBytes, System.nanoTime(), new CompletableFuture<>());
     List<Pending> passed = List.of();
     lock.lock();
     try {
@@ -290,6 +295,7 @@ public final class Batcher implements AutoCloseable {
   }
 
   private void send(List<Pending> gathered) {
+    times.ended(StageTimes.Stage.QUEUE, oldestQueuedNanos(gathered));
     long sentNanos = System.nanoTime();
     CompletableFuture<Submission> submitted;
     try {
@@ -309,6 +315,16 @@ public final class Batcher implements AutoCloseable {
     }
     // What hangs on the proposals' futures may throw as it likes; nobody is there to be told.
     var _ = submitted.whenComplete((submission, e) -> answered(gathered, sentNanos, submission, e));
+  }
+
+  private static long oldestQueuedNanos(List<Pending> gathered) {
+    long oldest = gathered.getFirst().queuedNanos();
+    for (Pending pending : gathered) {
+      if (pending.queuedNanos() - oldest < 0) {
+        oldest = pending.queuedNanos();
+      }
+    }
+    return oldest;
   }
 
   private void answered(

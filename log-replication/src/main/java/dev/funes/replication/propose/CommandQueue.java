@@ -30,7 +30,8 @@ final class CommandQueue {
   /** Who appends so many bytes at once has more to send than the raft group takes. */
   static final int BULK_BYTES_MIN = 256 << 10;
 
-  record Pending(Command command, int sizeBytes, CompletableFuture<Outcome> outcome) {}
+  record Pending(
+      Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {}
 
   private record Source(PartitionId partition, long producerId) {}
 

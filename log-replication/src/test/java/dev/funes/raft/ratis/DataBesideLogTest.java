@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.raft.EntryData;
+import dev.funes.raft.StageTimes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ class DataBesideLogTest {
           100,
           () -> committedIndex,
           () -> nowNanos,
+          new StageTimes(),
           (what, cause) -> new IllegalStateException(what, cause));
 
   private static LogEntryProto entry(long term, long index, String bytes) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftSettings;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.node.ListState;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -56,6 +57,7 @@ class ReceivedEntriesTest {
             new ListState(directory.resolve("state")),
             new AppliedMark(directory),
             RaftSettings.SEGMENT_BYTES_MIN,
+            new StageTimes(),
             (_, _) -> {},
             () -> {})) {
       for (LogEntryProto each : received.getEntriesList()) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
+import dev.funes.raft.StageTimes;
 import dev.funes.raft.Submission;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
@@ -418,7 +419,8 @@ class BatcherTest {
     ReplicaLimits limits =
         ReplicaLimits.DEFAULTS.withProposals(pendingBytes, entryBytes, inFlight, millis);
     BulkThrottle bulkThrottle = new BulkThrottle(() -> others, () -> nanos);
-    Batcher batcher = new Batcher("test", raft, clock, limits, bulkThrottle, refill);
+    Batcher batcher =
+        new Batcher("test", raft, clock, limits, bulkThrottle, new StageTimes(), refill);
     batchers.add(batcher);
     return batcher;
   }

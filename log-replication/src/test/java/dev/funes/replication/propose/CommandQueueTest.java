@@ -128,7 +128,7 @@ class CommandQueueTest {
 
   /** The queue believes what it is told of the size. */
   private Pending add(Command command, int sizeBytes) {
-    Pending pending = new Pending(command, sizeBytes, new CompletableFuture<>());
+    Pending pending = new Pending(command, sizeBytes, 0, new CompletableFuture<>());
     queue.add(pending);
     return pending;
   }

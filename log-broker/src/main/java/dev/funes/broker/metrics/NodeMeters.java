@@ -1,0 +1,99 @@
+package dev.funes.broker.metrics;
+
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.scrub.ScrubStatus;
+import dev.funes.security.tls.NodeTls;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.util.Map;
+import java.util.Objects;
+
+/** The meters that describe a node as a whole. One thread at a time. */
+public final class NodeMeters {
+  private final Replica replica;
+  private final MeterRows<Boolean> ready;
+  private final MeterRows<ClusterView> cluster;
+  private final MeterRows<DiskReserve> disk;
+  private final MeterRows<ScrubStatus> scrub;
+  private final MeterRows<Long> copies;
+
+  NodeMeters(MeterRegistry registry, Replica replica) {
+    this.replica = replica;
+    String version = NodeMeters.class.getPackage().getImplementationVersion();
+    Gauge.builder("build.info", () -> 1)
+        .description("Always 1; the labels identify the node and its version")
+        .tag("version", Objects.requireNonNullElse(version, "development"))
+        .tag("cluster_id", replica.placement().clusterId())
+        .tag("node_id", replica.self().toString())
+        .register(registry);
+    this.ready =
+        new MeterRows<Boolean>(registry)
+            .flag("ready", "1 if the node is ready, as reported by /readyz", row -> row);
+    this.cluster = clusterColumns(new MeterRows<>(registry));
+    this.disk = diskColumns(new MeterRows<>(registry));
+    this.scrub = scrubColumns(new MeterRows<>(registry));
+    this.copies =
+        new MeterRows<Long>(registry)
+            .counter("checkpoint.copies", "Checkpoints copied from other nodes", row -> row);
+  }
+
+  /** Registers the expiry of the node's certificate. The value follows a reload. */
+  public static void registerCertificate(MeterRegistry registry, NodeTls tls) {
+    Gauge.builder("certificate.expiry.timestamp.seconds", () -> tls.expiresAt().getEpochSecond())
+        .description("When the node's certificate expires, in seconds since the epoch")
+        .register(registry);
+  }
+
+  void update(boolean isReady) {
+    ready.update(isReady);
+    cluster.update(replica.view());
+    disk.update(replica.diskReserve());
+    scrub.update(replica.scrubber().status());
+    var copied = replica.monitor().checkpointCopies();
+    copies.update(
+        Map.of(
+            Tags.of("result", "completed"), copied.completed(),
+            Tags.of("result", "failed"), copied.failed()));
+  }
+
+  private static MeterRows<ClusterView> clusterColumns(MeterRows<ClusterView> rows) {
+    return rows.gauge(
+            "cluster.nodes", "Nodes in the cluster", row -> row.placement().nodes().size())
+        .gauge("cluster.topics", "Topics in the cluster", row -> row.topics().size())
+        .gauge("cluster.partitions", "Partitions in the cluster", ClusterView::partitionCount)
+        .gauge("feature.level", "The feature level of the cluster", ClusterView::featureLevel)
+        .gauge(
+            "feature.level.supported",
+            "The highest feature level that this node supports",
+            _ -> FeatureLevel.SUPPORTED);
+  }
+
+  private static MeterRows<DiskReserve> diskColumns(MeterRows<DiskReserve> rows) {
+    return rows.gauge("disk.free.bytes", "Free disk space", row -> row.own().freeBytes())
+        .gauge("disk.size.bytes", "Total disk space", DiskReserve::totalBytes)
+        .gauge(
+            "disk.reserve.bytes",
+            "Disk space that records must leave free",
+            row -> row.own().reserveBytes())
+        .flag(
+            "disk.short",
+            "1 if appends are rejected because free space fell below the reserve",
+            row -> row.own().isShort());
+  }
+
+  private static MeterRows<ScrubStatus> scrubColumns(MeterRows<ScrubStatus> rows) {
+    return rows.flag("scrub.running", "1 during a scrub pass", ScrubStatus::running)
+        .counter("scrub.passes", "Completed scrub passes", ScrubStatus::passes)
+        .counter("scrub.bytes", "Bytes that the scrubber verified", ScrubStatus::scrubbedBytes)
+        .counter("scrub.corrupt.batches", "Corrupt batches found", ScrubStatus::corruptBatches)
+        .counter("scrub.repaired.batches", "Corrupt batches repaired", ScrubStatus::repairedBatches)
+        .gauge(
+            "scrub.damaged.segments",
+            "Segments with corruption that is not repaired",
+            ScrubStatus::damagedSegments);
+  }
+}

@@ -1,0 +1,72 @@
+package dev.funes.replication.node;
+
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.StageTimes;
+import dev.funes.raft.node.RaftNode;
+import dev.funes.raft.node.ReplicaProbe;
+import dev.funes.replication.checkpoint.CatchUp;
+import dev.funes.replication.checkpoint.Checkpointer;
+import dev.funes.replication.data.DataGroup;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What metrics and readiness read from the replicas of this node. Any thread. */
+public final class ReplicaMonitor {
+
+  private final ReplicaParts parts;
+  private volatile boolean shuttingDown;
+
+  ReplicaMonitor(ReplicaParts parts) {
+    this.parts = parts;
+  }
+
+  public StageTimes stageTimes() {
+    return parts.raft().stageTimes();
+  }
+
+  public CatchUp.Totals checkpointCopies() {
+    return parts.catchUp().totals();
+  }
+
+  /** Called as the first step of a shutdown. */
+  public void markShuttingDown() {
+    shuttingDown = true;
+  }
+
+  public boolean isShuttingDown() {
+    return shuttingDown;
+  }
+
+  /** Returns the running replicas. Takes no lock that a stalled replica may hold. */
+  public List<ReplicaState> replicas() {
+    List<ReplicaState> states = new ArrayList<>();
+    for (RaftGroupId id : parts.raft().raftGroups()) {
+      ReplicaProbe probe = ReplicaProbe.of(parts.raft(), id);
+      if (probe != null) {
+        states.add(state(id, probe));
+      }
+    }
+    return states;
+  }
+
+  private ReplicaState state(RaftGroupId id, ReplicaProbe probe) {
+    RaftNode raft = parts.raft();
+    DataGroup group = parts.dataGroup(id);
+    return new ReplicaState(
+        id,
+        probe.term(),
+        probe.readyLeader(),
+        raft.isLeaderReady(id),
+        probe.progress(),
+        parts.stalls(id),
+        parts.copying(id),
+        group == null ? 0 : group.groupState().partitions().all().size(),
+        group == null ? null : checkpoints(group));
+  }
+
+  private static ReplicaState.Checkpoints checkpoints(DataGroup group) {
+    Checkpointer checkpointer = group.groupState().checkpointer();
+    return new ReplicaState.Checkpoints(
+        checkpointer.totals(), checkpointer.latest().index(), checkpointer.latestMillis());
+  }
+}

@@ -1,0 +1,42 @@
+package dev.funes.replication.node;
+
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.ReplicaProgress;
+import dev.funes.replication.checkpoint.CheckpointTotals;
+import dev.funes.replication.checkpoint.CopyProgress;
+import dev.funes.replication.stall.Stalls;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One replica on this node at one moment.
+ *
+ * @param leader null if this replica knows of no leader, or is elected but not yet ready to lead
+ * @param copy null unless the replica is copying a checkpoint
+ * @param checkpoints null for the metadata Raft group
+ */
+public record ReplicaState(
+    RaftGroupId id,
+    long term,
+    @Nullable NodeId leader,
+    boolean leads,
+    ReplicaProgress progress,
+    Stalls stalls,
+    @Nullable CopyProgress copy,
+    int partitions,
+    @Nullable Checkpoints checkpoints) {
+
+  /**
+   * The checkpoints of a data replica.
+   *
+   * @param latestIndex the Raft index of the newest checkpoint; -1 if there is none
+   * @param latestMillis the time of the newest checkpoint, or of the start if there is none
+   */
+  public record Checkpoints(CheckpointTotals totals, long latestIndex, long latestMillis) {}
+
+  /** The highest index that this replica knows to be committed, even if it lacks the entry. */
+  public long knownCommittedIndex() {
+    ReplicaProgress.Leader told = progress.leader();
+    return Math.max(progress.committedIndex(), told == null ? -1 : told.committedIndex());
+  }
+}
