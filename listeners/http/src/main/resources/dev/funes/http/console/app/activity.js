@@ -2,7 +2,7 @@ import { get } from "./api.js";
 
 /** @import { Page } from "./page.js" */
 
-/** @typedef {{timeMillis: number[], series: Record<string, (number | null)[]>}} Activity */
+/** @typedef {Api.Activity} Activity */
 
 export const HISTORY_MILLIS = 15 * 60_000;
 

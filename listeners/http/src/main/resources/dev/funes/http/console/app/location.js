@@ -46,7 +46,11 @@ export function navigate(target, query) {
 /** Returns the current path, still encoded, its decoded segments and its query. */
 export function currentLocation() {
   const [, target = "", query = ""] = /^#?([^?]*)\??(.*)$/.exec(location.hash) ?? [];
-  return { path: target || "/", segments: target.split("/").filter(Boolean).map(decode), query: new URLSearchParams(query) };
+  return {
+    path: target || "/",
+    segments: target.split("/").filter(Boolean).map(decode),
+    query: new URLSearchParams(query),
+  };
 }
 
 /** @param {string} segment */

@@ -66,7 +66,8 @@ export class Router {
           if (!page.signal.aborted) current.view = module.default(page);
         },
         () => {
-          current.view = () => empty({ icon: "problem", title: "Cannot load this page", text: "Reload it when the node is reachable." });
+          current.view = () =>
+            empty({ icon: "problem", title: "Cannot load this page", text: "Reload it when the node is reachable." });
         },
       )
       .finally(redraw);

@@ -23,9 +23,13 @@ export function login() {
       ${session.expired && !error ? notice("info", "Your session has ended. Log in again to continue.") : nothing}
       ${withToken ? tokenField() : passwordFields()} ${error ? notice("problem", error) : nothing}
       <button class="button primary" aria-disabled=${busy}>Log in</button>
-      ${session.info?.tokensAccepted
-        ? html`<button type="button" class="button quiet" @click=${switchMethod}>Use a ${withToken ? "password" : "token"} instead</button>`
-        : nothing}
+      ${
+        session.info?.tokensAccepted
+          ? html`<button type="button" class="button quiet" @click=${switchMethod}>
+              Use a ${withToken ? "password" : "token"} instead
+            </button>`
+          : nothing
+      }
     </form>
     <p class="muted">Node ${session.info?.nodeId} at ${location.host}</p>
   </main>`;
@@ -33,7 +37,17 @@ export function login() {
 
 function passwordFields() {
   return [
-    field("User", html`<input name="user" required autocomplete="username" autocapitalize="off" spellcheck="false" ${ref(focus)} />`),
+    field(
+      "User",
+      html`<input
+        name="user"
+        required
+        autocomplete="username"
+        autocapitalize="off"
+        spellcheck="false"
+        ${ref(focus)}
+      />`,
+    ),
     field("Password", html`<input name="password" type="password" required autocomplete="current-password" />`),
   ];
 }
@@ -62,8 +76,13 @@ async function submit(event) {
   error = "";
   redraw();
   try {
-    await logIn(withToken ? { token: formText(form, "token") } : { user: formText(form, "user"), password: String(form.get("password")) });
-    if (session.state === "login") error = "The browser did not keep the session cookie. Allow cookies for this address.";
+    await logIn(
+      withToken
+        ? { token: formText(form, "token") }
+        : { user: formText(form, "user"), password: String(form.get("password")) },
+    );
+    if (session.state === "login")
+      error = "The browser did not keep the session cookie. Allow cookies for this address.";
   } catch (thrown) {
     error = sentence(asApiError(thrown).message);
   }

@@ -9,6 +9,7 @@ import { icon } from "../ui/icons.js";
 import { status } from "../ui/layout.js";
 import { notice } from "../ui/states.js";
 import { toastError } from "../ui/toast.js";
+import { jumpButton } from "./jump.js";
 import { themeButton } from "./theme.js";
 
 /** @param {unknown} content */
@@ -25,7 +26,7 @@ export function shell(content) {
             </a>`,
         )}
       </nav>
-      <div class="top-tools">${connectedNode()} ${account()} ${themeButton()}</div>
+      <div class="top-tools">${connectedNode()} ${jumpButton()} ${account()} ${themeButton()}</div>
     </header>
     <div class="connection-lost">${connection.lost ? lostNotice() : nothing}</div>
     <main id="main" tabindex="-1" class=${connection.lost ? "stale" : ""}>${content}</main>`;
@@ -45,14 +46,22 @@ function connectedNode() {
 }
 
 function lostNotice() {
-  const since = connection.lastResponseMillis ? `The figures are stale, from ${clock(connection.lastResponseMillis)}.` : "";
+  const since = connection.lastResponseMillis
+    ? `The figures are stale, from ${clock(connection.lastResponseMillis)}.`
+    : "";
   return notice("warning", html`<b>Cannot reach this node.</b> ${since} The console keeps trying.`);
 }
 
 function account() {
   if (!session.info?.securityEnabled) return nothing;
   return html`<span class="principal optional">${icon("user")}<span class="name">${session.info.principal}</span></span>
-    <button type="button" class="button quiet" aria-label="Log out" title="Log out" @click=${() => logOut().catch(toastError)}>
+    <button
+      type="button"
+      class="button quiet"
+      aria-label="Log out"
+      title="Log out"
+      @click=${() => logOut().catch(toastError)}
+    >
       ${icon("logout")}
     </button>`;
 }

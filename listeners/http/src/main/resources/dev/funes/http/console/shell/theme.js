@@ -10,7 +10,13 @@ const systemTheme = () => (systemIsDark.matches ? "dark" : "light");
 export function themeButton() {
   const other = (document.documentElement.dataset["theme"] ?? systemTheme()) === "dark" ? "light" : "dark";
   const label = `Switch to the ${other} theme`;
-  return html`<button type="button" class="button quiet" aria-label=${label} title=${label} @click=${() => choose(other)}>
+  return html`<button
+    type="button"
+    class="button quiet"
+    aria-label=${label}
+    title=${label}
+    @click=${() => choose(other)}
+  >
     ${icon(other === "dark" ? "moon" : "sun")}
   </button>`;
 }

@@ -1,12 +1,78 @@
-import { html } from "../lib.js";
+import { get, request } from "../app/api.js";
+import { navigate, path } from "../app/location.js";
+import { html, nothing } from "../lib.js";
 import records from "../records/page.js";
+import { confirmAction } from "../ui/dialog.js";
+import { bytes, plural } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
 import { pageHeader, tabs } from "../ui/layout.js";
 import { topicHref } from "../ui/links.js";
+import { ListState } from "../ui/list.js";
+import { failure, show } from "../ui/states.js";
+import { toast } from "../ui/toast.js";
+import { groupsCard } from "./groups.js";
+import { partitionsTab } from "./partitions.js";
+import { settings } from "./settings.js";
+import { summary } from "./summary.js";
 
-/** @type {import("../app/page.js").PageFunction} */
+/** @import { PageFunction } from "../app/page.js" */
+
+/** @type {PageFunction} */
 export default function topicPage(page) {
-  const items = [{ path: "records", label: "Records", start: records }];
-  return () =>
-    html`${pageHeader({ title: page.name, parent: { label: "Topics", href: "#/topics" } })}
-    ${tabs(page, topicHref(page.name), items)} ${page.tabContent(items)}`;
+  /** @type {import("../app/poll.js").Poll<Api.Topic>} */
+  const topic = page.poll((signal) => get(path`/topics/${page.name}`, {}, signal));
+
+  /** @type {PageFunction} */
+  const summaryTab = (tab) => {
+    const view = summary(tab);
+    return () => show(topic, view);
+  };
+  /** @type {PageFunction} */
+  const groupsTab = (tab) => {
+    const list = new ListState(tab);
+    return () => show(topic, (data) => groupsCard(data, list));
+  };
+  /** @type {PageFunction} */
+  const settingsTab = (tab) => () => show(topic, (data) => settings(tab, data));
+
+  return () => {
+    const { data, error } = topic;
+    const header = pageHeader({
+      title: page.name,
+      parent: { label: "Topics", href: "#/topics" },
+      actions: data ? deleteButton(data) : nothing,
+    });
+    const items = [
+      { path: "", label: "Overview", start: summaryTab },
+      { path: "records", label: "Records", start: records },
+      { path: "partitions", label: "Partitions", count: data?.partitionCount, start: partitionsTab },
+      { path: "groups", label: "Groups", count: data?.groups.length, start: groupsTab },
+      { path: "settings", label: "Settings", start: settingsTab },
+    ];
+    const content =
+      error && !error.transient
+        ? failure(error)
+        : html`${tabs(page, topicHref(page.name), items)} ${page.tabContent(items)}`;
+    return html`${header} ${content}`;
+  };
+}
+
+/** @param {Api.Topic} topic */
+function deleteButton({ name, id, recordCount, sizeBytes, groups }) {
+  const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${bytes(sizeBytes)})`;
+  const readers = groups.length > 0 ? `, including those of ${plural(groups.length, "group")}` : "";
+  const confirm = () =>
+    confirmAction({
+      title: `Delete ${name}?`,
+      text: `This deletes the topic, ${records} and all committed offsets for it${readers}. It cannot be undone.`,
+      submit: "Delete topic",
+      typed: name,
+      action: async () => {
+        // The id protects a topic that was re-created under the same name while the dialog was open.
+        await request("DELETE", path`/topics/${name}`, { query: { id } });
+        toast(`Deleted the topic ${name}.`);
+        navigate("/topics");
+      },
+    });
+  return html`<button type="button" class="button destructive" @click=${confirm}>${icon("trash")}Delete</button>`;
 }

@@ -27,15 +27,23 @@ export function timeChart(chart) {
   const pointed = pointedMillis === undefined ? -1 : (activity?.timeMillis.indexOf(pointedMillis) ?? -1);
   const legend = series.map(
     ({ name, label, color }) =>
-      html`<li><span class="swatch ${color}"></span>${label} <b>${format(activity?.series[name]?.at(pointed))}</b></li>`,
+      html`<li>
+        <span class="swatch ${color}"></span>${label} <b>${format(activity?.series[name]?.at(pointed))}</b>
+      </li>`,
   );
   return html`<figure class="card chart" aria-label=${title}>
     <figcaption>
       <h2>${title}</h2>
       <span class="muted">${pointed < 0 ? "" : clock(pointedMillis)}</span>
-      <ul class="legend">${legend}</ul>
+      <ul class="legend">
+        ${legend}
+      </ul>
     </figcaption>
-    <div class="plot" aria-hidden="true" ${ref((element) => element && draw(/** @type {HTMLElement} */ (element), chart))}></div>
+    <div
+      class="plot"
+      aria-hidden="true"
+      ${ref((element) => element && draw(/** @type {HTMLElement} */ (element), chart))}
+    ></div>
   </figure>`;
 }
 

@@ -9,7 +9,13 @@ import { toast } from "./toast.js";
  * @param {() => string} text
  */
 export function copyButton(label, text) {
-  return html`<button type="button" class="button quiet small" aria-label=${label} title=${label} @click=${() => copy(text())}>
+  return html`<button
+    type="button"
+    class="button quiet small"
+    aria-label=${label}
+    title=${label}
+    @click=${() => copy(text())}
+  >
     ${icon("copy")}
   </button>`;
 }

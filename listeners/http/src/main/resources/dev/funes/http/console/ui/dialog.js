@@ -54,29 +54,44 @@ export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, w
       ${error ? notice("problem", error) : nothing}
       <footer>
         <button type="button" class="button" @click=${close}>${submit ? "Cancel" : "Close"}</button>
-        ${submit
-          ? html`<button class="button ${danger ? "danger" : "primary"}" aria-disabled=${!allowed()} aria-busy=${busy}>
-              ${typeof submit === "string" ? submit : submit()}
-            </button>`
-          : nothing}
+        ${
+          submit
+            ? html`<button
+                class="button ${danger ? "danger" : "primary"}"
+                aria-disabled=${!allowed()}
+                aria-busy=${busy}
+              >
+                ${typeof submit === "string" ? submit : submit()}
+              </button>`
+            : nothing
+        }
       </footer>
-      <button type="button" class="button quiet dialog-close" aria-label="Close dialog" @click=${close}>${icon("close")}</button>
+      <button type="button" class="button quiet dialog-close" aria-label="Close dialog" @click=${close}>
+        ${icon("close")}
+      </button>
     </form>`;
 
+  // The first rendering has no form to read the initial values from.
+  redraw();
+  return showModal(dialog, view).then(() => dialog.returnValue === "submitted");
+}
+
+/**
+ * Shows a view in a dialog until it closes or the user goes to another page.
+ * @param {HTMLDialogElement} dialog
+ * @param {() => unknown} view
+ * @returns {Promise<void>}
+ */
+export async function showModal(dialog, view) {
+  const close = () => dialog.close();
   document.body.append(dialog);
   const unmount = mount(dialog, view);
-  // The first rendering had no form to read the initial values from.
-  redraw();
   window.addEventListener("hashchange", close);
   dialog.showModal();
-  return new Promise((resolve) =>
-    dialog.addEventListener("close", () => {
-      window.removeEventListener("hashchange", close);
-      unmount();
-      dialog.remove();
-      resolve(dialog.returnValue === "submitted");
-    }),
-  );
+  await new Promise((resolve) => dialog.addEventListener("close", resolve));
+  window.removeEventListener("hashchange", close);
+  unmount();
+  dialog.remove();
 }
 
 /**
@@ -89,7 +104,9 @@ export function confirmAction({ title, text, submit, typed, action }) {
     title,
     submit,
     danger: true,
-    body: () => html`<p>${text}</p>${typed === undefined ? nothing : field(html`Type <code>${typed}</code> to confirm`, input)}`,
+    body: () =>
+      html`<p>${text}</p>
+        ${typed === undefined ? nothing : field(html`Type <code>${typed}</code> to confirm`, input)}`,
     canSubmit: (form) => typed === undefined || formText(form, "confirmation") === typed.trim(),
     onSubmit: action,
   });

@@ -5,11 +5,7 @@ import { icon } from "./icons.js";
 
 /** @import { Poll } from "../app/poll.js" */
 
-/** @typedef {{name: string, value: number, unit: string}} Figure */
-/** @typedef {{severity: "ok" | "warning" | "problem", text: string, advice?: string | null, figures?: Figure[]}} Finding */
-/** @typedef {{severity: "ok" | "warning" | "problem", summary: string, findings: Finding[]}} Explanation */
-
-/** @type {Record<string, (value: number) => string>} */
+/** @type {Record<string, (value: number | null) => string>} */
 const UNITS = {
   records: (value) => `${count(value)} records`,
   "records/s": (value) => `${compact(value)} records/s`,
@@ -18,30 +14,39 @@ const UNITS = {
   ms: duration,
 };
 
-/** @param {Poll<Explanation>} poll */
+/** @param {Poll<Api.Explanation>} poll */
 export function explanation({ data, error }) {
   if (data) return findingsPanel(data);
   if (error && !error.transient) return nothing;
   const text = error ? `No explanation: ${error.message}.` : "Checking…";
-  return html`<section class="explanation" aria-label="Explanation">${icon("clock")}<p class="muted">${text}</p></section>`;
+  return html`<section class="explanation" aria-label="Explanation">
+    ${icon("clock")}
+    <p class="muted">${text}</p>
+  </section>`;
 }
 
-/** @param {Explanation} explained */
+/** @param {Omit<Api.Explanation, "figures">} explained */
 export function findingsPanel({ severity, summary, findings }, label = "Explanation") {
   return html`<section class="explanation ${severity}" aria-label=${label}>
     ${icon(severity)}
     <div>
       <p class="explanation-summary">${sentence(summary)}</p>
-      ${findings.length > 0 ? html`<ul>${findings.map((found) => finding(found, summary))}</ul>` : nothing}
+      ${
+        findings.length > 0
+          ? html`<ul>
+              ${findings.map((found) => finding(found, summary))}
+            </ul>`
+          : nothing
+      }
     </div>
   </section>`;
 }
 
 /**
- * @param {Finding} found
+ * @param {Api.Finding} found
  * @param {string} summary
  */
-function finding({ severity, text, advice, figures = [] }, summary) {
+function finding({ severity, text, advice, figures }, summary) {
   return html`<li class="finding ${severity}">
     ${text === summary ? nothing : html`<p>${sentence(text)}</p>`}
     ${advice ? html`<p class="muted">${sentence(advice)}</p>` : nothing}
@@ -49,7 +54,10 @@ function finding({ severity, text, advice, figures = [] }, summary) {
   </li>`;
 }
 
-/** @param {Figure} shown */
+/** @param {Api.Figure} shown */
 function figure({ name, value, unit }) {
-  return html`<div><dt>${name}</dt><dd>${(UNITS[unit] ?? count)(value)}</dd></div>`;
+  return html`<div>
+    <dt>${name}</dt>
+    <dd>${(UNITS[unit ?? ""] ?? count)(value)}</dd>
+  </div>`;
 }

@@ -31,7 +31,10 @@ export function tabs(page, base, items) {
   return html`<nav class="tabs" aria-label="Sections">
     ${items.map(
       (tab) =>
-        html`<a href=${tab.path ? `${base}/${tab.path}` : base} aria-current=${tab.path === page.tab ? "page" : nothing}>
+        html`<a
+          href=${tab.path ? `${base}/${tab.path}` : base}
+          aria-current=${tab.path === page.tab ? "page" : nothing}
+        >
           ${tab.label}${tab.count === undefined ? nothing : html` <span class="tab-count">${count(tab.count)}</span>`}
         </a>`,
     )}
@@ -77,7 +80,11 @@ export function stats(items) {
  */
 export function facts(items) {
   return html`<dl class="facts">
-    ${items.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}
+    ${items.map(
+      ([name, value]) =>
+        html`<dt>${name}</dt>
+          <dd>${value}</dd>`,
+    )}
   </dl>`;
 }
 

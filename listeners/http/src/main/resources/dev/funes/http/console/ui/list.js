@@ -38,6 +38,11 @@ export class ListState {
     return Math.max(0, Math.trunc(Number(this.#page.query.get("offset"))) || 0);
   }
 
+  /** The parameters of the API for the order and the page. */
+  get query() {
+    return { sort: this.sort, order: this.descending ? "desc" : "asc", offset: this.offset, limit: this.limit };
+  }
+
   /**
    * @param {string} sort
    * @param {boolean} descending
@@ -51,11 +56,21 @@ export class ListState {
     /** @param {{target: HTMLInputElement}} event */
     const typed = ({ target }) => {
       clearTimeout(this.#typing);
-      this.#typing = window.setTimeout(() => this.#page.setQuery({ search: target.value, offset: null }), TYPING_PAUSE_MILLIS);
+      this.#typing = window.setTimeout(
+        () => this.#page.setQuery({ search: target.value, offset: null }),
+        TYPING_PAUSE_MILLIS,
+      );
     };
     return html`<label class="search">
       ${icon("search")}
-      <input type="search" aria-label=${label} placeholder=${label} spellcheck="false" .value=${this.search} @input=${typed} />
+      <input
+        type="search"
+        aria-label=${label}
+        placeholder=${label}
+        spellcheck="false"
+        .value=${this.search}
+        @input=${typed}
+      />
     </label>`;
   }
 
@@ -66,11 +81,18 @@ export class ListState {
     const last = Math.max(0, Math.ceil(total / limit) - 1) * limit;
     // aria-disabled, because a disabled button would lose the focus on the last page.
     const button = (/** @type {string} */ label, /** @type {number} */ target) =>
-      html`<button type="button" class="button small" aria-disabled=${target === offset} @click=${() => this.#page.setQuery({ offset: target || null })}>
+      html`<button
+        type="button"
+        class="button small"
+        aria-disabled=${target === offset}
+        @click=${() => this.#page.setQuery({ offset: target || null })}
+      >
         ${label}
       </button>`;
     return html`<nav class="pager" aria-label="Pages">
-      <span class="muted">${count(Math.min(offset + 1, total))}–${count(Math.min(offset + limit, total))} of ${count(total)}</span>
+      <span class="muted"
+        >${count(Math.min(offset + 1, total))}–${count(Math.min(offset + limit, total))} of ${count(total)}</span
+      >
       ${button("First", 0)} ${button("Previous", Math.max(0, Math.min(last, offset - limit)))}
       ${button("Next", Math.min(last, offset + limit))} ${button("Last", last)}
     </nav>`;

@@ -55,7 +55,11 @@ export class Plot {
   /** @param {Chart} chart */
   update(chart) {
     this.#chart = chart;
-    const state = JSON.stringify([chart.activity?.timeMillis.at(-1), chart.markers, this.#plot && this.#color("muted")]);
+    const state = JSON.stringify([
+      chart.activity?.timeMillis.at(-1),
+      chart.markers,
+      this.#plot && this.#color("muted"),
+    ]);
     if (state !== this.#drawn) this.#plot?.setData(this.#data());
     this.#drawn = state;
   }
@@ -65,7 +69,12 @@ export class Plot {
     const { activity, series } = this.#chart;
     const rows = (activity?.timeMillis ?? []).flatMap((time, index, times) => {
       const gap = time - (times[index - 1] ?? time) > GAP_MILLIS;
-      return gap ? [{ time: time - 1, index: -1 }, { time, index }] : [{ time, index }];
+      return gap
+        ? [
+            { time: time - 1, index: -1 },
+            { time, index },
+          ]
+        : [{ time, index }];
     });
     const values = series.map(({ name }) => rows.map(({ index }) => activity?.series[name]?.[index] ?? null));
     return [rows.map(({ time }) => time), ...values];
@@ -106,7 +115,8 @@ export class Plot {
             space: 64,
             grid: { show: false },
             incrs: [15, 30, 60, 120, 180, 300, 600].map((seconds) => seconds * 1000),
-            values: (_plot, times, _axis, _space, step) => times.map((time) => clock(time).slice(0, step < 60_000 ? 8 : 5)),
+            values: (_plot, times, _axis, _space, step) =>
+              times.map((time) => clock(time).slice(0, step < 60_000 ? 8 : 5)),
           },
           {
             ...axis,

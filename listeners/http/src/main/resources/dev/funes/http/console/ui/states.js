@@ -17,7 +17,8 @@ export function show(poll, view) {
   const { data, error } = poll;
   if (data === undefined) return error ? failure(error, () => void poll.refresh()) : loading();
   // The shell reports an unreachable node once for the whole page.
-  const stale = error && error.status !== 0 && `Not updated since ${clock(poll.loadedMillis)}. ${sentence(error.message)}`;
+  const stale =
+    error && error.status !== 0 && `Not updated since ${clock(poll.loadedMillis)}. ${sentence(error.message)}`;
   return html`${stale ? notice("warning", stale) : nothing}${view(data)}`;
 }
 
@@ -43,7 +44,12 @@ export function failure(error, retry) {
   if (error.status === 403) return empty({ icon: "lock", title: "No permission", text });
   if (error.status === 404) return empty({ icon: "search", title: "Not found", text });
   const content = retry && html`<button type="button" class="button" @click=${retry}>Try again</button>`;
-  return empty({ icon: "problem", title: error.transient ? "Not available now" : "The request was rejected", text, content });
+  return empty({
+    icon: "problem",
+    title: error.transient ? "Not available now" : "The request was rejected",
+    text,
+    content,
+  });
 }
 
 export function notFound() {

@@ -9,6 +9,7 @@ import { icon } from "./icons.js";
  * @property {string} title
  * @property {(row: T) => unknown} cell
  * @property {boolean} [numeric] aligns right, and sorts in descending order first
+ * @property {boolean} [descending] sorts in descending order first
  * @property {boolean} [optional] hidden in a narrow window
  * @property {string} [sort] the sort key, if the table has a list state
  */
@@ -57,7 +58,7 @@ function heading(column, list) {
   const { sort, title, numeric = false } = column;
   if (!list || !sort) return html`<th scope="col" class=${classes(column)}>${title}</th>`;
   const current = list.sort === sort;
-  const descending = current ? list.descending : numeric;
+  const descending = current ? list.descending : (column.descending ?? numeric);
   const order = descending ? "descending" : "ascending";
   return html`<th scope="col" class=${classes(column)} aria-sort=${current ? order : nothing}>
     <button type="button" class="sort" @click=${() => list.sortBy(sort, current ? !descending : descending)}>

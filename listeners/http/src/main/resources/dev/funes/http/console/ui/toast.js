@@ -48,7 +48,9 @@ function view(shown) {
     ${icon(tone)}
     <span>${text}</span>
     ${action ? html`<button type="button" class="button small" @click=${run}>${action.label}</button>` : nothing}
-    <button type="button" class="button quiet small" aria-label="Dismiss" @click=${() => dismiss(shown)}>${icon("close")}</button>
+    <button type="button" class="button quiet small" aria-label="Dismiss" @click=${() => dismiss(shown)}>
+      ${icon("close")}
+    </button>
   </div>`;
 }
 

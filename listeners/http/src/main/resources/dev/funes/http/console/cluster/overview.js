@@ -1,0 +1,63 @@
+import { pollActivity } from "../app/activity.js";
+import { get } from "../app/api.js";
+import { html, nothing } from "../lib.js";
+import { bytes, compact, count, plural } from "../ui/format.js";
+import { pageHeader, stats } from "../ui/layout.js";
+import { notice, show } from "../ui/states.js";
+import { bytesChart, errorsChart, lagChart, latencyChart, rateStats, recordsChart } from "../ui/traffic.js";
+import { health } from "./health.js";
+import { nodesCard } from "./nodes.js";
+import { raftGroupList, raftGroupsCard } from "./raft-groups.js";
+import { rankings } from "./rankings.js";
+
+/** @type {import("../app/page.js").PageFunction} */
+export default function overview(page) {
+  const cluster = page.poll((signal) => get("/cluster", {}, signal));
+  const activity = pollActivity(page);
+  const ranked = rankings(page);
+  const list = raftGroupList(page);
+
+  /** @param {Api.Cluster} data */
+  const everything = (data) =>
+    html`${health(data)} ${totals(data)}
+      <div class="charts">${recordsChart(activity.data)} ${lagChart(activity.data)} ${latencyChart(activity.data)}</div>
+      ${nodesCard(data)} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
+      <div class="columns">${bytesChart(activity.data)} ${errorsChart(activity.data)}</div>`;
+
+  const limited = () =>
+    html`${notice("info", "Health and nodes need the DESCRIBE permission on the cluster. These are the topics and groups that you may see.")}
+    ${ranked()}`;
+
+  return () =>
+    html`${pageHeader({ title: "Overview", actions: cluster.data ? identity(cluster.data) : nothing })}
+    ${cluster.error?.status === 403 ? limited() : show(cluster, everything)}`;
+}
+
+/** @param {Api.Cluster} cluster */
+function identity({ clusterId, replicationFactor, featureLevel }) {
+  return html`<span class="muted optional">
+    Cluster ${clusterId} · replication factor ${replicationFactor} · feature level ${featureLevel}
+  </span>`;
+}
+
+/** @param {Api.Cluster} cluster */
+function totals(cluster) {
+  const nodes = cluster.nodes.filter((node) => node.duty !== "replaced");
+  const down = nodes.filter((node) => !node.reachable).length;
+  return stats([
+    {
+      label: "Nodes",
+      value: `${nodes.length - down} of ${nodes.length}`,
+      note: down > 0 ? `${down} unreachable` : "all reachable",
+      tone: down > 0 ? "problem" : undefined,
+    },
+    { label: "Topics", value: count(cluster.topicCount), note: plural(cluster.partitionCount, "partition") },
+    { label: "Stored", value: bytes(cluster.sizeBytes), note: "per replica" },
+    ...rateStats(cluster.rates),
+    {
+      label: "Consumer lag",
+      value: compact(cluster.lagRecords),
+      note: cluster.groupCount === null ? "records" : `records in ${plural(cluster.groupCount, "group")}`,
+    },
+  ]);
+}

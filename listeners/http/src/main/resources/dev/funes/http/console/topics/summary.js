@@ -1,0 +1,76 @@
+// The first tab of a topic.
+import { pollActivity } from "../app/activity.js";
+import { apiUrl, get } from "../app/api.js";
+import { path } from "../app/location.js";
+import { html, nothing } from "../lib.js";
+import { lagTone } from "../ui/cells.js";
+import { command, curl } from "../ui/copy.js";
+import { explanation } from "../ui/explanation.js";
+import { UNKNOWN, bytes, compact, count } from "../ui/format.js";
+import { stats } from "../ui/layout.js";
+import { topicHref } from "../ui/links.js";
+import { ListState } from "../ui/list.js";
+import { empty } from "../ui/states.js";
+import { bytesChart, lagChart, rateStats, recordsChart } from "../ui/traffic.js";
+import { configText } from "./configs.js";
+import { groupsCard } from "./groups.js";
+
+/**
+ * @param {import("../app/page.js").Page} page
+ * @returns {(topic: Api.Topic) => unknown}
+ */
+export function summary(page) {
+  const explained = page.poll((signal) => get(path`/topics/${page.name}/explanation`, {}, signal), 5000);
+  const activity = pollActivity(page, { topic: page.name });
+  const list = new ListState(page, { limit: 10 });
+  return (topic) =>
+    html`${explanation(explained)} ${totals(topic)} ${topic.recordCount === 0 ? noRecords(topic.name) : nothing}
+      <div class="charts">${recordsChart(activity.data)} ${bytesChart(activity.data)} ${lagChart(activity.data)}</div>
+      ${groupsCard(topic, list)}`;
+}
+
+/** @param {Api.Topic} topic */
+function totals(topic) {
+  const leaderless = topic.leaderlessPartitionCount;
+  const [slowest] = topic.groups;
+  return stats([
+    {
+      label: "Partitions",
+      value: count(topic.partitionCount),
+      note: leaderless > 0 ? `${count(leaderless)} without a leader` : "all with a leader",
+      tone: leaderless > 0 ? "problem" : undefined,
+    },
+    { label: "Records", value: compact(topic.recordCount), note: retention(topic) },
+    { label: "Stored", value: bytes(topic.sizeBytes), note: "per replica" },
+    ...rateStats(topic.rates),
+    {
+      label: "Largest lag",
+      value: slowest ? compact(slowest.lagRecords) : UNKNOWN,
+      note: slowest?.group ?? "no groups",
+      tone: lagTone(slowest?.lagMillis ?? null),
+    },
+  ]);
+}
+
+/** @param {Api.Topic} topic */
+function retention({ configs }) {
+  const value = (/** @type {string} */ name) => configs.find((config) => config.name === name)?.value ?? "-1";
+  if (configs.length === 0) return "";
+  const limits = ["retention.ms", "retention.bytes"]
+    .filter((name) => value(name) !== "-1")
+    .map((name) => configText(name, value(name)));
+  return limits.length > 0 && value("cleanup.policy").includes("delete")
+    ? `retention: ${limits.join(", ")}`
+    : "kept forever";
+}
+
+/** @param {string} name */
+function noRecords(name) {
+  return html`<div class="card">
+    ${empty({
+      title: "This topic has no records",
+      text: html`Produce one in the <a href="${topicHref(name)}/records">Records tab</a>, or from a terminal:`,
+      content: command(curl(apiUrl(path`/topics/${name}/records`), "-H", "Content-Type: text/plain", "-d", "hello")),
+    })}
+  </div>`;
+}

@@ -1,0 +1,94 @@
+// Values that several tables show in the same way.
+import { html, nothing } from "../lib.js";
+import { UNKNOWN, byteRate, count, duration, rate } from "./format.js";
+import { status } from "./layout.js";
+
+/** @import { Column } from "./table.js" */
+/** @import { Tone } from "./layout.js" */
+
+/** Lag is highlighted once the oldest unread record is this old. */
+const LATE_MILLIS = 60_000;
+
+/** @type {Record<Api.GroupState, Tone>} */
+export const GROUP_TONES = {
+  stable: "ok",
+  empty: "neutral",
+  rebalancing: "info",
+  resetting: "info",
+  paused: "warning",
+};
+
+/** @param {Api.GroupState} state */
+export function groupState(state) {
+  return status(state.charAt(0).toUpperCase() + state.slice(1), GROUP_TONES[state] ?? "neutral");
+}
+
+/**
+ * @param {number | null} lagMillis
+ * @returns {Tone | undefined}
+ */
+export function lagTone(lagMillis) {
+  return (lagMillis ?? 0) >= LATE_MILLIS ? "warning" : undefined;
+}
+
+/**
+ * Dims a figure that is zero or unknown, so that the others stand out.
+ * @param {number | null | undefined} value
+ * @param {(value: number | null | undefined) => string} [format]
+ * @param {Tone} [tone]
+ */
+export function figure(value, format = count, tone) {
+  return html`<span class=${value ? (tone ? `toned ${tone}` : "") : "muted"}>${format(value)}</span>`;
+}
+
+/** @type {Column<{lagRecords: number | null, lagMillis: number | null}>[]} */
+export const lagColumns = [
+  {
+    title: "Lag",
+    numeric: true,
+    sort: "lagRecords",
+    cell: (row) => figure(row.lagRecords, count, lagTone(row.lagMillis)),
+  },
+  {
+    title: "Behind by",
+    numeric: true,
+    sort: "lagMillis",
+    cell: (row) => figure(row.lagMillis, (millis) => (millis ? duration(millis) : UNKNOWN), lagTone(row.lagMillis)),
+  },
+];
+
+/** @type {Column<{rates: Api.Rates | null}>[]} */
+export const rateColumns = [
+  {
+    title: "Produced",
+    numeric: true,
+    sort: "producedRecords",
+    cell: ({ rates }) => traffic(rates?.producedRecords, rates?.producedBytes),
+  },
+  {
+    title: "Fetched",
+    numeric: true,
+    optional: true,
+    sort: "fetchedRecords",
+    cell: ({ rates }) => traffic(rates?.fetchedRecords, rates?.fetchedBytes),
+  },
+];
+
+/**
+ * @param {number | undefined} records
+ * @param {number | undefined} bytes
+ */
+function traffic(records, bytes) {
+  return html`<span title=${bytes ? byteRate(bytes) : nothing}>${figure(records, rate)}</span>`;
+}
+
+/**
+ * A bar for a share of a total. The figure beside it carries the information for screen readers.
+ * @param {number} value
+ * @param {number} total
+ * @param {string} [color] a tone or a line color
+ */
+export function bar(value, total, color = "neutral") {
+  const percent = total > 0 ? Math.min(100, (100 * value) / total) : 0;
+  return html`<svg class="bar ${color}" aria-hidden="true"><rect width="${percent.toFixed(1)}%" height="100%" /></svg>`;
+}
