@@ -4,6 +4,7 @@ import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaErrors;
+import dev.funes.listener.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

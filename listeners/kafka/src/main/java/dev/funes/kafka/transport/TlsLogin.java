@@ -8,6 +8,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.sasl.SaslExchange;
+import dev.funes.listener.Client;
 import dev.funes.security.Principal;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
@@ -33,13 +34,12 @@ final class TlsLogin implements Login {
   private static final int REVOCATION_CHECK_SECONDS = 1;
   private static final String REVOKED = "its credential has expired or was revoked";
 
+  private final Client client;
   private final Channel channel;
   private final SslHandler tls;
   private final Broker broker;
   private final Connection connection;
-  private final CloseLog log;
   private final InstantSource clock;
-  private final Runnable onAuthenticated;
   private volatile @Nullable RequestContext context;
 
   /** The mechanism of the first SASL exchange; null if there was none. */
@@ -51,21 +51,13 @@ final class TlsLogin implements Login {
   private boolean rawTokens;
   private boolean failed;
 
-  TlsLogin(
-      Channel channel,
-      SslHandler tls,
-      Broker broker,
-      Connection connection,
-      CloseLog log,
-      InstantSource clock,
-      Runnable onAuthenticated) {
-    this.channel = channel;
+  TlsLogin(Client client, SslHandler tls, Broker broker, InstantSource clock) {
+    this.client = client;
+    this.channel = client.channel();
     this.tls = tls;
     this.broker = broker;
-    this.connection = connection;
-    this.log = log;
+    this.connection = client.connection();
     this.clock = clock;
-    this.onAuthenticated = onAuthenticated;
   }
 
   @Override
@@ -104,13 +96,17 @@ final class TlsLogin implements Login {
     return isRevoked() ? REVOKED : null;
   }
 
-  /** True if the connection may stay open although it has sent no request that needs a login. */
-  boolean identifiesByCertificate() {
-    return context != null
-        || (mechanism == null
-            && !failed
-            && tls.handshakeFuture().isSuccess()
-            && useCertificate() == null);
+  /** Clients with a certificate may open a connection long before they use it. */
+  void closeUnlessIdentified(String reason) {
+    boolean identified =
+        context != null
+            || (mechanism == null
+                && !failed
+                && tls.handshakeFuture().isSuccess()
+                && useCertificate() == null);
+    if (!identified) {
+      close(reason);
+    }
   }
 
   @Override
@@ -162,10 +158,7 @@ final class TlsLogin implements Login {
 
   void close(String reason) {
     failed = true;
-    if (channel.isActive()) {
-      log.closed(connection.host(), "", reason, null);
-    }
-    var _ = channel.close();
+    client.close(reason);
   }
 
   private SaslAuthenticateResponseData respond(SaslExchange running, SaslExchange.Step step) {
@@ -225,15 +218,11 @@ final class TlsLogin implements Login {
 
   /** Returns why the node cannot serve the connection; null if it now runs as the principal. */
   private @Nullable String use(Principal principal) {
-    if (!connection.quota().admit(principal)) {
-      int limit = connection.quota().connectionsMax(principal);
-      return dev.funes.broker.Errors.connectionQuotaReached(principal.name(), limit).message();
-    }
-    if (!connection.quota().admit(false)) {
-      return KafkaServer.noFreeSlot(broker);
+    BrokerError limit = client.admit(principal);
+    if (limit != null) {
+      return KafkaServer.reason(limit);
     }
     if (context == null) {
-      onAuthenticated.run();
       watchRevocation();
     }
     context = RequestContext.ofClient(principal, connection);

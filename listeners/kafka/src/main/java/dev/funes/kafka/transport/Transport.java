@@ -1,6 +1,8 @@
 package dev.funes.kafka.transport;
 
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.listener.CloseLog;
+import dev.funes.listener.MemoryBudget;
 import java.time.InstantSource;
 
 /**
@@ -25,6 +27,6 @@ record Transport(
         limits,
         new MemoryBudget(Math.max(BUDGET_BYTES_MIN, 8 * limits.inFlightBytesMax())),
         new MemoryBudget(Math.max(BUDGET_BYTES_MIN, 2 * limits.fetchBytesMax())),
-        new CloseLog(clock));
+        new CloseLog(KafkaServer.PROTOCOL, clock));
   }
 }

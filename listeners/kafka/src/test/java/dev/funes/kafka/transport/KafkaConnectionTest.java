@@ -11,6 +11,8 @@ import dev.funes.broker.quota.NodeLoad;
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.listener.CloseLog;
+import dev.funes.listener.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -65,7 +67,7 @@ final class KafkaConnectionTest {
           LIMITS,
           new MemoryBudget(8 * MIB),
           new MemoryBudget(8 * MIB),
-          new CloseLog(() -> now));
+          new CloseLog(KafkaServer.PROTOCOL, () -> now));
 
   @AfterEach
   void closedConnectionsHoldNothing() {

@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Connection;
 import dev.funes.broker.Errors;
+import dev.funes.broker.Logins;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.security.Principal;

@@ -2,6 +2,7 @@ package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.Connection;
+import dev.funes.broker.Logins;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;

@@ -1,4 +1,4 @@
-package dev.funes.kafka.transport;
+package dev.funes.listener;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +12,7 @@ import java.util.Set;
  * that have held the most for the longest time. Waiting instead would let stalled clients block
  * everyone else. Thread-safe.
  */
-final class MemoryBudget {
+public final class MemoryBudget {
   /** Among connections that are all making progress, size decides. */
   private static final double AGE_NANOS_MIN = 1e7;
 
@@ -20,20 +20,22 @@ final class MemoryBudget {
   private final Set<Share> shares = new HashSet<>();
   private long total;
 
-  MemoryBudget(long bytesMax) {
+  public MemoryBudget(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
   /**
+   * Starts to count a connection.
+   *
    * @param evict closes the connection; runs at most once, on any thread
    */
-  synchronized Share open(Runnable evict) {
+  public synchronized Share open(Runnable evict) {
     Share share = new Share(evict);
     shares.add(share);
     return share;
   }
 
-  synchronized long bytes() {
+  public synchronized long bytes() {
     return total;
   }
 
@@ -65,8 +67,8 @@ final class MemoryBudget {
     }
   }
 
-  /** What one connection holds. Only its event loop calls it. */
-  final class Share {
+  /** What one connection holds. One thread at a time calls it. */
+  public final class Share {
     private final Runnable evict;
     private long reported;
 
@@ -78,18 +80,18 @@ final class MemoryBudget {
       this.evict = evict;
     }
 
-    void set(long bytes) {
+    public void set(long bytes) {
       if (bytes != reported) {
         reported = bytes;
         update(this, bytes).forEach(share -> share.evict.run());
       }
     }
 
-    void add(long bytes) {
+    public void add(long bytes) {
       set(reported + bytes);
     }
 
-    void close() {
+    public void close() {
       remove(this);
     }
   }

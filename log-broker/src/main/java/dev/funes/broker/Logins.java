@@ -1,9 +1,5 @@
-package dev.funes.server.grpc.transport;
+package dev.funes.broker;
 
-import dev.funes.broker.Broker;
-import dev.funes.broker.BrokerException;
-import dev.funes.broker.Connection;
-import dev.funes.broker.Errors;
 import dev.funes.security.Principal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -14,10 +10,10 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credentials that one connection has presented. Each is verified once, and again after it is
- * revoked. Thread-safe.
+ * The credentials that one gRPC or HTTP connection has presented. Each is verified once, and again
+ * after it is revoked. Thread-safe.
  */
-final class Logins {
+public final class Logins {
   /** A proxy may send the calls of many users over one connection. */
   private static final int REMEMBERED_MAX = 32;
 
@@ -29,13 +25,13 @@ final class Logins {
   private final SequencedMap<String, CompletableFuture<Principal>> byHeader = new LinkedHashMap<>();
   private @Nullable CompletableFuture<Principal> byCertificate;
 
-  Logins(Broker broker, Connection connection) {
+  public Logins(Broker broker, Connection connection) {
     this.broker = broker;
     this.connection = connection;
   }
 
   /** Verifies the value of an {@code authorization} header. */
-  synchronized CompletableFuture<Principal> ofHeader(String value) {
+  public synchronized CompletableFuture<Principal> ofHeader(String value) {
     CompletableFuture<Principal> login = byHeader.get(value);
     if (login == null || login.isCompletedExceptionally() || isRevoked(login)) {
       login = verify(value);
@@ -48,14 +44,15 @@ final class Logins {
   }
 
   /** A connection keeps its certificate, so a failure is remembered too. */
-  synchronized CompletableFuture<Principal> ofCertificate(SSLSession session) {
+  public synchronized CompletableFuture<Principal> ofCertificate(SSLSession session) {
     if (byCertificate == null || isRevoked(byCertificate)) {
       byCertificate = verify(session);
     }
     return byCertificate;
   }
 
-  CompletableFuture<Principal> reject(String mechanism, String reason) {
+  /** Records a failed authentication. The future has failed. */
+  public CompletableFuture<Principal> reject(String mechanism, String reason) {
     broker.audit().rejected(connection, mechanism, "", reason);
     return CompletableFuture.failedFuture(new BrokerException(Errors.unauthenticated(reason)));
   }

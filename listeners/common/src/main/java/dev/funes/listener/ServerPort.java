@@ -1,0 +1,87 @@
+package dev.funes.listener;
+
+import dev.funes.broker.ListenerAddress;
+import dev.funes.cluster.HostPort;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The open port of a listener, with the event loops of its connections. Thread-safe. */
+public final class ServerPort implements AutoCloseable {
+  /** The lower bound keeps the overhead of a buffer small compared with its bytes. */
+  private static final int READ_BYTES_MIN = 2 << 10;
+
+  private static final int READ_BYTES_MAX = 64 << 10;
+
+  private static final int CLOSE_MILLIS_MAX = 2_000;
+
+  private final EventLoopGroup loops;
+
+  private ServerPort(String listener) {
+    loops =
+        new MultiThreadIoEventLoopGroup(
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+            new DefaultThreadFactory("funes-" + listener, true),
+            NioIoHandler.newFactory());
+  }
+
+  /**
+   * Listens on every bind address.
+   *
+   * @param protocol its name in messages, such as {@code Kafka}
+   * @param acceptor receives each new channel on its event loop
+   * @throws IOException if an address cannot be bound
+   */
+  public static ServerPort open(
+      String protocol, ListenerAddress address, Consumer<SocketChannel> acceptor)
+      throws IOException {
+    ServerPort port = new ServerPort(address.listener());
+    ServerBootstrap bootstrap =
+        new ServerBootstrap()
+            .group(port.loops)
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(
+                ChannelOption.RECVBUF_ALLOCATOR,
+                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX))
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel channel) {
+                    acceptor.accept(channel);
+                  }
+                });
+    for (String host : address.bindHosts()) {
+      ChannelFuture bound = bootstrap.bind(host, address.port()).awaitUninterruptibly();
+      if (!bound.isSuccess()) {
+        port.close();
+        throw new IOException(
+            "cannot listen for %s clients on %s: %s"
+                .formatted(
+                    protocol, new HostPort(host, address.port()), bound.cause().getMessage()),
+            bound.cause());
+      }
+    }
+    return port;
+  }
+
+  /** Closes the port and all its connections. */
+  @Override
+  public void close() {
+    loops
+        .shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly(CLOSE_MILLIS_MAX);
+  }
+}
