@@ -1,11 +1,13 @@
 package dev.funes.broker.metrics;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import java.time.Duration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 
 /** The meters of the JVM and the process. Nodes that share a JVM report the same values. */
@@ -17,8 +19,22 @@ final class JvmMeters implements AutoCloseable {
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new FileDescriptorMetrics().bindTo(registry);
-    new ProcessorMetrics().bindTo(registry);
     new UptimeMetrics().bindTo(registry);
+    registerProcessor(registry);
+  }
+
+  /** Micrometer's own names for these break the naming rules of Prometheus. */
+  private static void registerProcessor(MeterRegistry registry) {
+    Gauge.builder("process.cpu.cores", Runtime.getRuntime()::availableProcessors)
+        .description("Processors available to the process")
+        .register(registry);
+    FunctionCounter.builder("process.cpu.seconds", ProcessHandle.current(), JvmMeters::cpuSeconds)
+        .description("CPU time used by the process")
+        .register(registry);
+  }
+
+  private static double cpuSeconds(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1e3;
   }
 
   /** Removes the listeners from the garbage collectors, which would keep the node in memory. */

@@ -1,0 +1,281 @@
+# Unit tests for alerts.yaml. Each test has a series that must alert, and a similar one that must not.
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+tests:
+  - name: FunesNodeDown
+    interval: 1m
+    input_series:
+      - {series: 'up{job="funes", instance="a"}', values: 0x30}
+      - {series: 'up{job="funes", instance="b"}', values: 1 0 1x28}
+    alert_rule_test:
+      - {alertname: FunesNodeDown, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesNodeDown
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "Prometheus cannot scrape a."}
+
+  - name: FunesNodeNotReady
+    interval: 1m
+    input_series:
+      - {series: 'funes_ready{job="funes", instance="a"}', values: 0x30}
+      - {series: 'funes_ready{job="funes", instance="b"}', values: 0x5 1x24}
+    alert_rule_test:
+      - {alertname: FunesNodeNotReady, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesNodeNotReady
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a is not ready. Its /readyz gives the reasons."}
+
+  - name: FunesRaftGroupLeaderless
+    interval: 1m
+    input_series:
+      - {series: 'funes_raft_leaderless{job="funes", instance="a", raft_group="1"}', values: 1x30}
+      - {series: 'funes_raft_leaderless{job="funes", instance="b", raft_group="1"}', values: 1x30}
+      - {series: 'funes_raft_leaderless{job="funes", instance="a", raft_group="2"}', values: 1x30}
+      - {series: 'funes_raft_leaderless{job="funes", instance="b", raft_group="2"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesRaftGroupLeaderless, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesRaftGroupLeaderless
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, raft_group: "1", severity: critical}
+            exp_annotations: {summary: "Raft group 1 has no leader."}
+
+  - name: FunesFrequentElections
+    interval: 1m
+    input_series:
+      - {series: 'funes_raft_elections_total{job="funes", instance="a", raft_group="1"}', values: 0+2x30}
+      - {series: 'funes_raft_elections_total{job="funes", instance="a", raft_group="2"}', values: 0x10 3x19}
+    alert_rule_test:
+      - {alertname: FunesFrequentElections, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesFrequentElections
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, raft_group: "1", severity: warning}
+            exp_annotations: {summary: "Raft group 1 had more than 10 elections in 15 minutes."}
+
+  - name: FunesReplicaStalled
+    interval: 1m
+    input_series:
+      - {series: 'funes_raft_stalled{job="funes", instance="a", raft_group="1"}', values: 1x30}
+      - {series: 'funes_raft_stalled{job="funes", instance="b", raft_group="1"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesReplicaStalled, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesReplicaStalled
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, raft_group: "1", severity: critical}
+            exp_annotations: {summary: "Raft group 1 is stalled on a."}
+
+  - name: FunesFollowerUnreachable
+    interval: 1m
+    input_series:
+      - {series: 'funes_follower_unreachable{job="funes", instance="a", follower="2"}', values: 1x30}
+      - {series: 'funes_follower_unreachable{job="funes", instance="a", follower="3"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesFollowerUnreachable, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesFollowerUnreachable
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, follower: "2", severity: warning}
+            exp_annotations: {summary: "Node 2 does not respond to a leader."}
+
+  - name: FunesFollowerLagging
+    interval: 1m
+    input_series:
+      - {series: 'funes_follower_lag_seconds{job="funes", instance="a", follower="2"}', values: 0+60x30}
+      - {series: 'funes_follower_lag_seconds{job="funes", instance="a", follower="3"}', values: 1x30}
+    alert_rule_test:
+      - {alertname: FunesFollowerLagging, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesFollowerLagging
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, follower: "2", severity: warning}
+            exp_annotations: {summary: "Node 2 is more than 30 seconds behind a leader."}
+
+  - name: FunesDiskFull
+    interval: 1m
+    input_series:
+      - {series: 'funes_disk_short{job="funes", instance="a"}', values: 1x30}
+      - {series: 'funes_disk_short{job="funes", instance="b"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesDiskFull, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesDiskFull
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "a has reached its disk reserve, and appends are rejected."}
+
+  - name: FunesDiskFillingUp
+    interval: 1m
+    input_series:
+      - {series: 'funes_disk_free_bytes{job="funes", instance="a"}', values: 200-1x30}
+      - {series: 'funes_disk_free_bytes{job="funes", instance="b"}', values: 200x30}
+      - {series: 'funes_disk_reserve_bytes{job="funes", instance="a"}', values: 50x30}
+      - {series: 'funes_disk_reserve_bytes{job="funes", instance="b"}', values: 50x30}
+      - {series: 'funes_disk_size_bytes{job="funes", instance="a"}', values: 1000x30}
+      - {series: 'funes_disk_size_bytes{job="funes", instance="b"}', values: 1000x30}
+    alert_rule_test:
+      - {alertname: FunesDiskFillingUp, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesDiskFillingUp
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a will reach its disk reserve within 6 hours."}
+
+  - name: FunesSlowFsync
+    interval: 1m
+    input_series:
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="a", le="0.1"}', values: 0x30}
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="a", le="2.5"}', values: 0+60x30}
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="a", le="+Inf"}', values: 0+60x30}
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="b", le="0.1"}', values: 0+60x30}
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="b", le="2.5"}', values: 0+60x30}
+      - {series: 'funes_fsync_seconds_bucket{job="funes", instance="b", le="+Inf"}', values: 0+60x30}
+    alert_rule_test:
+      - {alertname: FunesSlowFsync, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesSlowFsync
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "The 99th percentile of fsync on a is above 250 ms."}
+
+  - name: FunesCheckpointOverdue
+    interval: 1m
+    input_series:
+      - {series: 'funes_checkpoint_age_seconds{job="funes", instance="a", raft_group="1"}', values: 4000+60x30}
+      - {series: 'funes_checkpoint_age_seconds{job="funes", instance="b", raft_group="1"}', values: 4000+60x30}
+      - {series: 'funes_checkpoint_pending_entries{job="funes", instance="a", raft_group="1"}', values: 5x30}
+      - {series: 'funes_checkpoint_pending_entries{job="funes", instance="b", raft_group="1"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesCheckpointOverdue, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesCheckpointOverdue
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, raft_group: "1", severity: warning}
+            exp_annotations: {summary: "Raft group 1 on a has written no checkpoint for an hour."}
+
+  - name: FunesCorruptionFound
+    interval: 1m
+    input_series:
+      - {series: 'funes_scrub_corrupt_batches_total{job="funes", instance="a"}', values: 0x5 1x24}
+      - {series: 'funes_scrub_corrupt_batches_total{job="funes", instance="b"}', values: 1x30}
+    alert_rule_test:
+      - {alertname: FunesCorruptionFound, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesCorruptionFound
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a found corrupt batches. Check its disk."}
+
+  - name: FunesCorruptionNotRepaired
+    interval: 1m
+    input_series:
+      - {series: 'funes_scrub_damaged_segments{job="funes", instance="a"}', values: 1x30}
+      - {series: 'funes_scrub_damaged_segments{job="funes", instance="b"}', values: 1x5 0x24}
+    alert_rule_test:
+      - {alertname: FunesCorruptionNotRepaired, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesCorruptionNotRepaired
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "a cannot repair a corrupt segment."}
+
+  - name: FunesConsumerLagging
+    interval: 1m
+    input_series:
+      - {series: 'funes_group_lag_seconds{job="funes", instance="a", group="billing", topic="orders"}', values: 0+60x30}
+      - {series: 'funes_group_lag_seconds{job="funes", instance="a", group="audit", topic="orders"}', values: 20x30}
+    alert_rule_test:
+      - {alertname: FunesConsumerLagging, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesConsumerLagging
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, group: billing, topic: orders, severity: warning}
+            exp_annotations: {summary: "Group billing is more than 5 minutes behind on topic orders."}
+
+  - name: FunesSlowProduce
+    interval: 1m
+    input_series:
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="a", operation="produce", le="0.1"}', values: 0x30}
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="a", operation="produce", le="2.5"}', values: 0+60x30}
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="a", operation="produce", le="+Inf"}', values: 0+60x30}
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="b", operation="produce", le="0.1"}', values: 0+60x30}
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="b", operation="produce", le="2.5"}', values: 0+60x30}
+      - {series: 'funes_request_seconds_bucket{job="funes", instance="b", operation="produce", le="+Inf"}', values: 0+60x30}
+    alert_rule_test:
+      - {alertname: FunesSlowProduce, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesSlowProduce
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "The 99th percentile of produce latency on a is above 1 second."}
+
+  - name: FunesRequestsFailing
+    interval: 1m
+    input_series:
+      - {series: 'funes_request_errors_total{job="funes", instance="a", code="UNAVAILABLE"}', values: 0+60x30}
+      - {series: 'funes_request_errors_total{job="funes", instance="a", code="NOT_LEADER"}', values: 0+60x30}
+    alert_rule_test:
+      - {alertname: FunesRequestsFailing, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesRequestsFailing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, code: UNAVAILABLE, severity: warning}
+            exp_annotations: {summary: "Requests on a fail with UNAVAILABLE."}
+
+  - name: FunesConnectionsRejected
+    interval: 1m
+    input_series:
+      - {series: 'funes_connections_rejected_total{job="funes", instance="a"}', values: 0+5x30}
+      - {series: 'funes_connections_rejected_total{job="funes", instance="b"}', values: 5x30}
+    alert_rule_test:
+      - {alertname: FunesConnectionsRejected, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesConnectionsRejected
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a rejects connections."}
+
+  - name: FunesOpenFilesNearLimit
+    interval: 1m
+    input_series:
+      - {series: 'funes_process_files_open_files{job="funes", instance="a"}', values: 950x30}
+      - {series: 'funes_process_files_open_files{job="funes", instance="b"}', values: 800x30}
+      - {series: 'funes_process_files_max_files{job="funes", instance="a"}', values: 1000x30}
+      - {series: 'funes_process_files_max_files{job="funes", instance="b"}', values: 1000x30}
+    alert_rule_test:
+      - {alertname: FunesOpenFilesNearLimit, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesOpenFilesNearLimit
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a uses more than 90% of its open file limit."}
+
+  - name: FunesLongGarbageCollection
+    interval: 1m
+    input_series:
+      - {series: 'funes_jvm_gc_pause_seconds_sum{job="funes", instance="a"}', values: 0+12x30}
+      - {series: 'funes_jvm_gc_pause_seconds_sum{job="funes", instance="b"}', values: 0+1x30}
+    alert_rule_test:
+      - {alertname: FunesLongGarbageCollection, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesLongGarbageCollection
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a spends more than 10% of its time in garbage collection pauses."}
+
+  - name: FunesCertificateExpiring
+    interval: 1m
+    input_series:
+      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="a"}', values: 86400x30}
+      - {series: 'funes_certificate_expiry_timestamp_seconds{job="funes", instance="b"}', values: 8640000x30}
+    alert_rule_test:
+      - {alertname: FunesCertificateExpiring, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesCertificateExpiring
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "The certificate of a expires within 14 days."}

@@ -1,0 +1,135 @@
+# Alert rules for Funes. docs/monitoring.md explains each alert.
+# Give each cluster its own job, with a name that starts with "funes".
+groups:
+  - name: funes-availability
+    rules:
+      - alert: FunesNodeDown
+        expr: up{job=~"funes.*"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}."
+      - alert: FunesNodeNotReady
+        expr: funes_ready == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready. Its /readyz gives the reasons."
+      - alert: FunesRaftGroupLeaderless
+        expr: min by (job, raft_group) (funes_raft_leaderless) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Raft group {{ $labels.raft_group }} has no leader."
+      - alert: FunesFrequentElections
+        expr: max by (job, raft_group) (increase(funes_raft_elections_total[15m])) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Raft group {{ $labels.raft_group }} had more than 10 elections in 15 minutes."
+      - alert: FunesReplicaStalled
+        expr: funes_raft_stalled == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Raft group {{ $labels.raft_group }} is stalled on {{ $labels.instance }}."
+      - alert: FunesFollowerUnreachable
+        expr: max by (job, follower) (funes_follower_unreachable) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.follower }} does not respond to a leader."
+      - alert: FunesFollowerLagging
+        expr: max by (job, follower) (funes_follower_lag_seconds) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.follower }} is more than 30 seconds behind a leader."
+
+  - name: funes-storage
+    rules:
+      - alert: FunesDiskFull
+        expr: funes_disk_short == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has reached its disk reserve, and appends are rejected."
+      - alert: FunesDiskFillingUp
+        expr: >-
+          predict_linear(funes_disk_free_bytes[1h], 6 * 3600) < funes_disk_reserve_bytes
+          and funes_disk_free_bytes / funes_disk_size_bytes < 0.25
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} will reach its disk reserve within 6 hours."
+      - alert: FunesSlowFsync
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(funes_fsync_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The 99th percentile of fsync on {{ $labels.instance }} is above 250 ms."
+      - alert: FunesCheckpointOverdue
+        expr: funes_checkpoint_age_seconds > 3600 and funes_checkpoint_pending_entries > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Raft group {{ $labels.raft_group }} on {{ $labels.instance }} has written no checkpoint for an hour."
+      - alert: FunesCorruptionFound
+        expr: increase(funes_scrub_corrupt_batches_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} found corrupt batches. Check its disk."
+      - alert: FunesCorruptionNotRepaired
+        expr: funes_scrub_damaged_segments > 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot repair a corrupt segment."
+
+  - name: funes-clients
+    rules:
+      - alert: FunesConsumerLagging
+        expr: max by (job, group, topic) (funes_group_lag_seconds) > 300
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} is more than 5 minutes behind on topic {{ $labels.topic }}."
+      - alert: FunesSlowProduce
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(funes_request_seconds_bucket{operation="produce"}[5m]))) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The 99th percentile of produce latency on {{ $labels.instance }} is above 1 second."
+      - alert: FunesRequestsFailing
+        expr: sum by (job, instance, code) (rate(funes_request_errors_total{code=~"INTERNAL|UNAVAILABLE|UNKNOWN_OUTCOME"}[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Requests on {{ $labels.instance }} fail with {{ $labels.code }}."
+      - alert: FunesConnectionsRejected
+        expr: rate(funes_connections_rejected_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} rejects connections."
+
+  - name: funes-process
+    rules:
+      - alert: FunesOpenFilesNearLimit
+        expr: funes_process_files_open_files / funes_process_files_max_files > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses more than 90% of its open file limit."
+      - alert: FunesLongGarbageCollection
+        expr: sum by (job, instance) (rate(funes_jvm_gc_pause_seconds_sum[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} spends more than 10% of its time in garbage collection pauses."
+      - alert: FunesCertificateExpiring
+        expr: funes_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires within 14 days."
