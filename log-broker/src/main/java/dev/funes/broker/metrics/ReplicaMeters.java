@@ -102,7 +102,7 @@ final class ReplicaMeters {
             ReplicaSample.Follower::silent)
         .flag(
             "follower.stalled",
-            "1 if the follower responds but makes no progress",
+            "1 if the leader finds that the follower makes no progress",
             ReplicaSample.Follower::stalled);
   }
 

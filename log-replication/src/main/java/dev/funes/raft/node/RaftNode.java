@@ -23,6 +23,7 @@ import dev.funes.raft.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -264,6 +265,10 @@ public final class RaftNode implements AutoCloseable {
 
   public StageTimes stageTimes() {
     return times;
+  }
+
+  public Path directory() {
+    return settings.directory();
   }
 
   /** Where the files of a raft group are, whether it is here or not. */

@@ -94,6 +94,11 @@ public final class Replica implements AutoCloseable {
     return config.data();
   }
 
+  /** The directory of the Raft logs, which may be on another disk. */
+  public Path raftDirectory() {
+    return parts.raft().directory();
+  }
+
   /** Where this node is reached. */
   public NodeEndpoint endpoint() {
     return config.endpoint();
