@@ -1,14 +1,47 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.DiagnosticsServiceGrpc;
+import dev.funes.proto.v1.ExplainRequest;
+
 /**
  * Explains lag and unavailability, and checks the nodes. Obtain it from {@link Admin#diagnostics}.
- * Thread-safe.
+ * The calls also work without a quorum. Thread-safe.
  */
 public final class DiagnosticsAdmin {
-  @SuppressWarnings("UnusedVariable")
   private final UnaryCalls calls;
 
   DiagnosticsAdmin(UnaryCalls calls) {
     this.calls = calls;
+  }
+
+  /**
+   * Explains the lag of a consumer group.
+   *
+   * @throws FunesException with {@link ErrorCode#UNKNOWN_GROUP} if the group does not exist
+   */
+  public Explanation explainGroup(String group) {
+    return explain(ExplainRequest.newBuilder().setGroup(group));
+  }
+
+  /**
+   * Explains the availability of a topic.
+   *
+   * @throws FunesException with {@link ErrorCode#UNKNOWN_TOPIC} if the topic does not exist
+   */
+  public Explanation explainTopic(String topic) {
+    return explain(ExplainRequest.newBuilder().setTopic(topic));
+  }
+
+  /**
+   * Explains the state of a node, which need not be running.
+   *
+   * @throws FunesException with {@link ErrorCode#INVALID_ARGUMENT} if it is not in the cluster
+   */
+  public Explanation explainNode(int nodeId) {
+    return explain(ExplainRequest.newBuilder().setNodeId(nodeId));
+  }
+
+  private Explanation explain(ExplainRequest.Builder request) {
+    return new Explanation(calls.call(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
   }
 }

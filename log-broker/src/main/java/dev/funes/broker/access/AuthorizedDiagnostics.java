@@ -7,6 +7,7 @@ import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.security.Operation;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Authorizes {@link DiagnosticsApi}. */
@@ -24,7 +25,15 @@ final class AuthorizedDiagnostics implements DiagnosticsApi {
   @Override
   public CompletableFuture<ExplainResponse> explain(
       RequestContext context, ExplainRequest request) {
-    return guard.call(context, DESCRIBE, () -> api.explain(context, request));
+    List<Need> needs =
+        switch (request.getSubjectCase()) {
+          case GROUP -> List.of(Need.onGroup(Operation.DESCRIBE, request.getGroup()));
+          case TOPIC -> List.of(Need.onTopic(Operation.DESCRIBE, request.getTopic()));
+          // Every principal may learn the nodes and the leaders.
+          case NODE_ID, SUBJECT_NOT_SET -> List.of();
+        };
+    return guard.list(
+        context, () -> guard.call(context, needs, () -> api.explain(context, request)));
   }
 
   @Override

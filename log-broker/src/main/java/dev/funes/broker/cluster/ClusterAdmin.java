@@ -40,6 +40,9 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /** Implements {@link ClusterApi}. */
 public final class ClusterAdmin implements ClusterApi {
+  /** A replica that trails by more is behind. The reports of busy replicas differ by less. */
+  public static final long LAG_ENTRIES_MAX = 1_000;
+
   private final Replica replica;
   private final NodeStatus node;
   private final ClusterStatus cluster;

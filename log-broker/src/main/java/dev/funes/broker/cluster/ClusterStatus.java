@@ -28,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterStatus {
   private static final int RESPONSE_MILLIS_MAX = 2_000;
 
-  /** More than lies between two looks at a busy raft group; less than a restart leaves behind. */
-  private static final long LAG_ENTRIES_MAX = 1_000;
-
   private final Replica replica;
   private final NodeStatus self;
   private final PeerClient peers;
@@ -268,7 +265,7 @@ final class ClusterStatus {
           RaftReplica most = leading.getReplicas(0);
           long lag = Math.max(0, most.getAppliedIndex() + most.getLagEntries() - applied);
           described.setLagEntries(lag);
-          if (lag > LAG_ENTRIES_MAX) {
+          if (lag > ClusterAdmin.LAG_ENTRIES_MAX) {
             behind.add(node.value());
             problems.add(
                 "raft group " + group + ": node " + node + " is " + lag + " entries behind");

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What a node reports about its own security. A warning does not affect the cluster's health. */
 public final class SecurityStatus {
-  private static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
+  /** How long before a certificate expires the node warns. */
+  public static final Duration EXPIRY_NOTICE = Duration.ofDays(30);
 
   private final NodeId node;
   private final @Nullable NodeTls tls;

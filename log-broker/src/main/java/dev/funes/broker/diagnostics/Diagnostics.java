@@ -1,23 +1,137 @@
 package dev.funes.broker.diagnostics;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.DiagnosticsApi;
+import dev.funes.broker.Errors;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
+import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.GetActivityHistoryRequest;
+import dev.funes.proto.v1.HostReport;
+import dev.funes.proto.v1.Node;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Implements {@link DiagnosticsApi}. It reads through the broker, so the access rules apply. */
+/** Implements {@link DiagnosticsApi}: gathers the facts and passes them to the rules. */
 public final class Diagnostics implements DiagnosticsApi {
-  public Diagnostics(MonitoredNode node, Broker broker) {}
+  private final MonitoredNode node;
+  private final Broker broker;
+
+  public Diagnostics(MonitoredNode node, Broker broker) {
+    this.node = node;
+    this.broker = broker;
+  }
 
   @Override
   public CompletableFuture<ExplainResponse> explain(
       RequestContext context, ExplainRequest request) {
-    return CompletableFuture.completedFuture(ExplainResponse.getDefaultInstance());
+    Sources sources = new Sources(broker, context, node.clock().millis());
+    return switch (request.getSubjectCase()) {
+      case GROUP -> explainGroup(sources, request.getGroup());
+      case TOPIC -> explainTopic(sources, request.getTopic());
+      case NODE_ID -> explainNode(sources, request.getNodeId());
+      case SUBJECT_NOT_SET ->
+          throw new BrokerException(
+              Errors.invalid("subject", "one of group, topic and node_id must be set"));
+    };
+  }
+
+  private CompletableFuture<ExplainResponse> explainGroup(Sources sources, String name) {
+    GroupName.require(name);
+    var cluster = sources.cluster();
+    var group = sources.group(name);
+    var recent = sources.recent(GetActivityHistoryRequest.newBuilder().setGroup(name));
+    return when(
+        List.of(cluster, group, recent),
+        () -> {
+          ClusterView view = broker.view();
+          Optional<DescribeGroupResponse> described = group.join();
+          return described.isPresent()
+              ? GroupRules.explain(
+                  new GroupFacts(
+                      described.get(), view, cluster.join(), recent.join(), node.clock().millis()))
+              : GroupRules.explainUndescribed(
+                  cluster.join(), view.placement().raftGroupOfConsumerGroup(name).value());
+        });
+  }
+
+  private CompletableFuture<ExplainResponse> explainTopic(Sources sources, String name) {
+    var cluster = sources.cluster();
+    var topic = sources.topic(name);
+    var recent = sources.recent(GetActivityHistoryRequest.newBuilder().setTopic(name));
+    var groups = sources.groups();
+    return when(
+        List.of(cluster, topic, recent, groups),
+        () ->
+            new TopicRules(
+                    topic.join().orElseGet(() -> placed(name)),
+                    cluster.join(),
+                    recent.join(),
+                    groups.join())
+                .explain());
+  }
+
+  /** Describes only where the partitions are, which this node knows without the others. */
+  private DescribeTopicResponse placed(String name) {
+    ClusterView view = broker.view();
+    Topic topic = view.topic(name);
+    if (topic == null) {
+      throw new BrokerException(
+          Errors.unavailable(
+              "this node does not know topic " + name + ", and cannot read the current metadata"));
+    }
+    DescribeTopicResponse.Builder placed = DescribeTopicResponse.newBuilder();
+    placed.getTopicBuilder().setName(name);
+    topic
+        .partitions()
+        .forEach(
+            id ->
+                placed
+                    .addPartitionsBuilder()
+                    .setPartition(id.partition())
+                    .setRaftGroup(view.placement().raftGroupOf(id).value()));
+    return placed.build();
+  }
+
+  private CompletableFuture<ExplainResponse> explainNode(Sources sources, int id) {
+    if (id < 1 || broker.view().placement().node(new NodeId(id)) == null) {
+      throw unknownNode(id);
+    }
+    var cluster = sources.cluster();
+    var host = CompletableFuture.completedFuture(HostReport.getDefaultInstance());
+    return when(
+        List.of(cluster, host),
+        () -> {
+          Node described = cluster.join().node(id).orElseThrow(() -> unknownNode(id));
+          return new NodeRules(described, cluster.join(), host.join(), node.clock().millis())
+              .explain();
+        });
+  }
+
+  private BrokerException unknownNode(int id) {
+    List<NodeId> ids = broker.view().placement().nodes().stream().map(NodeEndpoint::id).toList();
+    return new BrokerException(
+        Errors.invalid(
+            "node_id",
+            "node %d is not in the cluster, which has %s".formatted(id, Words.named("node", ids))));
+  }
+
+  private <T> CompletableFuture<T> when(List<CompletableFuture<?>> reads, Supplier<T> rules) {
+    return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+        .thenApplyAsync(_ -> rules.get(), node.executor());
   }
 
   @Override

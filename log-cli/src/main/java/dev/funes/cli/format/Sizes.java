@@ -1,12 +1,10 @@
 package dev.funes.cli.format;
 
+import dev.funes.units.Amounts;
 import dev.funes.units.Quantities;
-import java.util.Locale;
 
 /** Numbers of bytes as users write and read them. */
 public final class Sizes {
-  private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
-
   private Sizes() {}
 
   /**
@@ -27,17 +25,11 @@ public final class Sizes {
 
   /** Prints bytes for people: one decimal and the greatest unit that leaves at least 1. */
   public static String print(long bytes) {
-    int unit = 0;
-    double shown = bytes;
-    while (shown >= 1024 && unit < UNITS.length - 1) {
-      shown /= 1024;
-      unit++;
-    }
-    return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", shown, UNITS[unit]);
+    return Amounts.bytes(bytes);
   }
 
   /** Prints a count with a comma at every thousand. */
   public static String count(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+    return Amounts.count(number);
   }
 }

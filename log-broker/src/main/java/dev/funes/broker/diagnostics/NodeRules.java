@@ -1,0 +1,226 @@
+package dev.funes.broker.diagnostics;
+
+import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.proto.v1.ClusterMember;
+import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.Figure;
+import dev.funes.proto.v1.HostReport;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.NodeDuty;
+import dev.funes.proto.v1.RaftGroup;
+import dev.funes.proto.v1.Severity;
+import dev.funes.units.Amounts;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Explains the state of a node.
+ *
+ * @param host empty if the node did not report it, or if the principal may not know it
+ */
+record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMillis) {
+  private static final double HEAP_SHARE_MAX = 0.9;
+
+  /** Leadership returns to a restarted node some seconds after it has caught up. */
+  private static final long SETTLING_MILLIS = 60_000;
+
+  ExplainResponse explain() {
+    Findings findings = new Findings();
+    if (node.getReachable()) {
+      running(findings);
+    } else {
+      unreachable(findings);
+    }
+    if (findings.isEmpty()) {
+      findings.ok(
+          "healthy",
+          cluster.detailed()
+              ? "Node %d is running, and its replicas are caught up.".formatted(id())
+              : "Node %d is running. More detail requires DESCRIBE on the cluster."
+                  .formatted(id()));
+    }
+    duty(findings);
+    return findings.explanation(figures());
+  }
+
+  private int id() {
+    return node.getAddress().getNodeId();
+  }
+
+  private List<RaftGroup> raftGroups() {
+    return cluster.raftGroups().stream()
+        .filter(each -> ClusterFacts.voters(each).contains(id()))
+        .toList();
+  }
+
+  private void unreachable(Findings findings) {
+    int spare = raftGroups().stream().mapToInt(cluster::spareVoters).min().orElse(1);
+    String cost =
+        spare < 0
+            ? ""
+            : spare == 0
+                ? " The other nodes still have a quorum, but lose it if one more fails."
+                : " The other nodes still have a quorum.";
+    Findings.Draft finding =
+        findings
+            .problem("unreachable", "Node %d does not respond.%s".formatted(id(), cost))
+            .advice(
+                "Start the node, or check its log and the network. If it is lost permanently, see 'funes cluster replace-node --help'.")
+            .with(Figures.count("Raft groups without this replica", raftGroups().size()));
+    if (cluster.detailed()) {
+      finding.with(Figures.count("partitions without this replica", partitions(raftGroups())));
+    }
+    leaderless(findings);
+  }
+
+  private void running(Findings findings) {
+    leaderless(findings);
+    ReplicaRules.storage(node, Severity.SEVERITY_PROBLEM, findings);
+    ReplicaRules.progress(cluster.raftGroups(), id(), Severity.SEVERITY_PROBLEM, findings);
+    if (!cluster.detailed()) {
+      return;
+    }
+    resources(findings);
+    certificate(findings);
+    HostRules.outdated(node, cluster, "old-version", findings);
+    leadership(findings);
+  }
+
+  private void leaderless(Findings findings) {
+    List<RaftGroup> unavailable =
+        raftGroups().stream().filter(each -> !cluster.isAvailable(each)).toList();
+    if (!unavailable.isEmpty()) {
+      String effect =
+          "Node %d has %s without a leader%s."
+              .formatted(
+                  id(),
+                  Words.count(unavailable.size(), "Raft group"),
+                  partitions(unavailable) > 0
+                      ? ", so "
+                          + Words.count(partitions(unavailable), "partition")
+                          + " cannot accept records"
+                      : "");
+      ReplicaRules.unavailable(cluster, unavailable, "no-leader", effect, findings);
+    }
+  }
+
+  private void resources(Findings findings) {
+    if (host.getRecentFsyncMillis() > HostRules.FSYNC_WARNING_MILLIS) {
+      findings
+          .warning(
+              "slow-fsync",
+              "An fsync on node %d takes %s on average. Every write waits for the fsyncs of a majority of replicas."
+                  .formatted(id(), Amounts.duration(host.getRecentFsyncMillis())))
+          .advice(HostRules.FSYNC_ADVICE)
+          .with(Figures.millis("mean fsync", host.getRecentFsyncMillis()));
+    }
+    if (!node.getDiskShort()
+        && HostRules.isDiskLow(
+            node.getDataBytesFree(), node.getDiskReserveBytes(), host.getDiskTotalBytes())) {
+      findings
+          .warning(
+              "disk-low",
+              "The disk of node %d is nearly full. Writes stop when only the reserve is left."
+                  .formatted(id()))
+          .advice(HostRules.DISK_ADVICE)
+          .with(Figures.bytes("free", node.getDataBytesFree()))
+          .with(Figures.bytes("reserve", node.getDiskReserveBytes()));
+    }
+    if (host.getHeapLiveBytes() > HEAP_SHARE_MAX * node.getHeapMaxBytes()) {
+      findings
+          .warning(
+              "heap-low",
+              "The heap of node %d is nearly full after garbage collection. The node stops if it runs out."
+                  .formatted(id()))
+          .advice("Raise -Xmx in FUNES_JAVA_OPTS and restart the node.")
+          .with(Figures.bytes("live heap", host.getHeapLiveBytes()))
+          .with(Figures.bytes("maximum heap", node.getHeapMaxBytes()));
+    }
+  }
+
+  private void certificate(Findings findings) {
+    long left = node.getCertificateExpiryMillis() - nowMillis;
+    if (node.hasCertificateExpiryMillis() && left < SecurityStatus.EXPIRY_NOTICE.toMillis()) {
+      findings
+          .add(
+              left > 0 ? Severity.SEVERITY_WARNING : Severity.SEVERITY_PROBLEM,
+              "certificate-expiry",
+              (left > 0
+                      ? "The certificate of node %d expires in %s."
+                      : "The certificate of node %d expired %s ago.")
+                  .formatted(id(), Amounts.duration((double) Math.abs(left))))
+          .advice("Replace the certificate file. The node reloads it without a restart.")
+          .with(Figures.millis("valid for", Math.max(0, left)));
+    }
+  }
+
+  private List<RaftGroup> led() {
+    return cluster.raftGroups().stream()
+        .filter(
+            each ->
+                each.getRaftGroup() > 0
+                    && cluster.isAvailable(each)
+                    && each.getLeader().getNodeId() == id())
+        .toList();
+  }
+
+  private void leadership(Findings findings) {
+    long active =
+        cluster.description().getMembersList().stream()
+            .filter(each -> each.getDuty() == NodeDuty.NODE_DUTY_ACTIVE)
+            .count();
+    int total = cluster.description().getDataRaftGroupCount();
+    long share = Math.ceilDiv(total, Math.max(1, active));
+    boolean isSettled =
+        cluster.nodes().stream().allMatch(each -> each.getUptimeMillis() > SETTLING_MILLIS);
+    if (isSettled && led().size() > share) {
+      findings
+          .warning(
+              "leadership-imbalance",
+              "Node %d leads %d of %d data Raft groups, so it handles more than its share of the writes."
+                  .formatted(id(), led().size(), total))
+          .advice("Run 'funes cluster balance'.")
+          .with(Figures.count("even share", share));
+    }
+  }
+
+  private void duty(Findings findings) {
+    for (ClusterMember member : cluster.description().getMembersList()) {
+      if (member.getNode().getNodeId() != id()) {
+        continue;
+      }
+      long left = raftGroups().stream().filter(each -> each.getRaftGroup() > 0).count();
+      if (member.getDuty() == NodeDuty.NODE_DUTY_DRAINED) {
+        findings
+            .warning(
+                "drained",
+                "Node %d is drained, and has %s left."
+                    .formatted(id(), Words.count(left, "data Raft group")))
+            .advice(
+                "Remove it with 'funes cluster remove-node' when none is left, or use it again with 'funes cluster drain --undo'.");
+      } else if (member.hasSuccessor()) {
+        findings.warning(
+            "replaced",
+            "Node %d is being replaced by node %d.".formatted(id(), member.getSuccessor()));
+      }
+    }
+  }
+
+  private static long partitions(List<RaftGroup> groups) {
+    return groups.stream().mapToLong(RaftGroup::getPartitionCount).sum();
+  }
+
+  private List<Figure> figures() {
+    List<Figure> figures = new ArrayList<>();
+    figures.add(Figures.count("data Raft groups led", led().size()));
+    if (cluster.detailed() && node.getReachable()) {
+      figures.add(Figures.count("partitions led", partitions(led())));
+      figures.add(Figures.millis("uptime", node.getUptimeMillis()));
+      figures.add(Figures.bytes("free disk space", node.getDataBytesFree()));
+    }
+    if (host.hasRecentFsyncMillis()) {
+      figures.add(Figures.millis("mean fsync", host.getRecentFsyncMillis()));
+    }
+    return figures;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.funes.broker.diagnostics;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.GetActivityHistoryRequest;
+import dev.funes.proto.v1.GetActivityRequest;
+import dev.funes.proto.v1.GetActivityResponse;
+import dev.funes.proto.v1.GroupActivity;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Reads what one explanation needs through the broker, so that the access rules apply. Every read
+ * has a short time limit, because explanations matter most when nodes do not respond.
+ */
+final class Sources {
+  /** Longer than DescribeCluster waits for a node, and shorter than a client's first attempt. */
+  static final int READ_MILLIS_MAX = 2_500;
+
+  private static final int RETRY_MILLIS = 300;
+  private static final int ATTEMPTS = 3;
+  private static final Set<ErrorCode> TRANSIENT =
+      Set.of(ErrorCode.NOT_LEADER, ErrorCode.RETRY, ErrorCode.UNAVAILABLE);
+
+  private final Broker broker;
+  private final RequestContext context;
+  private final long nowMillis;
+
+  Sources(Broker broker, RequestContext context, long nowMillis) {
+    this.broker = broker;
+    this.context = context;
+    this.nowMillis = nowMillis;
+  }
+
+  /** Asking first keeps a denial that the principal never sees out of the audit log. */
+  boolean mayDescribeCluster() {
+    return broker.authorizer().allows(context, Operation.DESCRIBE, Resource.CLUSTER);
+  }
+
+  CompletableFuture<ClusterFacts> cluster() {
+    if (mayDescribeCluster()) {
+      return broker
+          .cluster()
+          .describe(context, DescribeClusterRequest.getDefaultInstance())
+          .thenApply(description -> new ClusterFacts(description, true));
+    }
+    // The topology waits only briefly for a node, so a slow one may be missing at first.
+    return topology()
+        .thenCompose(
+            facts ->
+                facts.isComplete()
+                    ? CompletableFuture.completedFuture(facts)
+                    : after(1_000).thenCompose(_ -> topology()));
+  }
+
+  private CompletableFuture<ClusterFacts> topology() {
+    return broker.topology().describe(context).thenApply(ClusterFacts::of);
+  }
+
+  CompletableFuture<Optional<DescribeGroupResponse>> group(String name) {
+    DescribeGroupRequest request = DescribeGroupRequest.newBuilder().setGroup(name).build();
+    return read(() -> broker.groups().describe(context, request));
+  }
+
+  CompletableFuture<Optional<DescribeTopicResponse>> topic(String name) {
+    DescribeTopicRequest request = DescribeTopicRequest.newBuilder().setName(name).build();
+    return read(() -> broker.topics().describe(context, request));
+  }
+
+  /** Never fails: an explanation does without rates. */
+  CompletableFuture<Recent> recent(GetActivityHistoryRequest.Builder subject) {
+    GetActivityHistoryRequest request =
+        subject.setAfterMillis(nowMillis - Recent.WINDOW_MILLIS).build();
+    return read(() -> broker.activity().history(context, request))
+        .thenApply(history -> history.map(Recent::new).orElse(Recent.NONE))
+        .exceptionally(_ -> Recent.NONE);
+  }
+
+  /** Never fails. */
+  CompletableFuture<List<GroupActivity>> groups() {
+    return read(() -> broker.activity().latest(context, GetActivityRequest.getDefaultInstance()))
+        .thenApply(latest -> latest.map(GetActivityResponse::getGroupsList).orElse(List.of()))
+        .exceptionally(_ -> List.of());
+  }
+
+  /** The result is empty if the cluster cannot respond in time. Other errors fail the future. */
+  private static <T> CompletableFuture<Optional<T>> read(Supplier<CompletableFuture<T>> call) {
+    return attempt(call, ATTEMPTS)
+        .completeOnTimeout(Optional.empty(), READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private static <T> CompletableFuture<Optional<T>> attempt(
+      Supplier<CompletableFuture<T>> call, int left) {
+    return CompletableFuture.completedFuture(call)
+        .thenCompose(Supplier::get)
+        .thenApply(Optional::of)
+        .exceptionallyCompose(
+            failure -> {
+              if (!(Errors.unwrap(failure) instanceof BrokerException rejection
+                  && TRANSIENT.contains(rejection.error().code()))) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              return left > 1
+                  ? after(RETRY_MILLIS).thenCompose(_ -> attempt(call, left - 1))
+                  : CompletableFuture.completedFuture(Optional.empty());
+            });
+  }
+
+  private static CompletableFuture<Void> after(int millis) {
+    return CompletableFuture.runAsync(
+        () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+  }
+}
