@@ -16,7 +16,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,10 +71,11 @@ class BadValuesTest {
   private static final Set<String> LOCAL =
       Set.of("dev", "server", "dump", "verify", "init", "issue");
 
-  private final List<String> faults = new ArrayList<>();
+  private final Queue<String> faults = new ConcurrentLinkedQueue<>();
   private final Set<Object> seenFields = new HashSet<>();
   private String server = "";
-  private int rejected;
+  private final AtomicInteger rejected = new AtomicInteger();
+  private final List<Runnable> checks = new ArrayList<>();
 
   @Test
   void noErrorHasAParsersWording() throws IOException {
@@ -79,10 +86,17 @@ class BadValuesTest {
           FunesCommandLine.create(
               new String[0],
               new StandardStreams(InputStream.nullInputStream(), OutputStream.nullOutputStream())));
+      // Most of the time is spent waiting for the port.
+      try (ExecutorService threads = Executors.newFixedThreadPool(16)) {
+        checks.stream()
+            .map(check -> CompletableFuture.runAsync(check, threads))
+            .toList()
+            .forEach(CompletableFuture::join);
+      }
     }
 
     assertThat(String.join("\n", faults)).isEmpty();
-    assertThat(rejected).as("command lines rejected").isGreaterThan(500);
+    assertThat(rejected.get()).as("command lines rejected").isGreaterThan(500);
   }
 
   private void walk(CommandLine command) {
@@ -194,9 +208,13 @@ class BadValuesTest {
    * @param expected what the usage error must contain; empty if the values may also be accepted
    */
   private void check(List<String> words, String expected) {
+    checks.add(() -> run(words, expected));
+  }
+
+  private void run(List<String> words, String expected) {
     Cli.Result result = Cli.runExactly(new byte[0], words.toArray(String[]::new));
     boolean isRejected = result.exitCode() == ExitCode.USAGE;
-    rejected += isRejected ? 1 : 0;
+    rejected.addAndGet(isRejected ? 1 : 0);
     if (expected.isEmpty()
         && Set.of(ExitCode.OK, ExitCode.UNREACHABLE).contains(result.exitCode())) {
       return;

@@ -3,6 +3,7 @@ package dev.funes.raft.ratis;
 import static dev.funes.raft.node.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -55,17 +56,18 @@ class CoalescingAppenderTest {
       NodeId second = after(after(leader));
 
       // They come one at a time, so it takes a follower that is slow for a message to have three.
-      await()
-          .atMost(PATIENCE)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofNanos(1))
-          .until(
-              () -> {
-                cluster.commit(GROUP, leader, "value");
-                AtomicInteger seen = together.get(second);
-                return seen != null && seen.get() >= 10;
-              });
+      AtomicInteger batches = together.computeIfAbsent(second, _ -> new AtomicInteger());
+      int slowCommits = 0;
+      for (int i = 0; i < 3_000 && slowCommits < 300 && batches.get() < 10; i++) {
+        long begun = System.nanoTime();
+        cluster.commit(GROUP, leader, "value");
+        slowCommits += System.nanoTime() - begun >= Coalescer.AWAITED_NANOS_MAX ? 1 : 0;
+      }
 
+      assumeTrue(
+          batches.get() >= 10 || slowCommits < 30,
+          "commits on this machine are so slow that the leader must not delay entries");
+      assertThat(batches.get()).isGreaterThanOrEqualTo(10);
       awaitApplied(cluster, GROUP, leader);
     } finally {
       CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
