@@ -38,7 +38,12 @@ public record AppendRequest(
           }
           return bytes;
         };
+    return withBatch(cached);
+  }
+
+  /** Returns a copy with another source of its batch. */
+  public AppendRequest withBatch(Supplier<ByteBuffer> source) {
     return new AppendRequest(
-        topic, partition, cached, expectedOffset, anotherFollows, sizeBytes, correctMaxTimestamp);
+        topic, partition, source, expectedOffset, anotherFollows, sizeBytes, correctMaxTimestamp);
   }
 }

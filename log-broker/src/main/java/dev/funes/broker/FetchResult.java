@@ -27,7 +27,8 @@ public record FetchResult(
    * Complete batches in a segment file, which is open until the {@link Poll} is closed. Only a poll
    * returns this. If the segment is deleted meanwhile, the file may end before the batches do.
    */
-  public record FileBatches(FileChannel file, long position, int sizeBytes) implements Content {}
+  public record FileBatches(FileChannel file, long position, int sizeBytes, int recordCount)
+      implements Content {}
 
   /** Decoded records. The fetch continues at {@code nextOffset}. */
   public record Records(List<LogRecord> records, long nextOffset) implements Content {}

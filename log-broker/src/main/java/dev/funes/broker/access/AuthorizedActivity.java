@@ -11,10 +11,8 @@ import dev.funes.proto.v1.SampleNodeResponse;
 import dev.funes.security.Operation;
 import java.util.concurrent.CompletableFuture;
 
-/** Authorizes {@link ActivityApi}. */
+/** Authorizes {@link ActivityApi}, which itself omits what the principal may not describe. */
 final class AuthorizedActivity implements ActivityApi {
-  private static final Need DESCRIBE = Need.onCluster(Operation.DESCRIBE);
-
   private final ActivityApi api;
   private final Guard guard;
 
@@ -26,18 +24,25 @@ final class AuthorizedActivity implements ActivityApi {
   @Override
   public CompletableFuture<GetActivityResponse> latest(
       RequestContext context, GetActivityRequest request) {
-    return guard.call(context, DESCRIBE, () -> api.latest(context, request));
+    return guard.list(context, () -> api.latest(context, request));
   }
 
   @Override
   public CompletableFuture<GetActivityHistoryResponse> history(
       RequestContext context, GetActivityHistoryRequest request) {
-    return guard.call(context, DESCRIBE, () -> api.history(context, request));
+    Need need =
+        switch (request.getSubjectCase()) {
+          case TOPIC -> Need.onTopic(Operation.DESCRIBE, request.getTopic());
+          case GROUP -> Need.onGroup(Operation.DESCRIBE, request.getGroup());
+          case NODE_ID, SUBJECT_NOT_SET -> Need.onCluster(Operation.DESCRIBE);
+        };
+    return guard.call(context, need, () -> api.history(context, request));
   }
 
   @Override
   public CompletableFuture<SampleNodeResponse> sampleNode(
       RequestContext context, SampleNodeRequest request) {
-    return guard.call(context, DESCRIBE, () -> api.sampleNode(context, request));
+    Need need = Need.onCluster(Operation.CLUSTER_ACTION);
+    return guard.call(context, need, () -> api.sampleNode(context, request));
   }
 }

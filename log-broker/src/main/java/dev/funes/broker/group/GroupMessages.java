@@ -16,12 +16,22 @@ import dev.funes.proto.v1.GroupSummary;
 import dev.funes.state.KeyedState;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Consumer groups as messages. */
-final class GroupMessages {
+public final class GroupMessages {
   private GroupMessages() {}
 
-  private static GroupState state(GroupRecord record) {
+  /** The state of a group with this record; null stands for a group without one. */
+  public static GroupState state(@Nullable StoredGroup record) {
+    return switch (record) {
+      case null -> GroupState.GROUP_STATE_EMPTY;
+      case GroupRecord nativeRecord -> nativeState(nativeRecord);
+      case ClassicRecord classic -> ClassicMessages.state(classic);
+    };
+  }
+
+  private static GroupState nativeState(GroupRecord record) {
     if (record.reset() != null) {
       return GroupState.GROUP_STATE_RESETTING;
     }
@@ -48,16 +58,12 @@ final class GroupMessages {
         GroupSummary.newBuilder()
             .setGroup(group)
             .setMemberCount(record == null ? 0 : record.memberCount())
-            .setOffsetCount((int) offsets);
-    return switch (record) {
-      case null -> summary.setState(GroupState.GROUP_STATE_EMPTY).build();
-      case GroupRecord nativeRecord -> summary.setState(state(nativeRecord)).build();
-      case ClassicRecord classic ->
-          summary
-              .setState(ClassicMessages.state(classic))
-              .setClassic(ClassicMessages.details(classic))
-              .build();
-    };
+            .setOffsetCount((int) offsets)
+            .setState(state(record));
+    if (record instanceof ClassicRecord classic) {
+      summary.setClassic(ClassicMessages.details(classic));
+    }
+    return summary.build();
   }
 
   static Membership membership(GroupSnapshot snapshot) {

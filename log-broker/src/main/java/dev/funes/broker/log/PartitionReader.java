@@ -5,6 +5,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
+import dev.funes.broker.routing.Topics;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.filter.Filter;
@@ -116,7 +117,7 @@ final class PartitionReader {
     if (offset >= until) {
       return last(new FetchResult.EndReached(offset));
     }
-    if (replica.view().topic(id.topicId()) == null && isDeleted()) {
+    if (Topics.isDeleted(replica.view(), id.topicId())) {
       return fail(Errors.unknownTopic(range.topic()));
     }
     PartitionLog open = openLog();
@@ -276,11 +277,6 @@ final class PartitionReader {
   /** Whether this node has a replica of the raft group that the partition belongs to. */
   private boolean isHere() {
     return replica.isHere(replica.placement().raftGroupOf(id));
-  }
-
-  /** A topic that this node has not heard of yet is not a deleted one. */
-  private boolean isDeleted() {
-    return id.topicId() <= replica.view().lastTopicId();
   }
 
   private FetchResult last(FetchResult.Content content) {

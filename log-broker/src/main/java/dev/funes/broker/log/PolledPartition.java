@@ -128,8 +128,10 @@ final class PolledPartition {
               }
               if (spec.fromFiles() && size >= PollSpec.FILE_BYTES_MIN) {
                 BatchLocation location = batches.location();
+                int records = (int) (batches.nextOffset() - batches.firstOffset());
                 return open.result(
-                    new FetchResult.FileBatches(location.open(), location.position(), size));
+                    new FetchResult.FileBatches(
+                        location.open(), location.position(), size, records));
               }
               // The mapping may close before the listener has written the response.
               ByteBuffer copy = spec.buffers().apply(size).put(batches.bytes()).flip();

@@ -45,6 +45,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
+import dev.funes.broker.traffic.Traffic;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -76,6 +77,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final FeatureGate features;
   private final NodeAuthenticator authenticator;
   private final AccessControl access;
+  private final Traffic traffic;
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
@@ -127,15 +129,17 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.access = new AccessControl(routing, security, authenticator, audit());
     this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
+    this.traffic = new Traffic(registry, replica::view, load);
     this.log =
-        access.protect(
-            new LogOperations(
-                routing,
-                limits,
-                new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
-                audit(),
-                clock,
-                threads.requests()));
+        traffic.measure(
+            access.protect(
+                new LogOperations(
+                    routing,
+                    limits,
+                    new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+                    audit(),
+                    clock,
+                    threads.requests())));
     TopicAdmin topicAdmin = new TopicAdmin(routing);
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
@@ -161,7 +165,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
             clock,
             threads.requests());
     this.metrics = new NodeMetrics(monitored);
-    this.activity = new ClusterActivity(monitored);
+    this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
     this.diagnostics = new Diagnostics(monitored, this);
   }
 
@@ -196,13 +200,14 @@ public final class LocalBroker implements Broker, AutoCloseable {
     access.start(threads.timer());
     reports.start(threads.timer());
     metrics.start(threads.timer());
-    activity.start(threads.timer());
+    activity.start();
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 
   @Override
   public Connection connect(String listener, String host) {
-    return new Connection(listener, host, new ConnectionQuota(load), network.newClient());
+    traffic.register(listener);
+    return new Connection(listener, host, new ConnectionQuota(load, listener), network.newClient());
   }
 
   @Override

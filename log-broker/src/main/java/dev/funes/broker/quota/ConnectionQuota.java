@@ -13,13 +13,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionQuota implements AutoCloseable {
   private final NodeLoad node;
+  private final String listener;
   private final InFlightBytes inFlight;
   private final Map<String, Share> shares = new ConcurrentHashMap<>();
   private volatile boolean fromNode;
   private volatile boolean admitted;
   private boolean closed;
+  private boolean rejected;
 
+  /** A connection that belongs to no listener. */
   public ConnectionQuota(NodeLoad node) {
+    this(node, "");
+  }
+
+  public ConnectionQuota(NodeLoad node, String listener) {
+    this.listener = listener;
     this.node = node;
     this.inFlight = new InFlightBytes(node.limits().connectionBytesMax());
   }
@@ -39,7 +47,7 @@ public final class ConnectionQuota implements AutoCloseable {
         return true;
       }
       if (!admitted && !closed) {
-        admitted = node.admit();
+        admitted = countIfRejected(node.admit(listener));
       }
       return admitted;
     }
@@ -55,7 +63,7 @@ public final class ConnectionQuota implements AutoCloseable {
       return true;
     }
     synchronized (this) {
-      return !closed && share.admit();
+      return !closed && countIfRejected(share.admit());
     }
   }
 
@@ -105,12 +113,21 @@ public final class ConnectionQuota implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (admitted && !closed) {
-      node.leave();
+      node.leave(listener);
     }
     if (!closed) {
       shares.values().forEach(Share::close);
     }
     closed = true;
+  }
+
+  /** A gRPC connection asks for a slot with every call, but counts as rejected only once. */
+  private boolean countIfRejected(boolean hasSlot) {
+    if (!hasSlot && !rejected) {
+      rejected = true;
+      node.countRejection();
+    }
+    return hasSlot;
   }
 
   /** Returns null if no quota applies, or the connection has closed. */

@@ -1,10 +1,13 @@
 package dev.funes.broker.quota;
 
 import dev.funes.security.SecurityView;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * The quotas that all connections of a node share: the number of client connections, the request
@@ -25,6 +28,8 @@ public final class NodeLoad {
   private final FetchBytes fetches;
   private final PrincipalQuotas principals;
   private final AtomicInteger connections = new AtomicInteger();
+  private final Map<String, Integer> connectionsByListener = new ConcurrentHashMap<>();
+  private final LongAdder rejectedConnections = new LongAdder();
 
   /** A node on which no principal has a quota. */
   public NodeLoad(BrokerLimits limits) {
@@ -74,14 +79,53 @@ public final class NodeLoad {
     return fetches;
   }
 
+  /** The client connections that hold a slot. */
+  public int connections() {
+    return connections.get();
+  }
+
+  /** The client connections of one listener that hold a slot. */
+  public int connections(String listener) {
+    return connectionsByListener.getOrDefault(listener, 0);
+  }
+
+  /** How many connections were denied a slot of the node or of their principal. */
+  public long rejectedConnections() {
+    return rejectedConnections.sum();
+  }
+
+  /** The bytes of the appends, from clients and other nodes, that have no response yet. */
+  public long inFlightBytes() {
+    return fromClients.bytes() + fromNodes.bytes();
+  }
+
+  /** The delay that produce quotas have imposed, summed over all connections. */
+  public long produceThrottledNanos() {
+    return principals.produceThrottledNanos.sum();
+  }
+
+  /** The delay that fetch quotas have imposed, summed over all connections. */
+  public long fetchThrottledNanos() {
+    return principals.fetchThrottledNanos.sum();
+  }
+
+  void countRejection() {
+    rejectedConnections.increment();
+  }
+
   /** Takes a slot for a client connection. Returns false if none is free. */
-  boolean admit() {
+  boolean admit(String listener) {
     int before = connections.getAndUpdate(n -> n < limits.connectionsMax() ? n + 1 : n);
-    return before < limits.connectionsMax();
+    if (before >= limits.connectionsMax()) {
+      return false;
+    }
+    connectionsByListener.merge(listener, 1, Integer::sum);
+    return true;
   }
 
   /** Releases a slot. */
-  void leave() {
+  void leave(String listener) {
+    connectionsByListener.merge(listener, -1, Integer::sum);
     connections.decrementAndGet();
   }
 }

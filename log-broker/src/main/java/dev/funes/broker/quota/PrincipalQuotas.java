@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -38,8 +39,8 @@ public final class PrincipalQuotas {
     private Share(String principal, Usage usage) {
       this.principal = principal;
       this.usage = usage;
-      this.produce = new Throttle(usage.produced, executor);
-      this.fetch = new Throttle(usage.fetched, executor);
+      this.produce = new Throttle(usage.produced, executor, produceThrottledNanos);
+      this.fetch = new Throttle(usage.fetched, executor, fetchThrottledNanos);
     }
 
     boolean hasSlot() {
@@ -68,6 +69,9 @@ public final class PrincipalQuotas {
       }
     }
   }
+
+  final LongAdder produceThrottledNanos = new LongAdder();
+  final LongAdder fetchThrottledNanos = new LongAdder();
 
   private final Supplier<SecurityView> views;
   private final Set<String> superUsers;

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * One connection's view of its principal's byte rate quota in one direction. A connection charges
@@ -13,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Throttle {
   /** For clients and nodes to which no quota can apply. */
-  public static final Throttle NONE = new Throttle(new ByteAccount(() -> 0, () -> 0), _ -> {});
+  public static final Throttle NONE =
+      new Throttle(new ByteAccount(() -> 0, () -> 0), _ -> {}, new LongAdder());
 
   /** How soon a waiting connection notices that the quota has changed. */
   private static final long RECHECK_MILLIS_MAX = 200;
@@ -23,9 +25,11 @@ public final class Throttle {
   private final ByteAccount account;
   private final Executor executor;
   private final AtomicLong position;
+  private final LongAdder throttledNanos;
   private volatile boolean closed;
 
-  Throttle(ByteAccount account, Executor executor) {
+  Throttle(ByteAccount account, Executor executor, LongAdder throttledNanos) {
+    this.throttledNanos = throttledNanos;
     this.account = account;
     this.executor = executor;
     this.position = new AtomicLong(account.position());
@@ -44,7 +48,11 @@ public final class Throttle {
 
   public void charge(long bytes) {
     if (isLimited()) {
-      position.accumulateAndGet(account.charge(bytes), Math::max);
+      long charged = account.charge(bytes);
+      long before = position.getAndAccumulate(charged, Math::max);
+      // Only the extension of the wait, because pipelined requests wait at the same time.
+      long addedMillis = account.delayMillis(charged) - account.delayMillis(before);
+      throttledNanos.add(TimeUnit.MILLISECONDS.toNanos(Math.max(0, addedMillis)));
     }
   }
 

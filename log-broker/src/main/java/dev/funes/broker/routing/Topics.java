@@ -2,6 +2,7 @@ package dev.funes.broker.routing;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -57,6 +58,11 @@ public final class Topics {
               }
               return found;
             });
+  }
+
+  /** A topic that is newer than the view is missing from it too, but is not deleted. */
+  public static boolean isDeleted(ClusterView view, long topicId) {
+    return topicId <= view.lastTopicId() && view.topic(topicId) == null;
   }
 
   /**

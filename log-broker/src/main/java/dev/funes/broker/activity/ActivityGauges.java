@@ -1,0 +1,97 @@
+package dev.funes.broker.activity;
+
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.GroupSample;
+import dev.funes.proto.v1.GroupsSample;
+import dev.funes.proto.v1.LagSample;
+import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.TopicSample;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Exports lag and sizes as metrics. Only the sampling thread calls it. */
+final class ActivityGauges {
+  private final GaugeFamily lagRecords;
+  private final GaugeFamily lagSeconds;
+  private final GaugeFamily members;
+  private final GaugeFamily sizes;
+  private List<PartitionsSample> sized = List.of();
+  private long sizedVersion = -1;
+
+  ActivityGauges(MeterRegistry registry) {
+    this.lagRecords =
+        new GaugeFamily(
+            registry,
+            "group.lag.records",
+            "Records after the committed offsets; reported by the group's coordinator",
+            Double::sum,
+            "group",
+            "topic");
+    this.lagSeconds =
+        new GaugeFamily(
+            registry,
+            "group.lag.seconds",
+            "Age of the oldest unread record; reported by the group's coordinator",
+            Math::max,
+            "group",
+            "topic");
+    this.members =
+        new GaugeFamily(
+            registry,
+            "group.members",
+            "Members of a consumer group; reported by its coordinator",
+            Double::sum,
+            "group");
+    this.sizes =
+        new GaugeFamily(
+            registry,
+            "topic.size.bytes",
+            "Size of the topic's replicas on this node",
+            Double::sum,
+            "topic");
+  }
+
+  void setGroups(List<GroupsSample> coordinated, ClusterView view, long nowMillis) {
+    Map<List<String>, Double> records = new HashMap<>();
+    Map<List<String>, Double> seconds = new HashMap<>();
+    Map<List<String>, Double> memberCounts = new HashMap<>();
+    for (GroupSample group :
+        coordinated.stream().flatMap(each -> each.getGroupsList().stream()).toList()) {
+      memberCounts.put(List.of(group.getGroup()), (double) group.getMemberCount());
+      for (LagSample lag : group.getTopicsList()) {
+        Topic topic = view.topic(lag.getTopicId());
+        if (topic != null) {
+          List<String> labels = List.of(group.getGroup(), topic.name());
+          records.put(labels, Lags.records(lag));
+          seconds.put(labels, Lags.ageMillis(Lags.oldestUnreadMillis(lag), nowMillis) / 1e3);
+        }
+      }
+    }
+    lagRecords.set(records);
+    lagSeconds.set(seconds);
+    members.set(memberCounts);
+  }
+
+  void setSizes(List<PartitionsSample> local, ClusterView view) {
+    if (view.version() == sizedVersion && local.equals(sized)) {
+      return;
+    }
+    sized = local;
+    sizedVersion = view.version();
+    Map<List<String>, Double> bytes = new HashMap<>();
+    for (Topic topic : view.topics()) {
+      long size = 0;
+      for (PartitionsSample sample : local) {
+        size +=
+            sample
+                .getTopicsOrDefault(topic.topicId(), TopicSample.getDefaultInstance())
+                .getSizeBytes();
+      }
+      bytes.put(List.of(topic.name()), (double) size);
+    }
+    sizes.set(bytes);
+  }
+}

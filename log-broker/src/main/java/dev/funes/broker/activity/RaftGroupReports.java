@@ -1,0 +1,102 @@
+package dev.funes.broker.activity;
+
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.GroupSample;
+import dev.funes.proto.v1.GroupsSample;
+import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.SampleNodeRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The newest report on each data Raft group. It keeps one per Raft group, not per node, so a change
+ * of leadership counts nothing twice. A report stays valid long enough to bridge an election. Only
+ * the sampling thread calls it.
+ */
+final class RaftGroupReports {
+  static final int VALID_ROUNDS = 5;
+
+  private record Held<T>(T sample, int round) {}
+
+  private final Map<Integer, Held<PartitionsSample>> partitions = new HashMap<>();
+  private final Map<Integer, Held<GroupsSample>> groups = new HashMap<>();
+  private int round;
+
+  void nextRound() {
+    round++;
+  }
+
+  void offer(PartitionsSample sample) {
+    Held<PartitionsSample> held = partitions.get(sample.getRaftGroup());
+    if (held != null && held.sample.getAppliedIndex() == sample.getAppliedIndex()) {
+      partitions.put(sample.getRaftGroup(), new Held<>(held.sample, round));
+    } else if (!sample.getUnchanged()
+        && (held == null
+            || !isValid(held)
+            || held.sample.getAppliedIndex() < sample.getAppliedIndex())) {
+      partitions.put(sample.getRaftGroup(), new Held<>(sample, round));
+    }
+  }
+
+  void offer(GroupsSample sample) {
+    Held<GroupsSample> held = groups.get(sample.getRaftGroup());
+    if (held != null && held.sample.getVersion() == sample.getVersion()) {
+      groups.put(sample.getRaftGroup(), new Held<>(held.sample, round));
+    } else if (!sample.getUnchanged()
+        && (held == null || !isValid(held) || held.sample.getTerm() <= sample.getTerm())) {
+      groups.put(sample.getRaftGroup(), new Held<>(sample, round));
+    }
+  }
+
+  /** A request that names the samples which need not be sent again. */
+  SampleNodeRequest request() {
+    SampleNodeRequest.Builder request = SampleNodeRequest.newBuilder();
+    partitions.forEach((id, held) -> request.putAppliedIndexes(id, held.sample.getAppliedIndex()));
+    groups.forEach((id, held) -> request.putGroupVersions(id, held.sample.getVersion()));
+    return request.build();
+  }
+
+  PartitionTable partitions(Placement placement) {
+    Map<Integer, PartitionsSample> valid = new HashMap<>();
+    partitions.forEach(
+        (id, held) -> {
+          if (isValid(held)) {
+            valid.put(id, held.sample);
+          }
+        });
+    return new PartitionTable(placement, valid);
+  }
+
+  /** All groups. Those without a recent report keep their names and topics, but have no lag. */
+  List<GroupSample> groups() {
+    List<GroupSample> all = new ArrayList<>();
+    for (Held<GroupsSample> held : groups.values()) {
+      held.sample.getGroupsList().forEach(each -> all.add(isValid(held) ? each : withoutLag(each)));
+    }
+    return all;
+  }
+
+  /** The Raft groups without a recent report on their consumer groups. */
+  List<RaftGroupId> uncoordinated(Placement placement) {
+    return placement.dataRaftGroups().stream()
+        .filter(
+            id -> {
+              Held<GroupsSample> held = groups.get(id.value());
+              return held == null || !isValid(held);
+            })
+        .toList();
+  }
+
+  private boolean isValid(Held<?> held) {
+    return round - held.round <= VALID_ROUNDS;
+  }
+
+  private static GroupSample withoutLag(GroupSample group) {
+    GroupSample.Builder stale = group.toBuilder().clearTopics();
+    group.getTopicsList().forEach(lag -> stale.addTopicsBuilder().setTopicId(lag.getTopicId()));
+    return stale.build();
+  }
+}

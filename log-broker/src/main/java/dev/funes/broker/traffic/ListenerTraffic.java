@@ -1,0 +1,149 @@
+package dev.funes.broker.traffic;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.metrics.LatencyBuckets;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The requests of one listener. Counting a successful request takes one map lookup and no lock.
+ * Thread-safe; the set of topics changes under the lock of {@link Traffic}.
+ */
+final class ListenerTraffic {
+  private final Traffic traffic;
+  private final MeterRegistry registry;
+  private final String name;
+  private final Counts all = new Counts();
+  private final Map<String, TopicTraffic> topics = new ConcurrentHashMap<>();
+  private final TopicMeters other;
+
+  /** Stands for the topics that do not exist, whose names must not become labels. */
+  private final TopicTraffic unknown;
+
+  private final Timer produceTimer;
+  private final Timer fetchTimer;
+
+  ListenerTraffic(Traffic traffic, MeterRegistry registry, String name) {
+    this.traffic = traffic;
+    this.registry = registry;
+    this.name = name;
+    this.other = new TopicMeters(registry, name, Traffic.OTHER);
+    this.unknown = new TopicTraffic(0, other, true);
+    this.produceTimer = timer(registry, name, Direction.PRODUCE);
+    this.fetchTimer = timer(registry, name, Direction.FETCH);
+  }
+
+  Counts all() {
+    return all;
+  }
+
+  Collection<TopicTraffic> topics() {
+    return topics.values();
+  }
+
+  void produced(String topic, int records, int bytes, long nanos) {
+    TopicTraffic counted = topic(topic);
+    counted.add(Direction.PRODUCE, records, bytes);
+    counted.addLatency(Direction.PRODUCE, nanos);
+    all.add(Direction.PRODUCE, records, bytes);
+    produceTimer.record(nanos, TimeUnit.NANOSECONDS);
+    traffic.produceLatencies().add(nanos);
+  }
+
+  /** Counts one result of a fetch or a poll. Returns true if it has records. */
+  boolean fetched(FetchResult result) {
+    if (result.content() instanceof FetchResult.Failed(BrokerError error)) {
+      failed(Direction.FETCH, result.topic(), error.code());
+      return false;
+    }
+    long records = FetchedSizes.records(result.content());
+    if (records == 0) {
+      return false;
+    }
+    long bytes = FetchedSizes.bytes(result.content());
+    topic(result.topic()).add(Direction.FETCH, records, bytes);
+    all.add(Direction.FETCH, records, bytes);
+    return true;
+  }
+
+  void fetchLatency(long nanos) {
+    fetchTimer.record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  void fetchLatency(String topic, long nanos) {
+    topic(topic).addLatency(Direction.FETCH, nanos);
+  }
+
+  void failed(Direction direction, String topic, ErrorCode code) {
+    boolean routine = traffic.isRoutine(code);
+    topic(topic).addError(direction, code, routine);
+    if (!routine) {
+      all.addError();
+    }
+  }
+
+  void removeDeleted(ClusterView view) {
+    for (Iterator<TopicTraffic> each = topics.values().iterator(); each.hasNext(); ) {
+      TopicTraffic topic = each.next();
+      if (view.topic(topic.id()) == null) {
+        each.remove();
+        topic.removeMeters();
+      }
+    }
+  }
+
+  private TopicTraffic topic(String topic) {
+    ClusterView view = traffic.view();
+    TopicTraffic known = topics.get(topic);
+    if (known != null && known.confirmedVersion == view.version()) {
+      return known;
+    }
+    Topic current = view.topic(topic);
+    if (current == null) {
+      return unknown;
+    }
+    if (known == null || known.id() != current.topicId()) {
+      return add(topic);
+    }
+    known.confirmedVersion = view.version();
+    return known;
+  }
+
+  private TopicTraffic add(String topic) {
+    synchronized (traffic) {
+      Topic current = traffic.view().topic(topic);
+      if (current == null) {
+        return unknown;
+      }
+      TopicTraffic known = topics.get(topic);
+      if (known != null && known.id() == current.topicId()) {
+        return known;
+      }
+      if (known != null) {
+        known.removeMeters(); // They have the same labels as the new ones.
+      }
+      boolean labeled = traffic.takeLabel(current.topicId());
+      TopicMeters meters = labeled ? new TopicMeters(registry, name, topic) : other;
+      TopicTraffic added = new TopicTraffic(current.topicId(), meters, !labeled);
+      topics.put(topic, added);
+      return added;
+    }
+  }
+
+  private static Timer timer(MeterRegistry registry, String listener, Direction direction) {
+    return LatencyBuckets.histogram("request")
+        .description(
+            "Time until an append is acknowledged, or until a fetch returns its first records")
+        .tags("listener", listener, "operation", direction.operation)
+        .register(registry);
+  }
+}

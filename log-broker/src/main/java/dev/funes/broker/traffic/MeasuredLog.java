@@ -1,0 +1,103 @@
+package dev.funes.broker.traffic;
+
+import dev.funes.broker.Appender;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSession;
+import dev.funes.broker.FetchSink;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.Poll;
+import dev.funes.broker.PollSpec;
+import dev.funes.broker.ProducerGrant;
+import dev.funes.broker.RequestContext;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Counts the appends, fetches and polls of clients. */
+final class MeasuredLog implements LogApi {
+  private final LogApi log;
+  private final Traffic traffic;
+
+  MeasuredLog(LogApi log, Traffic traffic) {
+    this.log = log;
+    this.traffic = traffic;
+  }
+
+  @Override
+  public Appender openAppender(RequestContext context) {
+    return new MeasuredAppender(log.openAppender(context), listener(context));
+  }
+
+  @Override
+  public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
+    if (context.fromNode()) {
+      return log.openFetch(context, spec, sink);
+    }
+    MeasuredSink measured = new MeasuredSink(sink, spec, listener(context));
+    try {
+      return log.openFetch(context, spec, measured);
+    } catch (BrokerException e) {
+      measured.countFailure(e.error());
+      throw e;
+    }
+  }
+
+  @Override
+  public Poll poll(RequestContext context, PollSpec spec) {
+    ListenerTraffic listener = listener(context);
+    long startNanos = System.nanoTime();
+    Poll poll = log.poll(context, spec);
+    return new MeasuredPoll(
+        poll,
+        poll.results()
+            .whenComplete(
+                (results, failure) -> {
+                  if (failure == null) {
+                    count(listener, results, System.nanoTime() - startNanos);
+                  } else {
+                    listener.failed(Direction.FETCH, "", ErrorCode.INTERNAL);
+                  }
+                }));
+  }
+
+  @Override
+  public CompletableFuture<List<OffsetResult>> listOffsets(
+      RequestContext context, List<OffsetQuery> queries) {
+    return log.listOffsets(context, queries);
+  }
+
+  @Override
+  public CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context) {
+    return log.allocateProducerId(context);
+  }
+
+  private ListenerTraffic listener(RequestContext context) {
+    return traffic.listener(context.connection().listener());
+  }
+
+  /** A poll without records has only waited, so its latency is not counted. */
+  private static void count(ListenerTraffic listener, List<FetchResult> results, long nanos) {
+    String timed = null;
+    for (FetchResult result : results) {
+      if (listener.fetched(result) && !result.topic().equals(timed)) {
+        timed = result.topic();
+        listener.fetchLatency(timed, nanos);
+      }
+    }
+    if (timed != null) {
+      listener.fetchLatency(nanos);
+    }
+  }
+
+  private record MeasuredPoll(Poll poll, CompletableFuture<List<FetchResult>> results)
+      implements Poll {
+    @Override
+    public void close() {
+      poll.close();
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.funes.broker.traffic;
+
+import dev.funes.broker.ErrorCode;
+
+/** The requests of one listener for one topic. Thread-safe. */
+final class TopicTraffic {
+  private final long id;
+  private final Counts counts;
+  private final TopicMeters meters;
+  private final boolean sharesMeters;
+
+  /** The version of the last view in which the topic's name had this id. */
+  volatile long confirmedVersion = -1;
+
+  /**
+   * @param sharesMeters true if the meters also count other topics
+   */
+  TopicTraffic(long id, TopicMeters meters, boolean sharesMeters) {
+    this.id = id;
+    this.meters = meters;
+    this.sharesMeters = sharesMeters;
+    this.counts = sharesMeters ? new Counts() : meters.counts();
+  }
+
+  long id() {
+    return id;
+  }
+
+  Counts counts() {
+    return counts;
+  }
+
+  void add(Direction direction, long records, long bytes) {
+    meters.use(direction);
+    counts.add(direction, records, bytes);
+    if (sharesMeters) {
+      meters.counts().add(direction, records, bytes);
+    }
+  }
+
+  void addLatency(Direction direction, long nanos) {
+    meters.use(direction);
+    meters.counts().addLatency(direction, nanos);
+  }
+
+  void addError(Direction direction, ErrorCode code, boolean routine) {
+    meters.countError(direction, code);
+    if (!routine) {
+      counts.addError();
+    }
+  }
+
+  void removeMeters() {
+    if (!sharesMeters) {
+      meters.remove();
+    }
+  }
+}

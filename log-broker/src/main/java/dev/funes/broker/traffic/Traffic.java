@@ -1,0 +1,143 @@
+package dev.funes.broker.traffic;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.quota.NodeLoad;
+import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.TrafficTotals;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * Counts what clients append and fetch on this node. A request that another node forwards was
+ * counted there. Thread-safe.
+ */
+public final class Traffic {
+  /** The label under which the topics and groups beyond {@link #LABELS_MAX} are summed. */
+  public static final String OTHER = "(other)";
+
+  /** How many topics, groups or pairs of both get their own label in one metric. */
+  public static final int LABELS_MAX = 1_000;
+
+  private final MeterRegistry registry;
+  private final Supplier<ClusterView> views;
+  private final NodeLoad load;
+  private final Map<String, ListenerTraffic> listeners = new ConcurrentHashMap<>();
+  private final Latencies produceLatencies = new Latencies();
+  private volatile boolean leaderless;
+
+  // Guarded by this.
+  private final Set<Long> labeledTopics = new HashSet<>();
+  private long cleanedVersion = -1;
+
+  public Traffic(MeterRegistry registry, Supplier<ClusterView> views, NodeLoad load) {
+    this.registry = registry;
+    this.views = views;
+    this.load = load;
+    FunctionCounter.builder("connections.rejected", load, NodeLoad::rejectedConnections)
+        .description("Connections rejected by connections-max or by a connection quota")
+        .register(registry);
+    Gauge.builder("in.flight.bytes", load, NodeLoad::inFlightBytes)
+        .description("Bytes of the appends that have no response yet")
+        .register(registry);
+    throttled("produce", NodeLoad::produceThrottledNanos);
+    throttled("fetch", NodeLoad::fetchThrottledNanos);
+  }
+
+  /** Returns a log that counts its requests. Pass the authorized log, so that denials count. */
+  public LogApi measure(LogApi log) {
+    return new MeasuredLog(log, this);
+  }
+
+  /** Creates the meters of a listener, unless they exist. */
+  public void register(String listener) {
+    var _ = listener(listener);
+  }
+
+  /** While a Raft group lacks a leader, NOT_LEADER is a failure instead of a routine redirect. */
+  public void leaderless(boolean value) {
+    leaderless = value;
+  }
+
+  /** The totals of the node, including deleted topics and requests that name no topic. */
+  public TrafficTotals totals() {
+    TrafficTotals.Builder totals = TrafficTotals.newBuilder();
+    listeners.values().forEach(listener -> listener.all().addTo(totals));
+    return totals.build();
+  }
+
+  /** The totals by topic id, of the topics that have had requests. */
+  public Map<Long, TrafficTotals> topicTotals() {
+    Map<Long, TrafficTotals.Builder> sums = new HashMap<>();
+    for (ListenerTraffic listener : listeners.values()) {
+      for (TopicTraffic topic : listener.topics()) {
+        topic.counts().addTo(sums.computeIfAbsent(topic.id(), _ -> TrafficTotals.newBuilder()));
+      }
+    }
+    Map<Long, TrafficTotals> totals = HashMap.newHashMap(sums.size());
+    sums.forEach((id, sum) -> totals.put(id, sum.build()));
+    return totals;
+  }
+
+  public Latencies produceLatencies() {
+    return produceLatencies;
+  }
+
+  /** Removes the counts and the meters of deleted topics. */
+  public synchronized void removeDeletedTopics() {
+    ClusterView view = views.get();
+    if (view.version() != cleanedVersion) {
+      cleanedVersion = view.version();
+      labeledTopics.removeIf(id -> view.topic(id) == null);
+      listeners.values().forEach(listener -> listener.removeDeleted(view));
+    }
+  }
+
+  ListenerTraffic listener(String name) {
+    ListenerTraffic known = listeners.get(name);
+    return known != null ? known : listeners.computeIfAbsent(name, this::newListener);
+  }
+
+  ClusterView view() {
+    return views.get();
+  }
+
+  /** Returns false if the topic has no label of its own and none is free. */
+  synchronized boolean takeLabel(long topicId) {
+    return labeledTopics.contains(topicId)
+        || (labeledTopics.size() < LABELS_MAX && labeledTopics.add(topicId));
+  }
+
+  /** True for the responses that clients get and handle by themselves on a healthy cluster. */
+  boolean isRoutine(ErrorCode code) {
+    return switch (code) {
+      case NOT_LEADER -> !leaderless;
+      // Batches that were pipelined behind a redirected one arrive out of order.
+      case RETRY, OUT_OF_ORDER_SEQUENCE, OFFSET_CONFLICT -> true;
+      default -> false;
+    };
+  }
+
+  private ListenerTraffic newListener(String name) {
+    Gauge.builder("connections", load, node -> node.connections(name))
+        .description("Open client connections")
+        .tag("listener", name)
+        .register(registry);
+    return new ListenerTraffic(this, registry, name);
+  }
+
+  private void throttled(String direction, ToLongFunction<NodeLoad> nanos) {
+    FunctionCounter.builder("throttled.seconds", load, node -> nanos.applyAsLong(node) / 1e9)
+        .description("Delay imposed by byte rate quotas, summed over all connections")
+        .tag("direction", direction)
+        .register(registry);
+  }
+}
