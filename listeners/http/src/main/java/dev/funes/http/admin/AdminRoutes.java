@@ -1,14 +1,35 @@
 package dev.funes.http.admin;
 
+import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
+import dev.funes.http.openapi.OpenApiRoutes;
 import dev.funes.http.web.Route;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The routes for topics, groups, offsets and the cluster. */
 public final class AdminRoutes {
+  static final String TOPICS = "/api/v1/topics";
+  static final String TOPIC = TOPICS + "/{topic}";
+  static final String GROUPS = "/api/v1/groups";
+  static final String GROUP = GROUPS + "/{group}";
+
   private AdminRoutes() {}
 
   public static List<Route> of(ListenerContext node) {
-    return List.of();
+    Broker broker = node.broker();
+    return Stream.of(
+            new TopicRoutes(broker).routes(),
+            new TopicChangeRoutes(broker).routes(),
+            new GroupRoutes(broker).routes(),
+            new OffsetRoutes(broker).routes(),
+            new BookmarkRoutes(broker).routes(),
+            new HistoryRoutes(broker).routes(),
+            new ResetRoutes(broker).routes(),
+            new ClusterRoutes(broker).routes(),
+            new ExplanationRoutes(broker).routes(),
+            OpenApiRoutes.of())
+        .flatMap(List::stream)
+        .toList();
   }
 }

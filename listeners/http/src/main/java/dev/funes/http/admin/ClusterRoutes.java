@@ -1,0 +1,65 @@
+package dev.funes.http.admin;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.ClusterView;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.GetActivityHistoryRequest;
+import dev.funes.proto.v1.GetActivityHistoryResponse;
+import dev.funes.proto.v1.Series;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The routes for the state of the cluster and its recent activity. */
+record ClusterRoutes(Broker broker) {
+  record Activity(List<Long> timeMillis, Map<String, List<@Nullable Double>> series) {}
+
+  List<Route> routes() {
+    return List.of(
+        Route.get("/api/v1/cluster", this::cluster),
+        Route.get("/api/v1/activity", Fields.renamed(this::activity)));
+  }
+
+  private Response cluster(Request request) {
+    request.allowQuery();
+    RequestContext context = request.context();
+    DescribeClusterResponse cluster =
+        request.call(
+            () -> broker.cluster().describe(context, DescribeClusterRequest.getDefaultInstance()));
+    ClusterView visible =
+        broker
+            .view()
+            .withOnly(
+                topic ->
+                    broker.authorizer().allows(context, Operation.DESCRIBE, Resource.topic(topic)));
+    return Response.json(ClusterJson.of(cluster, visible, Sample.latest(broker, request)));
+  }
+
+  private Response activity(Request request) {
+    request.allowQuery("topic", "group", "node", "after");
+    Inputs.requireAtMostOne(request, "topic", "group", "node");
+    GetActivityHistoryRequest.Builder get = GetActivityHistoryRequest.newBuilder();
+    request.query("topic").ifPresent(get::setTopic);
+    request.query("group").ifPresent(get::setGroup);
+    request.query("node").map(Inputs::nodeId).ifPresent(get::setNodeId);
+    Inputs.natural(request, "after").ifPresent(get::setAfterMillis);
+    GetActivityHistoryResponse history =
+        request.call(() -> broker.activity().history(request.context(), get.build()));
+    Map<String, List<@Nullable Double>> series = new LinkedHashMap<>();
+    for (Series each : history.getSeriesList()) {
+      List<@Nullable Double> values = new ArrayList<>();
+      each.getValuesList().forEach(value -> values.add(Values.finite(value)));
+      series.put(each.getName(), values);
+    }
+    return Response.json(new Activity(history.getTimeMillisList(), series));
+  }
+}

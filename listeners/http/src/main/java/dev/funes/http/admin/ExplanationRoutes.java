@@ -1,0 +1,71 @@
+package dev.funes.http.admin;
+
+import dev.funes.broker.Broker;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.proto.v1.ExplainRequest;
+import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.Figure;
+import dev.funes.proto.v1.Finding;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that explain the state of a topic, a consumer group or a node. */
+record ExplanationRoutes(Broker broker) {
+  record Explanation(
+      String severity, String summary, List<FindingRow> findings, List<FigureRow> figures) {}
+
+  record FindingRow(
+      String severity, String code, String text, @Nullable String advice, List<FigureRow> figures) {
+    static FindingRow of(Finding finding) {
+      return new FindingRow(
+          Values.name(finding.getSeverity()),
+          finding.getCode(),
+          finding.getText(),
+          Values.text(finding.getAdvice()),
+          finding.getFiguresList().stream().map(FigureRow::of).toList());
+    }
+  }
+
+  record FigureRow(String name, @Nullable Double value, @Nullable String unit) {
+    static FigureRow of(Figure figure) {
+      return new FigureRow(
+          figure.getName(), Values.finite(figure.getValue()), Values.text(figure.getUnit()));
+    }
+  }
+
+  List<Route> routes() {
+    return List.of(
+        route(AdminRoutes.TOPIC, (explain, request) -> explain.setTopic(request.path("topic"))),
+        route(AdminRoutes.GROUP, (explain, request) -> explain.setGroup(request.path("group"))),
+        route(
+            "/api/v1/nodes/{node}",
+            (explain, request) -> explain.setNodeId(Inputs.nodeId(request.path("node")))));
+  }
+
+  private Route route(String subjectPath, BiConsumer<ExplainRequest.Builder, Request> subject) {
+    return Route.get(
+        subjectPath + "/explanation",
+        Fields.renamed(
+            TopicRoutes.PATH_FIELDS,
+            request -> {
+              request.allowQuery();
+              ExplainRequest.Builder explain = ExplainRequest.newBuilder();
+              subject.accept(explain, request);
+              return explain(request, explain.build());
+            }));
+  }
+
+  private Response explain(Request request, ExplainRequest explain) {
+    ExplainResponse found =
+        request.call(() -> broker.diagnostics().explain(request.context(), explain));
+    return Response.json(
+        new Explanation(
+            Values.name(found.getSeverity()),
+            found.getSummary(),
+            found.getFindingsList().stream().map(FindingRow::of).toList(),
+            found.getFiguresList().stream().map(FigureRow::of).toList()));
+  }
+}

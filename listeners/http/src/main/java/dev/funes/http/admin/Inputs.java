@@ -1,0 +1,73 @@
+package dev.funes.http.admin;
+
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the input of a request. Every method throws {@link Problem}. */
+final class Inputs {
+  private Inputs() {}
+
+  static <T> T required(String field, @Nullable T value) {
+    if (value == null) {
+      throw Problem.invalid(field, field + " is required");
+    }
+    return value;
+  }
+
+  static long atLeast(String field, long min, @Nullable Long value) {
+    long given = required(field, value);
+    if (given < min) {
+      throw Problem.invalid(field, "%s must be %d or more, was %d".formatted(field, min, given));
+    }
+    return given;
+  }
+
+  static void requireCount(String field, List<?> items, int max) {
+    if (items.isEmpty() || items.size() > max) {
+      throw Problem.invalid(
+          field, "%s must have 1 to %d entries, has %d".formatted(field, max, items.size()));
+    }
+  }
+
+  /** Rejects a body, because it could ask for something, such as a dry run, that is not done. */
+  static void requireNoBody(Request request) {
+    String body = new String(request.body(), StandardCharsets.UTF_8).strip();
+    if (!body.isEmpty() && !body.equals("{}")) {
+      throw Problem.invalid("body", "this request must not have a body");
+    }
+  }
+
+  static void requireAtMostOne(Request request, String... parameters) {
+    List<String> given =
+        Stream.of(parameters).filter(name -> request.query(name).isPresent()).toList();
+    if (given.size() > 1) {
+      throw Problem.invalid(given.get(1), String.join(" and ", given) + " cannot be combined");
+    }
+  }
+
+  static Optional<String> oneOf(Request request, String parameter, Collection<String> allowed) {
+    Optional<String> value = request.query(parameter);
+    if (value.isPresent() && !allowed.contains(value.get())) {
+      throw Problem.invalid(
+          parameter,
+          "%s must be one of %s".formatted(parameter, String.join(", ", new TreeSet<>(allowed))));
+    }
+    return value;
+  }
+
+  /** Parses a query parameter that is 0 or more. */
+  static Optional<Long> natural(Request request, String parameter) {
+    return request.query(parameter).map(text -> Request.number(parameter, text, 0, Long.MAX_VALUE));
+  }
+
+  static int nodeId(String text) {
+    return (int) Request.number("node", text, 1, Integer.MAX_VALUE);
+  }
+}

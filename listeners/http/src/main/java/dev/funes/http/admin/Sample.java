@@ -1,0 +1,65 @@
+package dev.funes.http.admin;
+
+import dev.funes.broker.Broker;
+import dev.funes.http.web.Request;
+import dev.funes.proto.v1.GetActivityRequest;
+import dev.funes.proto.v1.GetActivityResponse;
+import dev.funes.proto.v1.GroupActivity;
+import dev.funes.proto.v1.GroupSummary;
+import dev.funes.proto.v1.TopicActivity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The latest activity sample, as one principal may see it, indexed by name. */
+final class Sample {
+  private final GetActivityResponse activity;
+  private final Map<String, TopicActivity> topics = new HashMap<>();
+  private final Map<String, GroupActivity> groups = new HashMap<>();
+
+  Sample(GetActivityResponse activity) {
+    this.activity = activity;
+    activity.getTopicsList().forEach(topic -> topics.put(topic.getTopic(), topic));
+    activity.getGroupsList().forEach(group -> groups.put(group.getGroup(), group));
+  }
+
+  /** Returns an empty sample if none is available. */
+  static Sample latest(Broker broker, Request request) {
+    GetActivityRequest get = GetActivityRequest.getDefaultInstance();
+    return new Sample(
+        BestEffort.read(request, () -> broker.activity().latest(request.context(), get))
+            .orElse(GetActivityResponse.getDefaultInstance()));
+  }
+
+  @Nullable Long timeMillis() {
+    return Values.nonZero(activity.getTimeMillis());
+  }
+
+  GetActivityResponse activity() {
+    return activity;
+  }
+
+  /** Returns the default instance if the topic has not been sampled. */
+  TopicActivity topic(String name) {
+    return topics.getOrDefault(name, TopicActivity.getDefaultInstance());
+  }
+
+  Optional<GroupActivity> group(String name) {
+    return Optional.ofNullable(groups.get(name));
+  }
+
+  /** The groups at the time of the sample, ordered by name. */
+  List<GroupSummary> groups() {
+    return activity.getGroupsList().stream()
+        .map(
+            group ->
+                GroupSummary.newBuilder()
+                    .setGroup(group.getGroup())
+                    .setState(group.getState())
+                    .setMemberCount(group.getMemberCount())
+                    .build())
+        .toList();
+  }
+}

@@ -1,0 +1,131 @@
+package dev.funes.http.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.broker.Broker;
+import dev.funes.broker.PrintableText;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.proto.v1.AddPartitionsRequest;
+import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.ConfigChange;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.DeleteTopicRequest;
+import dev.funes.proto.v1.Topic;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that create, alter and delete topics. */
+record TopicChangeRoutes(Broker broker) {
+  record NewTopic(
+      @Nullable String name,
+      @Nullable Integer partitionCount,
+      @Nullable Map<String, JsonNode> configs) {}
+
+  record TopicChange(@Nullable Integer partitionCount, @Nullable Map<String, JsonNode> configs) {}
+
+  List<Route> routes() {
+    return List.of(
+        Route.post(AdminRoutes.TOPICS, Fields.renamed(Map.of("topic", "name"), this::create)),
+        Route.patch(AdminRoutes.TOPIC, Fields.renamed(TopicRoutes.PATH_FIELDS, this::alter)),
+        Route.delete(AdminRoutes.TOPIC, Fields.renamed(TopicRoutes.PATH_FIELDS, this::delete)));
+  }
+
+  private Response create(Request request) {
+    request.allowQuery();
+    NewTopic body = request.json(NewTopic.class);
+    CreateTopicRequest.Builder create =
+        CreateTopicRequest.newBuilder().setName(Inputs.required("name", body.name()));
+    if (body.partitionCount() != null) {
+      create.setPartitionCount(partitionCount(body.partitionCount()));
+    }
+    if (body.configs() != null) {
+      body.configs().forEach((name, value) -> create.putConfigs(name, text(name, value)));
+    }
+    Topic topic =
+        request.call(() -> broker.topics().create(request.context(), create.build())).getTopic();
+    return Response.json(201, new TopicReader(broker, request).changed(topic))
+        .withHeader("Location", AdminRoutes.TOPICS + "/" + topic.getName());
+  }
+
+  private Response alter(Request request) {
+    request.allowQuery();
+    TopicChange body = request.json(TopicChange.class);
+    TopicReader reader = new TopicReader(broker, request);
+    String name = request.path("topic");
+    Topic topic = null;
+    int grownCount = 0;
+    if (body.partitionCount() != null) {
+      int count = partitionCount(body.partitionCount());
+      topic = request.call(() -> reader.describe(name)).getTopic();
+      if (count != topic.getPartitionCount()) {
+        // The two changes are separate commands, so check the second before making the first.
+        var _ = addPartitions(request, count, true);
+        grownCount = count;
+      }
+    }
+    if (body.configs() != null && !body.configs().isEmpty()) {
+      topic = alterConfigs(request, body.configs());
+    }
+    if (grownCount > 0) {
+      topic = addPartitions(request, grownCount, false);
+    }
+    if (topic == null) {
+      throw Problem.invalid("body", "partitionCount or at least one of configs is required");
+    }
+    return Response.json(reader.changed(topic));
+  }
+
+  private Topic alterConfigs(Request request, Map<String, JsonNode> configs) {
+    AlterTopicConfigsRequest.Builder alter =
+        AlterTopicConfigsRequest.newBuilder().setName(request.path("topic"));
+    configs.forEach(
+        (name, value) -> {
+          ConfigChange.Builder change = alter.addChangesBuilder().setName(name);
+          if (!value.isNull()) {
+            change.setSet(text(name, value));
+          }
+        });
+    return request
+        .call(() -> broker.topics().alterConfigs(request.context(), alter.build()))
+        .getTopic();
+  }
+
+  private Topic addPartitions(Request request, int count, boolean dryRun) {
+    AddPartitionsRequest add =
+        AddPartitionsRequest.newBuilder()
+            .setName(request.path("topic"))
+            .setPartitionCount(count)
+            .setDryRun(dryRun)
+            .build();
+    return request.call(() -> broker.topics().addPartitions(request.context(), add)).getTopic();
+  }
+
+  private Response delete(Request request) {
+    request.allowQuery("id");
+    Inputs.requireNoBody(request);
+    DeleteTopicRequest delete =
+        DeleteTopicRequest.newBuilder()
+            .setName(request.path("topic"))
+            .setTopicId(request.queryLong("id", 1, Long.MAX_VALUE, 0))
+            .build();
+    request.call(() -> broker.topics().delete(request.context(), delete));
+    return Response.noContent();
+  }
+
+  private static int partitionCount(int count) {
+    return (int) Inputs.atLeast("partitionCount", 1, (long) count);
+  }
+
+  private static String text(String name, JsonNode value) {
+    if (value.isNull() || value.isContainerNode()) {
+      throw Problem.invalid(
+          "configs",
+          "the value of %s must be a string, a number or a boolean"
+              .formatted(PrintableText.of(name, 100)));
+    }
+    return value.asText();
+  }
+}

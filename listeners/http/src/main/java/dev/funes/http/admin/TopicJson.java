@@ -1,0 +1,151 @@
+package dev.funes.http.admin;
+
+import dev.funes.cluster.TopicConfig;
+import dev.funes.proto.v1.GroupActivity;
+import dev.funes.proto.v1.GroupSummary;
+import dev.funes.proto.v1.NodeAddress;
+import dev.funes.proto.v1.Partition;
+import dev.funes.proto.v1.TopicActivity;
+import dev.funes.proto.v1.TopicLag;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The responses of {@code topics.yaml}. */
+final class TopicJson {
+  private TopicJson() {}
+
+  record Page(int total, @Nullable Long sampleTimeMillis, boolean stale, List<Summary> topics) {}
+
+  record Summary(
+      String name,
+      long id,
+      int partitionCount,
+      @Nullable Long sizeBytes,
+      @Nullable Long recordCount,
+      @Nullable RatesJson rates,
+      List<Group> groups) {
+    static Summary of(String name, long id, int partitionCount, Sample sample, List<Group> groups) {
+      TopicActivity sampled = sample.topic(name);
+      return new Summary(
+          name,
+          id,
+          partitionCount,
+          Values.when(sampled.hasSizeBytes(), sampled.getSizeBytes()),
+          Values.when(sampled.hasRecordCount(), sampled.getRecordCount()),
+          RatesJson.when(sampled.hasRates(), sampled.getRates()),
+          groups);
+    }
+  }
+
+  record Details(
+      String name,
+      long id,
+      int partitionCount,
+      @Nullable Long sizeBytes,
+      @Nullable Long recordCount,
+      @Nullable RatesJson rates,
+      List<Group> groups,
+      long leaderlessPartitionCount,
+      List<Config> configs) {
+    /** Prefers the current totals to the sampled ones, if all partitions are known. */
+    static Details of(Summary topic, List<PartitionRow> partitions, List<Config> configs) {
+      boolean isComplete =
+          !partitions.isEmpty() && partitions.stream().allMatch(each -> each.endOffset() != null);
+      return new Details(
+          topic.name(),
+          topic.id(),
+          topic.partitionCount(),
+          isComplete ? Values.sum(partitions, PartitionRow::sizeBytes) : topic.sizeBytes(),
+          isComplete ? Values.sum(partitions, PartitionRow::recordCount) : topic.recordCount(),
+          topic.rates(),
+          topic.groups(),
+          partitions.stream().filter(each -> each.leader() == null).count(),
+          configs);
+    }
+  }
+
+  record Group(
+      String group,
+      String state,
+      int memberCount,
+      long lagRecords,
+      @Nullable Long lagMillis,
+      double recordsPerSecond) {
+    /** Returns the sampled lag of these groups by topic, the largest first. */
+    static Map<String, List<Group>> byTopic(List<GroupSummary> groups, Sample sample) {
+      Map<String, List<Group>> byTopic = new HashMap<>();
+      for (GroupSummary group : groups) {
+        for (TopicLag lag :
+            sample.group(group.getGroup()).map(GroupActivity::getTopicsList).orElse(List.of())) {
+          byTopic
+              .computeIfAbsent(lag.getTopic(), _ -> new ArrayList<>())
+              .add(
+                  new Group(
+                      group.getGroup(),
+                      Values.name(group.getState()),
+                      group.getMemberCount(),
+                      lag.getLagRecords(),
+                      Values.when(lag.hasLagMillis(), lag.getLagMillis()),
+                      lag.getRecordsPerSecond()));
+        }
+      }
+      Comparator<Group> order = Comparator.comparingLong(Group::lagRecords).reversed();
+      byTopic.values().forEach(each -> each.sort(order));
+      return byTopic;
+    }
+  }
+
+  record Config(
+      String name,
+      @Nullable String value,
+      @Nullable String defaultValue,
+      boolean explicit,
+      String description) {
+    static List<Config> of(Map<String, String> explicit) {
+      return Stream.of(TopicConfig.values())
+          .filter(config -> config.brokerKey() != null || explicit.containsKey(config.key()))
+          .map(config -> of(config, explicit.get(config.key())))
+          .sorted(Comparator.comparing(Config::name))
+          .toList();
+    }
+
+    private static Config of(TopicConfig config, @Nullable String value) {
+      return new Config(
+          config.key(),
+          value == null ? config.defaultValue() : value,
+          config.defaultValue(),
+          value != null,
+          config.description());
+    }
+  }
+
+  record PartitionPage(int total, List<PartitionRow> partitions) {}
+
+  record PartitionRow(
+      int partition,
+      int raftGroup,
+      @Nullable Integer leader,
+      List<Integer> replicas,
+      @Nullable Long startOffset,
+      @Nullable Long endOffset,
+      @Nullable Long recordCount,
+      @Nullable Long sizeBytes) {
+    static PartitionRow of(Partition partition) {
+      boolean isKnown = partition.hasEndOffset();
+      return new PartitionRow(
+          partition.getPartition(),
+          partition.getRaftGroup(),
+          Values.when(partition.hasLeader(), partition.getLeader().getNodeId()),
+          partition.getReplicasList().stream().map(NodeAddress::getNodeId).toList(),
+          Values.when(isKnown, partition.getLogStartOffset()),
+          Values.when(isKnown, partition.getEndOffset()),
+          Values.when(isKnown, partition.getEndOffset() - partition.getLogStartOffset()),
+          Values.when(isKnown, partition.getSizeBytes()));
+    }
+  }
+}

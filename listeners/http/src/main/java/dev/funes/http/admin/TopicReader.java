@@ -1,0 +1,67 @@
+package dev.funes.http.admin;
+
+import dev.funes.broker.Broker;
+import dev.funes.http.admin.TopicJson.Config;
+import dev.funes.http.admin.TopicJson.Details;
+import dev.funes.http.admin.TopicJson.Group;
+import dev.funes.http.admin.TopicJson.PartitionRow;
+import dev.funes.http.admin.TopicJson.Summary;
+import dev.funes.http.web.Request;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.GroupSummary;
+import dev.funes.proto.v1.Topic;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Collects what one request's principal may see of a topic. */
+record TopicReader(Broker broker, Request request) {
+  CompletableFuture<DescribeTopicResponse> describe(String name) {
+    return broker
+        .topics()
+        .describe(request.context(), DescribeTopicRequest.newBuilder().setName(name).build());
+  }
+
+  Details details(DescribeTopicResponse described) {
+    Topic topic = described.getTopic();
+    String name = topic.getName();
+    List<PartitionRow> partitions =
+        described.getPartitionsList().stream().map(PartitionRow::of).toList();
+    Sample sample = Sample.latest(broker, request);
+    List<Group> groups = groupsByTopic(sample).getOrDefault(name, List.of());
+    return Details.of(
+        Summary.of(name, topic.getTopicId(), topic.getPartitionCount(), sample, groups),
+        partitions,
+        allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of());
+  }
+
+  /** Describes a topic after a change, which must not appear to have failed if only this does. */
+  Details changed(Topic topic) {
+    String name = topic.getName();
+    DescribeTopicResponse.Builder described = DescribeTopicResponse.newBuilder().setTopic(topic);
+    if (allows(Operation.DESCRIBE, name)) {
+      BestEffort.read(
+              request,
+              () -> describe(name).exceptionally(_ -> DescribeTopicResponse.getDefaultInstance()))
+          .ifPresent(found -> described.addAllPartitions(found.getPartitionsList()));
+    }
+    return details(described.build());
+  }
+
+  /** Omits the groups that have been deleted since the sample, if the cluster can tell. */
+  Map<String, List<Group>> groupsByTopic(Sample sample) {
+    List<GroupSummary> sampled = sample.groups();
+    return Group.byTopic(
+        sampled.isEmpty() || !broker.isServing()
+            ? sampled
+            : BestEffort.groups(broker, request).orElse(sampled),
+        sample);
+  }
+
+  private boolean allows(Operation operation, String topic) {
+    return broker.authorizer().allows(request.context(), operation, Resource.topic(topic));
+  }
+}

@@ -1,0 +1,5 @@
+/** Serves the OpenAPI description. */
+@NullMarked
+package dev.funes.http.openapi;
+
+import org.jspecify.annotations.NullMarked;
