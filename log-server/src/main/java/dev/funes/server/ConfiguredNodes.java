@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code nodes} list of the configuration file. No id and no address occurs twice. */
@@ -18,6 +19,8 @@ final class ConfiguredNodes {
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
   private static final List<String> LISTENERS = List.of("kafka", "http");
+
+  private static final String ALLOWED_HOSTS = "http-allowed-hosts";
 
   /**
    * One entry of the list.
@@ -84,7 +87,7 @@ final class ConfiguredNodes {
     HostPort advertised = advertised(section, "", internal);
     List<ListenerAddress> listeners =
         LISTENERS.stream()
-            .flatMap(name -> listener(section, name, bindHost, advertised.host()).stream())
+            .flatMap(name -> listener(section, name, bindHost, host, advertised.host()).stream())
             .toList();
     section.rejectUnknownKeys();
 
@@ -123,10 +126,12 @@ final class ConfiguredNodes {
   }
 
   private static Optional<ListenerAddress> listener(
-      ConfigSection section, String name, String bindHost, String clientHost) {
+      ConfigSection section, String name, String bindHost, String host, String clientHost) {
     String prefix = name + "-";
+    boolean isHttp = name.equals("http");
     if (!section.has(prefix + "port")) {
-      String key = advertisedKey(section, prefix);
+      String key =
+          isHttp && section.has(ALLOWED_HOSTS) ? ALLOWED_HOSTS : advertisedKey(section, prefix);
       if (section.has(key)) {
         throw section.problem(key, "requires '" + prefix + "port'");
       }
@@ -138,7 +143,21 @@ final class ConfiguredNodes {
             name,
             List.of(bindHost),
             port,
-            advertised(section, prefix, new HostPort(clientHost, port))));
+            advertised(section, prefix, new HostPort(clientHost, port)),
+            isHttp ? httpHosts(section, host, clientHost) : List.of()));
+  }
+
+  private static List<String> httpHosts(ConfigSection section, String host, String clientHost) {
+    List<String> allowed = section.has(ALLOWED_HOSTS) ? section.texts(ALLOWED_HOSTS) : List.of();
+    for (int i = 0; i < allowed.size(); i++) {
+      if (!HostPort.isHost(allowed.get(i))) {
+        throw section.problem(
+            ALLOWED_HOSTS,
+            "must list host names without a scheme, port or wildcard; entry %d is not one"
+                .formatted(i + 1));
+      }
+    }
+    return Stream.concat(Stream.of(host, clientHost), allowed.stream()).distinct().toList();
   }
 
   private static HostPort advertised(ConfigSection section, String prefix, HostPort absent) {

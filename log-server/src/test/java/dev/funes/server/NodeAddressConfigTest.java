@@ -63,6 +63,18 @@ class NodeAddressConfigTest {
   }
 
   @Test
+  void theHttpListenerKnowsTheNamesOfItsNode() throws IOException {
+    String node = "host: a, advertised-host: c, http-port: 7090, http-allowed-hosts: ";
+
+    assertThat(load("", node + "[proxy]", "host: b").listeners().getFirst().otherHosts())
+        .containsExactly("a", "c", "proxy");
+    assertThatThrownBy(() -> load("", node + "[proxy, 'proxy:80']", "host: b"))
+        .hasMessageContainingAll("nodes[0].http-allowed-hosts", "entry 2");
+    assertThatThrownBy(() -> load("", "host: a, http-allowed-hosts: [proxy]", "host: b"))
+        .hasMessageContaining("http-allowed-hosts' requires 'http-port'");
+  }
+
+  @Test
   void rejectsAListenerThatIsNotOnTheClassPath() throws IOException {
     NodeConfig config = load("", "host: a, kafka-port: 9092", "host: b");
 

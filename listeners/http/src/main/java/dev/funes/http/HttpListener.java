@@ -7,6 +7,9 @@ import dev.funes.http.admin.AdminRoutes;
 import dev.funes.http.console.ConsoleRoutes;
 import dev.funes.http.monitoring.MonitoringRoutes;
 import dev.funes.http.records.RecordRoutes;
+import dev.funes.http.session.SessionRoutes;
+import dev.funes.http.session.Sessions;
+import dev.funes.http.transport.HttpLimits;
 import dev.funes.http.transport.HttpServer;
 import dev.funes.http.web.Route;
 import java.io.IOException;
@@ -24,13 +27,18 @@ public final class HttpListener implements Listener {
   @Override
   public Optional<Running> start(ListenerContext node) throws IOException {
     Optional<ListenerAddress> address = node.address(name());
-    return address.isEmpty()
-        ? Optional.empty()
-        : Optional.of(HttpServer.start(node, address.get(), routes(node)));
+    if (address.isEmpty()) {
+      return Optional.empty();
+    }
+    Sessions sessions = Sessions.of(node);
+    return Optional.of(
+        HttpServer.start(
+            node, address.get(), routes(node, sessions), sessions, HttpLimits.DEFAULTS));
   }
 
-  static List<Route> routes(ListenerContext node) {
+  static List<Route> routes(ListenerContext node, Sessions sessions) {
     return Stream.of(
+            SessionRoutes.of(node.broker(), sessions),
             RecordRoutes.of(node),
             AdminRoutes.of(node),
             MonitoringRoutes.of(node),

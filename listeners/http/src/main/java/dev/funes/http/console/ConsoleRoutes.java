@@ -1,57 +1,83 @@
 package dev.funes.http.console;
 
 import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
-/** Serves the files of the console from the class path. */
+/** Serves the files of the console from the class path. Browsers revalidate them on every use. */
 public final class ConsoleRoutes {
   private static final String CONSOLE = "dev/funes/http/console/";
-  private static final String WEBJARS = "META-INF/resources/webjars/";
-  private static final Pattern FILE = Pattern.compile("([\\w-]+/)*[\\w-]+(\\.[\\w-]+)+");
+  private static final Pattern FILE = Pattern.compile("([\\w-]+/){0,8}[\\w-]+(\\.[\\w-]+){1,4}");
   private static final Map<String, String> TYPES =
       Map.of(
-          "html",
-          "text/html; charset=utf-8",
-          "js",
-          "text/javascript; charset=utf-8",
-          "css",
-          "text/css; charset=utf-8",
-          "svg",
-          "image/svg+xml");
+          "html", "text/html; charset=utf-8",
+          "js", "text/javascript; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "svg", "image/svg+xml");
 
   private ConsoleRoutes() {}
 
   public static List<Route> of() {
     return List.of(
-        Route.get("/", _ -> file(CONSOLE, "index.html")).asPublic(),
-        files("/console/lib/lit-html/", WEBJARS + "lit-html/3.3.2/"),
-        files("/console/lib/uplot/", WEBJARS + "uplot/1.6.30/dist/"),
+        Route.get("/", request -> file(request, CONSOLE, "index.html")).asPublic(),
+        files("/console/lib/lit-html/", webJar("lit-html")),
+        files("/console/lib/uplot/", webJar("uplot") + "dist/"),
         files("/console/", CONSOLE));
   }
 
+  /** The directory of a WebJar. Its version comes from the jar, so only the pom names it. */
+  private static String webJar(String name) {
+    byte[] description = read("META-INF/maven/org.webjars.npm/" + name + "/pom.properties");
+    if (description == null) {
+      throw new IllegalStateException("expected the WebJar " + name + " on the class path");
+    }
+    Properties properties = new Properties();
+    try {
+      properties.load(new ByteArrayInputStream(description));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return "META-INF/resources/webjars/" + name + "/" + properties.getProperty("version") + "/";
+  }
+
   private static Route files(String path, String directory) {
-    return Route.get(path + "{file...}", request -> file(directory, request.path("file")))
+    return Route.get(path + "{file...}", request -> file(request, directory, request.path("file")))
         .asPublic();
   }
 
-  private static Response file(String directory, String name) {
+  private static Response file(Request request, String directory, String name) {
     String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-    if (type != null && FILE.matcher(name).matches()) {
-      try (InputStream in = ConsoleRoutes.class.getResourceAsStream("/" + directory + name)) {
-        if (in != null) {
-          return Response.of(200, type, in.readAllBytes());
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    byte[] content = type != null && FILE.matcher(name).matches() ? read(directory + name) : null;
+    if (type == null || content == null) {
+      throw new Problem(404, "NOT_FOUND", "the console has no such file; it starts at /", "", 0);
     }
-    throw new Problem(404, "NOT_FOUND", "the console has no such file", "", 0);
+    CRC32C checksum = new CRC32C();
+    checksum.update(content);
+    String tag = "\"%x-%x\"".formatted(content.length, checksum.getValue());
+    Response.Full response =
+        request.header("If-None-Match").orElse("").contains(tag)
+            ? new Response.Full(304, Map.of(), new byte[0])
+            : Response.of(200, type, content);
+    // The tag is weak because the transport may compress the file.
+    return response.withHeader("ETag", "W/" + tag).withHeader("Cache-Control", "no-cache");
+  }
+
+  private static byte @Nullable [] read(String resource) {
+    try (InputStream in = ConsoleRoutes.class.getResourceAsStream("/" + resource)) {
+      return in == null ? null : in.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.http.web;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.PrintableText;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +11,9 @@ import java.util.Map;
 /** Rejects a request with a problem document (RFC 9457). */
 public final class Problem extends RuntimeException {
   private static final long serialVersionUID = 1L;
+
+  /** A detail or a field may quote the request. */
+  private static final int TEXT_LENGTH_MAX = 2_000;
 
   private final int status;
   private final String code;
@@ -79,10 +83,10 @@ public final class Problem extends RuntimeException {
     document.put(
         "title", code.charAt(0) + code.substring(1).toLowerCase(Locale.ROOT).replace('_', ' '));
     document.put("status", status);
-    document.put("detail", String.valueOf(getMessage()));
+    document.put("detail", printable(String.valueOf(getMessage())));
     document.put("code", code);
     if (!field.isEmpty()) {
-      document.put("field", field);
+      document.put("field", printable(field));
     }
     if (limit != 0) {
       document.put("limit", limit);
@@ -93,6 +97,10 @@ public final class Problem extends RuntimeException {
   public Response.Full response() {
     return new Response.Full(status, headers, Json.write(document()))
         .withHeader("Content-Type", "application/problem+json");
+  }
+
+  private static String printable(String text) {
+    return PrintableText.of(text.replace('\n', ' '), TEXT_LENGTH_MAX);
   }
 
   private static int status(ErrorCode code) {

@@ -30,27 +30,32 @@ public final class Request {
 
   private static final long RETRY_PAUSE_MILLIS_MIN = 50;
 
-  private final RequestContext context;
+  private final Caller caller;
   private final Map<String, String> pathParameters;
   private final Map<String, List<String>> query;
   private final List<Map.Entry<String, String>> headers;
   private final byte[] body;
 
   public Request(
-      RequestContext context,
+      Caller caller,
       Map<String, String> pathParameters,
       Map<String, List<String>> query,
       List<Map.Entry<String, String>> headers,
       byte[] body) {
-    this.context = context;
+    this.caller = caller;
     this.pathParameters = pathParameters;
     this.query = query;
     this.headers = headers;
     this.body = body;
   }
 
+  public Caller caller() {
+    return caller;
+  }
+
+  /** On a public route, this rejects a TLS client that has no valid credentials. */
   public RequestContext context() {
-    return context;
+    return caller.context();
   }
 
   /** Returns the decoded segment that matched {@code {name}}. */
@@ -130,6 +135,11 @@ public final class Request {
 
   /** Waits for an operation of the broker, and throws its error. */
   public <T> T await(CompletableFuture<T> operation) {
+    return result(operation);
+  }
+
+  /** Like {@link #await}, for code that has no request. */
+  public static <T> T result(CompletableFuture<T> operation) {
     try {
       return operation.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

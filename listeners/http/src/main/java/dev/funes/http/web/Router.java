@@ -1,54 +1,79 @@
 package dev.funes.http.web;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the route of a request. */
+/** Finds the first route that matches a request. A GET route also serves HEAD. Thread-safe. */
 public final class Router {
   /** A route with the values of its path parameters. */
   public record Match(Route route, Map<String, String> parameters) {}
 
-  private final List<Route> routes;
+  private record Entry(Route route, List<String> pattern) {}
+
+  private final List<Entry> entries;
 
   public Router(List<Route> routes) {
-    this.routes = List.copyOf(routes);
+    entries =
+        routes.stream()
+            .map(route -> new Entry(route, List.of(route.path().split("/", -1))))
+            .toList();
   }
 
   /** Throws {@link Problem} if no route matches. */
-  public Match match(String method, String rawPath) {
-    List<String> segments =
-        Stream.of(rawPath.split("/", -1))
-            .map(each -> URLDecoder.decode(each.replace("+", "%2B"), StandardCharsets.UTF_8))
-            .toList();
-    for (Route route : routes) {
-      Map<String, String> parameters = parameters(route.path().split("/", -1), segments);
-      if (parameters != null && route.method().equals(method)) {
-        return new Match(route, parameters);
+  public Match match(String method, List<String> segments) {
+    String wanted = method.equals("HEAD") ? "GET" : method;
+    Set<String> allowed = new TreeSet<>();
+    for (Entry entry : entries) {
+      Map<String, String> parameters = parameters(entry.pattern, segments);
+      if (parameters != null) {
+        if (entry.route.method().equals(wanted)) {
+          return new Match(entry.route, parameters);
+        }
+        allowed.add(entry.route.method());
       }
     }
-    throw new Problem(404, "NOT_FOUND", "no route for " + method + " " + rawPath, "", 0);
+    String path = String.join("/", segments);
+    if (allowed.isEmpty()) {
+      throw new Problem(
+          404,
+          "NOT_FOUND",
+          "unknown path " + path + "; /api/v1/openapi.json lists the paths",
+          "",
+          0);
+    }
+    if (allowed.contains("GET")) {
+      allowed.add("HEAD");
+    }
+    String methods = String.join(", ", allowed);
+    throw new Problem(
+            405,
+            "METHOD_NOT_ALLOWED",
+            "%s allows %s, but not %s".formatted(path, methods, method),
+            "",
+            0)
+        .withHeader("Allow", methods);
   }
 
-  private static @Nullable Map<String, String> parameters(String[] pattern, List<String> segments) {
+  private static @Nullable Map<String, String> parameters(
+      List<String> pattern, List<String> segments) {
     Map<String, String> parameters = new HashMap<>();
-    for (int i = 0; i < pattern.length && i < segments.size(); i++) {
-      String part = pattern[i];
+    for (int i = 0; i < pattern.size() && i < segments.size(); i++) {
+      String part = pattern.get(i);
       if (part.endsWith("...}")) {
         parameters.put(
             part.substring(1, part.length() - 4),
             String.join("/", segments.subList(i, segments.size())));
         return parameters;
-      } else if (part.startsWith("{")) {
+      } else if (part.startsWith("{") && !segments.get(i).isEmpty()) {
         parameters.put(part.substring(1, part.length() - 1), segments.get(i));
       } else if (!part.equals(segments.get(i))) {
         return null;
       }
     }
-    return pattern.length == segments.size() ? parameters : null;
+    return pattern.size() == segments.size() ? parameters : null;
   }
 }

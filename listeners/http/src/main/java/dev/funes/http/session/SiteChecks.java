@@ -1,0 +1,83 @@
+package dev.funes.http.session;
+
+import dev.funes.broker.ListenerAddress;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Route;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps other web sites from using the API through a visitor's browser, also with security off. The
+ * check of the Host header defeats DNS rebinding. Thread-safe.
+ */
+public final class SiteChecks {
+  private final Set<String> hosts;
+
+  public SiteChecks(ListenerAddress address) {
+    hosts =
+        Stream.of(
+                List.of("localhost", address.advertised().host()),
+                address.bindHosts(),
+                address.otherHosts())
+            .flatMap(List::stream)
+            .map(Authority::normalize)
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Throws {@link Problem} if the request may come from another site. */
+  public void check(Route route, HttpHeaders headers) {
+    boolean changes = !route.method().equals("GET");
+    if (changes || route.path().startsWith("/api/")) {
+      checkHost(headers.get("Host", ""));
+    }
+    if (changes) {
+      checkOrigin(headers);
+    }
+  }
+
+  private void checkHost(String header) {
+    Authority authority =
+        Authority.parse(header)
+            .orElseThrow(
+                () ->
+                    Problem.invalid(
+                        "Host", "the Host header must be a host with an optional port"));
+    if (!authority.isIpAddress() && !hosts.contains(authority.host())) {
+      throw new Problem(
+          403,
+          "HOST_NOT_ALLOWED",
+          "%s is not a known name of this node; use its IP address, or add the name to the node's http-allowed-hosts"
+              .formatted(authority.host()),
+          "Host",
+          0);
+    }
+  }
+
+  /** Browsers send Sec-Fetch-Site only to HTTPS and loopback addresses, and Origin to all. */
+  private static void checkOrigin(HttpHeaders headers) {
+    String site = headers.get("Sec-Fetch-Site");
+    String origin = headers.get("Origin");
+    String host = headers.get("Host");
+    if (site != null) {
+      if (!site.equals("same-origin") && !site.equals("none")) {
+        throw crossSite("Sec-Fetch-Site", "Sec-Fetch-Site is " + site);
+      }
+    } else if (origin != null
+        && !origin.equalsIgnoreCase("http://" + host)
+        && !origin.equalsIgnoreCase("https://" + host)) {
+      throw crossSite("Origin", "Origin is %s, but Host is %s".formatted(origin, host));
+    }
+  }
+
+  private static Problem crossSite(String header, String evidence) {
+    return new Problem(
+        403,
+        "CROSS_SITE_REQUEST",
+        "a page of another site may not make changes: " + evidence,
+        header,
+        0);
+  }
+}

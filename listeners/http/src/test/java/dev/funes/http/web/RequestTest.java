@@ -1,0 +1,33 @@
+package dev.funes.http.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class RequestTest {
+  @Test
+  void callRepeatsOnlyWhatHadNoEffect() {
+    assertThat(call(Errors.unavailable("no leader"), Errors.retry("busy", 1))).isEqualTo("done");
+    assertThatThrownBy(() -> call(Errors.unknownOutcome("lost"))).hasMessageEndingWith("lost");
+    assertThatThrownBy(() -> call(Errors.retry("much later", 60_000))).hasMessage("much later");
+  }
+
+  private static String call(BrokerError... errors) {
+    Queue<BrokerError> left = new ArrayDeque<>(List.of(errors));
+    return new Request(null, Map.of(), Map.of(), List.of(), new byte[0])
+        .call(
+            () ->
+                left.isEmpty()
+                    ? CompletableFuture.completedFuture("done")
+                    : CompletableFuture.failedFuture(new BrokerException(left.remove())));
+  }
+}
