@@ -1,0 +1,47 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchResult;
+import dev.funes.record.LogRecord;
+import java.util.List;
+
+/**
+ * The records of one fetch result.
+ *
+ * @param nextOffset where the partition continues, after the records that did not match the filter
+ * @param endOffset the end offset of the replica that was read
+ */
+record Chunk(int partition, List<LogRecord> records, long nextOffset, long endOffset) {
+  /** Throws a {@link BrokerException} if the result says that the partition cannot be read. */
+  static Chunk of(TopicAccess topic, FetchResult result) {
+    return switch (result.content()) {
+      case FetchResult.Records(List<LogRecord> records, long next) -> of(result, records, next);
+      case FetchResult.Progress(long next) -> of(result, List.of(), next);
+      case FetchResult.EndReached(long next) -> of(result, List.of(), next);
+      case FetchResult.OutOfRange(long offset) ->
+          throw new BrokerException(
+              Errors.retry(
+                  "offset %d of partition %d was deleted while it was read"
+                      .formatted(offset, result.partition()),
+                  0));
+      case FetchResult.TopicRecreated() -> throw topic.deleted();
+      case FetchResult.Failed(BrokerError error) ->
+          throw error.code() == ErrorCode.UNKNOWN_TOPIC
+              ? topic.deleted()
+              : new BrokerException(
+                  // A read changes nothing, so it can be repeated after a lost response.
+                  error.code() == ErrorCode.UNKNOWN_OUTCOME
+                      ? Errors.unavailable(error.message())
+                      : error);
+      case FetchResult.Batches _, FetchResult.FileBatches _ ->
+          throw new IllegalStateException("expected decoded records");
+    };
+  }
+
+  private static Chunk of(FetchResult result, List<LogRecord> records, long nextOffset) {
+    return new Chunk(result.partition(), records, nextOffset, result.source().endOffset());
+  }
+}

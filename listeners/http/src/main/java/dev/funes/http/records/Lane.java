@@ -1,0 +1,93 @@
+package dev.funes.http.records;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The part of one partition that a {@link Scan} has yet to return: records that are loaded, and
+ * beyond them offsets that are not. Not thread-safe.
+ */
+final class Lane {
+  private static final int GROWTH = 4;
+
+  private final int partition;
+  private final boolean newestFirst;
+  private final Deque<RecordJson> loaded = new ArrayDeque<>();
+  private long low;
+  private long high;
+  private long unloadedMillis;
+  private long windowRecords;
+
+  Lane(Span span, boolean newestFirst, int windowRecords) {
+    this.partition = span.partition();
+    this.low = span.low();
+    this.high = span.high();
+    this.newestFirst = newestFirst;
+    this.windowRecords = windowRecords;
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  boolean hasLoaded() {
+    return !loaded.isEmpty();
+  }
+
+  boolean hasUnloaded() {
+    return low < high;
+  }
+
+  /** The offset that is loaded next. */
+  long unloadedOffset() {
+    return newestFirst ? high - 1 : low;
+  }
+
+  /** Sets the timestamp of the record at {@link #unloadedOffset}. */
+  void unloadedMillis(long millis) {
+    unloadedMillis = millis;
+  }
+
+  /** The timestamp of the next record. If that is not loaded, it may not match the filter. */
+  long nextMillis() {
+    return hasLoaded() ? loaded.getFirst().timestampMillis() : unloadedMillis;
+  }
+
+  RecordJson take() {
+    return loaded.removeFirst();
+  }
+
+  /** Returns the offsets to load next. */
+  Span window(long recordsMax) {
+    long records = Math.min(Math.min(windowRecords, recordsMax), high - low);
+    return newestFirst
+        ? new Span(partition, high - records, high)
+        : new Span(partition, low, low + records);
+  }
+
+  /**
+   * Adds what has been loaded.
+   *
+   * @param covered the first part of the window, or all of it
+   * @param records the matching records of that part, in offset order
+   * @param fast true if a larger window would not have taken too long
+   */
+  void add(Span covered, Deque<RecordJson> records, boolean fast) {
+    loaded.addAll(newestFirst ? records.reversed() : records);
+    if (newestFirst) {
+      high = covered.low();
+    } else {
+      low = covered.high();
+    }
+    windowRecords = (covered.high() - covered.low()) * (fast ? GROWTH : 1);
+  }
+
+  /** The offsets that have been neither returned nor skipped by the filter. */
+  Span rest() {
+    if (!hasLoaded()) {
+      return new Span(partition, low, high);
+    }
+    long next = loaded.getFirst().offset();
+    return newestFirst ? new Span(partition, low, next + 1) : new Span(partition, next, high);
+  }
+}

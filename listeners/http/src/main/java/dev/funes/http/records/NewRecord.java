@@ -1,0 +1,92 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.record.Header;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record from a request.
+ *
+ * @param partition null to let the key select it
+ */
+@SuppressWarnings("ArrayRecordComponent") // The bytes are not copied, and records are not compared.
+record NewRecord(
+    @Nullable Integer partition,
+    long timestampMillis,
+    byte @Nullable [] key,
+    byte @Nullable [] value,
+    List<Header> headers) {
+  /** The most records in one request. */
+  static final int COUNT_MAX = 10_000;
+
+  private static final String CONTENT_TYPE = "content-type";
+
+  /** Reads what the query says about the records of a request. The result has no value. */
+  static NewRecord ofQuery(Request request, long nowMillis) {
+    request.allowQuery("key", "partition", "header", "timestamp");
+    return new NewRecord(
+        request
+            .query("partition")
+            .map(text -> (int) Request.number("partition", text, 0, Integer.MAX_VALUE))
+            .orElse(null),
+        request.query("timestamp").map(text -> timestamp(text, nowMillis)).orElse(nowMillis),
+        request.query("key").map(NewRecord::utf8).orElse(null),
+        null,
+        request.queryAll("header").stream().map(NewRecord::header).toList());
+  }
+
+  static void requireCount(int count) {
+    if (count == 0) {
+      throw Problem.invalid("body", "the body has no records");
+    }
+    if (count > COUNT_MAX) {
+      throw new Problem(
+          413,
+          ErrorCode.BATCH_TOO_LARGE.name(),
+          "a request may have at most " + COUNT_MAX + " records",
+          "body",
+          COUNT_MAX);
+    }
+  }
+
+  NewRecord withValue(byte[] bytes) {
+    return new NewRecord(partition, timestampMillis, key, bytes, headers);
+  }
+
+  /** Adds a content-type header, unless the record has one. */
+  NewRecord withContentType(String type) {
+    if (headers.stream().anyMatch(header -> header.name().equalsIgnoreCase(CONTENT_TYPE))) {
+      return this;
+    }
+    List<Header> more = new ArrayList<>(headers);
+    more.add(new Header(CONTENT_TYPE, utf8(type)));
+    return new NewRecord(partition, timestampMillis, key, value, more);
+  }
+
+  static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static long timestamp(String text, long nowMillis) {
+    return Times.parse(text, nowMillis)
+        .orElseThrow(
+            () ->
+                Problem.invalid(
+                    "timestamp",
+                    "timestamp must be milliseconds since the epoch or an ISO 8601 time from 1970 on, was '%s'"
+                        .formatted(text)));
+  }
+
+  private static Header header(String text) {
+    int equals = text.indexOf('=');
+    if (equals < 1) {
+      throw Problem.invalid("header", "header must be name=value, was '" + text + "'");
+    }
+    return new Header(text.substring(0, equals), utf8(text.substring(equals + 1)));
+  }
+}

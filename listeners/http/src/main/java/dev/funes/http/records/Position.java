@@ -1,0 +1,71 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.http.web.Problem;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** A place in each partition of a topic, as {@code from} and {@code until} name it. */
+sealed interface Position {
+  static Position start() {
+    return new Offset(0);
+  }
+
+  static Position end() {
+    return new BeforeEnd(0);
+  }
+
+  record Offset(long offset) implements Position {}
+
+  record BeforeEnd(long records) implements Position {}
+
+  record Time(long millis) implements Position {}
+
+  /** Throws a {@link Problem} that names the field. */
+  static Position parse(String field, String text, long nowMillis) {
+    if (text.equals("start")) {
+      return start();
+    } else if (text.equals("end")) {
+      return end();
+    } else if (text.matches("[0-9]{1,18}")) {
+      return new Offset(Long.parseLong(text));
+    } else if (text.matches("-[0-9]{1,18}")) {
+      return new BeforeEnd(-Long.parseLong(text));
+    }
+    OptionalLong millis = Times.parse(text.replaceFirst("^@", ""), nowMillis);
+    if (millis.isEmpty()) {
+      throw Problem.invalid(
+          field,
+          "%s must be start, end, an offset, -N for the last N records, or a time such as @2026-01-01T06:00:00Z, @1767247200000 or @-15m, was '%s'"
+              .formatted(field, text));
+    }
+    return new Time(millis.getAsLong());
+  }
+
+  /**
+   * Returns the offset of this position in each partition.
+   *
+   * @param logs the offsets that the partitions have; the results do not lie outside them
+   */
+  default List<Long> offsets(TopicAccess topic, List<Span> logs) {
+    IntFunction<Long> unbounded =
+        switch (this) {
+          case Offset(long offset) -> _ -> offset;
+          case BeforeEnd(long records) -> i -> logs.get(i).high() - records;
+          case Time(long millis) -> {
+            List<OffsetResult.Found> found =
+                topic.offsets(
+                    logs.stream()
+                        .map(log -> OffsetQuery.atTime(topic.name(), log.partition(), millis))
+                        .toList());
+            yield i -> found.get(i).offset();
+          }
+        };
+    return IntStream.range(0, logs.size())
+        .mapToObj(i -> Math.clamp(unbounded.apply(i), logs.get(i).low(), logs.get(i).high()))
+        .toList();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.ListenerContext;
+import dev.funes.http.web.Json;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.security.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the records of a request, writes them, and reports where they are. Thread-safe. */
+final class ProduceRoute implements Route.Handler {
+  private record Produced(String topic, List<Written> records) {}
+
+  private record Written(int partition, long offset, long timestamp) {}
+
+  private enum Outcome {
+    WRITTEN,
+    REJECTED,
+    UNKNOWN
+  }
+
+  /** What became of one record of a request that was written in part. */
+  private record Fate(
+      int partition, Outcome outcome, @Nullable Long offset, @Nullable String code) {}
+
+  private final ListenerContext node;
+
+  ProduceRoute(ListenerContext node) {
+    this.node = node;
+  }
+
+  @Override
+  public Response handle(Request request) {
+    NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
+    TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
+    List<NewRecord> records = Bodies.records(request, defaults);
+    topic =
+        topic.withPartition(
+            records.stream()
+                .mapToInt(record -> Objects.requireNonNullElse(record.partition(), 0))
+                .max()
+                .orElse(0));
+    int keyless = ThreadLocalRandom.current().nextInt(topic.topic().partitionCount());
+    PartitionBatches batches =
+        PartitionBatches.of(records, topic.topic(), keyless, node.broker().limits());
+    return response(
+        topic.name(), records, batches.partitions(), Appends.write(topic, batches.batches()));
+  }
+
+  /**
+   * Reports the results of the batches.
+   *
+   * @param partitions the partition of each record
+   */
+  static Response.Full response(
+      String topic,
+      List<NewRecord> records,
+      List<Integer> partitions,
+      SortedMap<Integer, AppendResult> results) {
+    List<Written> written = new ArrayList<>();
+    List<Fate> fates = new ArrayList<>();
+    List<BrokerError> errors = new ArrayList<>();
+    Map<Integer, Integer> counts = new HashMap<>();
+    for (int i = 0; i < records.size(); i++) {
+      int partition = partitions.get(i);
+      switch (Objects.requireNonNull(results.get(partition))) {
+        case AppendResult.Appended appended -> {
+          long offset = appended.baseOffset() + counts.merge(partition, 1, Integer::sum) - 1;
+          long timestamp = appended.appendTimeMillis().orElse(records.get(i).timestampMillis());
+          written.add(new Written(partition, offset, timestamp));
+          fates.add(new Fate(partition, Outcome.WRITTEN, offset, null));
+        }
+        case AppendResult.Failed(BrokerError error, var _) -> {
+          boolean unknown = error.code() == ErrorCode.UNKNOWN_OUTCOME;
+          errors.add(unknown ? 0 : errors.size(), error);
+          fates.add(
+              new Fate(
+                  partition,
+                  unknown ? Outcome.UNKNOWN : Outcome.REJECTED,
+                  null,
+                  error.code().name()));
+        }
+      }
+    }
+    if (errors.isEmpty()) {
+      return Response.json(new Produced(topic, written));
+    }
+    // An unknown outcome comes first, because every other error says that nothing was written.
+    BrokerError first = errors.getFirst();
+    if (written.isEmpty()) {
+      throw new BrokerException(first);
+    }
+    return partial(written.size(), fates, first);
+  }
+
+  /** Uses a status that clients do not retry by themselves, because that would make duplicates. */
+  private static Response.Full partial(int written, List<Fate> fates, BrokerError cause) {
+    String detail =
+        "%d of %d records were written; %s".formatted(written, fates.size(), cause.message());
+    Problem problem = new Problem(409, "PARTIALLY_WRITTEN", detail, "", 0);
+    Map<String, Object> document = new LinkedHashMap<>(problem.document());
+    document.put("records", fates);
+    return new Response.Full(problem.status(), problem.response().headers(), Json.write(document));
+  }
+}

@@ -1,0 +1,169 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.ListenerContext;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.record.LogRecord;
+import dev.funes.security.Operation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Returns a page of records, or the value of one record. Thread-safe. */
+final class ReadRoute {
+  private static final int LIMIT_DEFAULT = 100;
+  private static final int WAIT_MILLIS_MAX = 30_000;
+
+  /** Bounds the memory of the pages that are being built. */
+  private static final int SCANS_MAX = 16;
+
+  private static final Duration SCAN_WAIT_MAX = Duration.ofSeconds(10);
+
+  private record NextOffset(String topic, int partition, long offset) {}
+
+  private final ListenerContext node;
+  private final Cursors cursors;
+  private final Slots followers;
+  private final Slots scans = new Slots(SCANS_MAX, "concurrent reads");
+
+  ReadRoute(ListenerContext node, Cursors cursors, Slots followers) {
+    this.node = node;
+    this.cursors = cursors;
+    this.followers = followers;
+  }
+
+  Response page(Request request) {
+    request.allowQuery(
+        "partition",
+        "from",
+        "until",
+        "order",
+        "group",
+        "filter",
+        "truncate",
+        "cursor",
+        "limit",
+        "waitMillis");
+    int limit = (int) request.queryLong("limit", 1, Page.RECORDS_MAX, LIMIT_DEFAULT);
+    long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
+    TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
+    RecordOptions options = RecordOptions.of(topic);
+    Quotas.await(request, request.context().fetchThrottle());
+    // Each attempt selects again, because retention may have deleted records in between.
+    return request.call(
+        () -> {
+          Selection selection = select(topic);
+          if (waitMillis > 0 && !selection.cursor().isOpen()) {
+            throw Problem.invalid("waitMillis", "waitMillis requires order=oldest and no until");
+          }
+          Page page = scan(selection, options, limit);
+          if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
+            page = await(selection, page.cursor(), options, limit, waitMillis);
+          }
+          return CompletableFuture.completedFuture(response(selection, page));
+        });
+  }
+
+  /** The headers make a browser save the value, whatever it contains. */
+  Response value(Request request) {
+    request.allowQuery();
+    int partition =
+        (int) Request.number("partition", request.path("partition"), 0, Integer.MAX_VALUE);
+    long offset = Request.number("offset", request.path("offset"), 0, Long.MAX_VALUE);
+    TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
+    Quotas.await(request, request.context().fetchThrottle());
+    byte[] value =
+        request
+            .call(() -> CompletableFuture.completedFuture(record(topic, partition, offset)))
+            .value();
+    if (value == null) {
+      return Response.noContent();
+    }
+    // A topic name has only characters that are safe here.
+    String file = "%s-%d-%d.bin".formatted(topic.name(), partition, offset);
+    return Response.of(200, "application/octet-stream", value)
+        .withHeader("Content-Disposition", "attachment; filename=\"" + file + "\"");
+  }
+
+  private static LogRecord record(TopicAccess topic, int partition, long offset) {
+    Span log = Selection.logs(topic, List.of(partition)).getFirst();
+    if (offset < log.low() || offset >= log.high()) {
+      String detail =
+          "partition %d has no record at offset %d; its log start offset is %d and its end offset is %d"
+              .formatted(partition, offset, log.low(), log.high());
+      throw new Problem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
+    }
+    try (Fetch fetch = Fetch.start(topic, List.of(new Span(partition, offset, offset + 1)), "")) {
+      long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Request.WAIT_SECONDS_MAX);
+      return Chunk.of(topic, WindowLoad.next(fetch, deadlineNanos)).records().getFirst();
+    }
+  }
+
+  private Selection select(TopicAccess topic) {
+    return topic
+        .request()
+        .query("cursor")
+        .filter(text -> !text.isEmpty())
+        .map(text -> Selection.resume(topic, "cursor", cursors.parse("cursor", text)))
+        .orElseGet(() -> Selection.start(topic, Position.start(), node.clock().millis()));
+  }
+
+  private Page scan(Selection selection, RecordOptions options, int limit) {
+    scans.take(SCAN_WAIT_MAX);
+    try {
+      return Scan.read(selection, options, limit);
+    } finally {
+      scans.release();
+    }
+  }
+
+  /** Returns the first records that arrive in any partition. */
+  private Page await(
+      Selection selection, Cursor end, RecordOptions options, int limit, long waitMillis) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+    TopicAccess topic = selection.topic();
+    List<RecordJson> records = new ArrayList<>();
+    boolean more = false;
+    followers.take(Duration.ZERO);
+    try (Follower follower = new Follower(topic, end, options.filter())) {
+      while (records.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
+        Chunk chunk = follower.next(deadlineNanos - System.nanoTime());
+        if (chunk != null) {
+          chunk.records().stream()
+              .limit(limit)
+              .forEach(record -> records.add(options.json(topic, chunk.partition(), record)));
+          long next =
+              chunk.records().size() > limit ? records.getLast().offset() + 1 : chunk.nextOffset();
+          follower.advance(chunk.partition(), next);
+          more = next < chunk.endOffset();
+        }
+      }
+      return Page.of(selection, records, follower.cursor(), more);
+    } finally {
+      followers.release();
+    }
+  }
+
+  private Response response(Selection selection, Page page) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("records", page.records().stream().map(RecordJson::fields).toList());
+    json.put("more", page.more());
+    json.put("cursor", cursors.format(page.cursor()));
+    json.put("scanned", page.scanned());
+    Map<Integer, Long> committed = selection.committed();
+    if (committed != null) {
+      json.put(
+          "offsets",
+          page.cursor().spans().stream()
+              .filter(span -> committed.getOrDefault(span.partition(), -1L) != span.low())
+              .map(span -> new NextOffset(selection.topic().name(), span.partition(), span.low()))
+              .toList());
+    }
+    return Response.json(json);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.ListenerContext;
+import dev.funes.http.web.EventStream;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.record.LogRecord;
+import dev.funes.security.Operation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Sends records as server-sent events until the client leaves. Thread-safe. */
+final class TailRoute implements Route.Handler {
+  static final int TAILS_MAX = 256;
+
+  /** With more partitions, a cursor would be much longer than a typical record. */
+  private static final int RECORD_ID_PARTITIONS_MAX = 64;
+
+  private static final long POSITION_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final String LAST_EVENT_ID = "Last-Event-ID";
+
+  private final ListenerContext node;
+  private final Cursors cursors;
+  private final Slots followers;
+
+  TailRoute(ListenerContext node, Cursors cursors, Slots followers) {
+    this.node = node;
+    this.cursors = cursors;
+    this.followers = followers;
+  }
+
+  @Override
+  public Response handle(Request request) {
+    request.allowQuery("partition", "from", "group", "filter", "truncate", "cursor");
+    TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
+    RecordOptions options = RecordOptions.of(topic);
+    Selection selection = select(topic);
+    followers.take(Duration.ZERO);
+    return new Response.Events(
+        events -> {
+          try (Follower follower =
+              new Follower(selection.topic(), selection.cursor(), options.filter())) {
+            send(topic, follower, options, events);
+          } finally {
+            followers.release();
+          }
+        });
+  }
+
+  private Selection select(TopicAccess topic) {
+    Request request = topic.request();
+    String lastId = request.header(LAST_EVENT_ID).orElse("");
+    String field = lastId.isEmpty() ? "cursor" : LAST_EVENT_ID;
+    String text = lastId.isEmpty() ? request.query("cursor").orElse("") : lastId;
+    if (text.isEmpty()) {
+      Position from = request.query("group").isPresent() ? Position.start() : Position.end();
+      return Selection.start(topic, from, node.clock().millis());
+    }
+    Cursor cursor = cursors.parse(field, text);
+    if (!cursor.isOpen()) {
+      throw Problem.invalid(field, field + " must be from a read with order=oldest and no until");
+    }
+    return Selection.resume(topic, field, cursor);
+  }
+
+  private void send(
+      TopicAccess topic, Follower follower, RecordOptions options, EventStream events) {
+    AtomicBoolean closed = new AtomicBoolean();
+    events.whenClosed(() -> closed.set(true));
+    boolean unreported = true;
+    long positionNanos = System.nanoTime();
+    while (!closed.get()) {
+      if (unreported && System.nanoTime() - positionNanos >= 0) {
+        if (!events.send("position", cursors.format(follower.cursor()), Map.of())) {
+          return;
+        }
+        unreported = false;
+        positionNanos = System.nanoTime() + POSITION_NANOS;
+      }
+      Chunk chunk = follower.next(POSITION_NANOS);
+      if (chunk == null) {
+        continue;
+      }
+      boolean withIds = follower.partitionCount() <= RECORD_ID_PARTITIONS_MAX;
+      long reported = -1;
+      for (LogRecord record : chunk.records()) {
+        follower.advance(chunk.partition(), record.offset() + 1);
+        String id = withIds ? cursors.format(follower.cursor()) : null;
+        if (!events.send("record", id, options.json(topic, chunk.partition(), record).fields())) {
+          return;
+        }
+        reported = withIds ? record.offset() + 1 : -1;
+      }
+      follower.advance(chunk.partition(), chunk.nextOffset());
+      unreported = reported != chunk.nextOffset();
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.cluster.Topic;
+import dev.funes.http.web.Request;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.FetchOffsetsRequest;
+import dev.funes.proto.v1.StoredOffset;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A topic that the principal of a request may use, and the broker's operations on it. */
+record TopicAccess(Broker broker, Request request, Topic topic) {
+  /** Checks the permission first, so that a denial does not reveal whether the topic exists. */
+  static TopicAccess require(Broker broker, Request request, Operation operation) {
+    String name = request.path("topic");
+    request.call(
+        () -> broker.authorizer().require(request.context(), operation, Resource.topic(name)));
+    Topic known = broker.view().topic(name);
+    return new TopicAccess(broker, request, known == null ? latest(broker, request, name) : known);
+  }
+
+  /** Returns a version of the topic that has this partition, or throws UNKNOWN_PARTITION. */
+  TopicAccess withPartition(int partition) {
+    if (topic.hasPartition(partition)) {
+      return this;
+    }
+    // This node may not have applied the addition yet. An offset lookup waits for it.
+    request.call(
+        () ->
+            broker
+                .log()
+                .listOffsets(request.context(), List.of(OffsetQuery.latest(name(), partition)))
+                .thenApply(results -> results.getFirst().offset()));
+    return new TopicAccess(broker, request, current());
+  }
+
+  String name() {
+    return topic.name();
+  }
+
+  /** Returns the topic as this node knows it now; throws UNKNOWN_TOPIC if it has been deleted. */
+  Topic current() {
+    Topic current = broker.view().topic(name());
+    if (current == null || current.topicId() != topic.topicId()) {
+      throw deleted();
+    }
+    return current;
+  }
+
+  BrokerException deleted() {
+    return new BrokerException(
+        Errors.of(ErrorCode.UNKNOWN_TOPIC, "topic " + name() + " was deleted").withField("topic"));
+  }
+
+  /** Returns one result per query, and throws if any of them fails. */
+  List<OffsetResult.Found> offsets(List<OffsetQuery> queries) {
+    return request.call(
+        () ->
+            broker
+                .log()
+                .listOffsets(request.context(), queries)
+                .thenApply(results -> results.stream().map(TopicAccess::found).toList()));
+  }
+
+  /** Returns the committed offsets of a group by partition; none if the group does not exist. */
+  Map<Integer, Long> committed(String group) {
+    FetchOffsetsRequest fetch =
+        FetchOffsetsRequest.newBuilder().setGroup(group).addTopics(name()).build();
+    try {
+      return request
+          .call(() -> broker.offsets().fetch(request.context(), fetch))
+          .getOffsetsList()
+          .stream()
+          .collect(Collectors.toMap(StoredOffset::getPartition, StoredOffset::getOffset));
+    } catch (BrokerException e) {
+      if (e.error().code() == ErrorCode.UNKNOWN_GROUP) {
+        return Map.of();
+      }
+      throw e;
+    }
+  }
+
+  private static OffsetResult.Found found(OffsetResult result) {
+    return switch (result) {
+      case OffsetResult.Found found -> found;
+      case OffsetResult.Failed(BrokerError error) -> throw new BrokerException(error);
+    };
+  }
+
+  /** A topic that was just created on another node is visible here after it has been described. */
+  private static Topic latest(Broker broker, Request request, String name) {
+    DescribeTopicRequest describe = DescribeTopicRequest.newBuilder().setName(name).build();
+    request.call(() -> broker.topics().describe(request.context(), describe));
+    Topic topic = broker.view().topic(name);
+    if (topic == null) {
+      throw new BrokerException(Errors.unknownTopic(name));
+    }
+    return topic;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchResult;
+import dev.funes.http.web.Request;
+import dev.funes.record.LogRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Fills the windows of several partitions from one fetch. */
+final class WindowLoad {
+  private WindowLoad() {}
+
+  /**
+   * Returns complete windows by partition. The first is always among them; the others are left out
+   * if they would exceed the size.
+   */
+  static Map<Integer, Window> load(
+      TopicAccess topic, RecordOptions options, List<Window> windows, long bytesMax) {
+    Map<Integer, Window> filling = new HashMap<>();
+    windows.forEach(window -> filling.put(window.covered().partition(), window));
+    Map<Integer, Window> complete = new HashMap<>();
+    int first = windows.getFirst().covered().partition();
+    long sizeBytes = 0;
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Request.WAIT_SECONDS_MAX);
+    List<Span> spans = windows.stream().map(Window::covered).toList();
+    try (Fetch fetch = Fetch.start(topic, spans, options.filter())) {
+      while (!filling.isEmpty()) {
+        FetchResult result = next(fetch, deadlineNanos);
+        int partition = result.partition();
+        Window window = filling.get(partition);
+        if (window == null) {
+          continue;
+        }
+        sizeBytes -= window.sizeBytes();
+        Chunk chunk = Chunk.of(topic, result);
+        for (LogRecord record : chunk.records()) {
+          if (!window.isComplete()) {
+            window.add(options.json(topic, partition, record));
+          }
+        }
+        window.reached(chunk.nextOffset());
+        if (partition != first && sizeBytes + window.sizeBytes() > bytesMax) {
+          window.records().clear();
+          filling.remove(partition);
+          continue;
+        }
+        sizeBytes += window.sizeBytes();
+        if (window.isComplete()) {
+          complete.put(partition, window);
+          filling.remove(partition);
+        }
+      }
+    }
+    return complete;
+  }
+
+  /** Waits for a result that is certain to come unless the replica is stuck. */
+  static FetchResult next(Fetch fetch, long deadlineNanos) {
+    FetchResult result = fetch.next(deadlineNanos);
+    if (result == null) {
+      throw new BrokerException(
+          Errors.unavailable(
+              "the records could not be read within " + Request.WAIT_SECONDS_MAX + " seconds"));
+    }
+    return result;
+  }
+}
