@@ -1,0 +1,72 @@
+// The Records tab of a topic. The address holds the selection: partition, from, filter and live.
+import { href } from "../app/location.js";
+import { redraw } from "../app/redraw.js";
+import { html } from "../lib.js";
+import { icon } from "../ui/icons.js";
+import { toast } from "../ui/toast.js";
+import { RecordPages } from "./pages.js";
+import { openProduceDialog } from "./produce.js";
+import { recordsPath } from "./record.js";
+import { pagesStatus, pagesView, tailStatus, tailView } from "./results.js";
+import { RecordTable } from "./table.js";
+import { Tail } from "./tail.js";
+import { Toolbar } from "./toolbar.js";
+
+/** @type {import("../app/page.js").PageFunction} */
+export default function recordsTab(page) {
+  const topic = page.name;
+  const toolbar = new Toolbar(selectionOf(page.query), (selection) => page.setQuery({ ...selection, expand: null }));
+  let current = start();
+  page.onQuery(restart);
+
+  function start() {
+    const selection = selectionOf(page.query);
+    const controller = new AbortController();
+    const closed = AbortSignal.any([controller.signal, page.signal]);
+    const source = new (page.query.has("live") ? Tail : RecordPages)(topic, selection, closed);
+    const table = new RecordTable({ produceAgain: produce, onExpand: () => source instanceof Tail && source.pause(true) });
+    if (page.query.has("expand")) table.expand(`${selection.partition}/${selection.from}`);
+    return { selection, controller, source, table };
+  }
+
+  function restart() {
+    current.controller.abort();
+    current = start();
+    redraw();
+    toolbar.update(current.selection);
+  }
+
+  /** @param {Api.Record} [original] */
+  async function produce(original) {
+    const produced = await openProduceDialog(topic, original);
+    if (!produced) return;
+    const { partition, offset } = produced;
+    const run = () => (location.hash = href(recordsPath(topic), { partition, from: offset, expand: true }));
+    toast(`Produced to partition ${partition} at offset ${offset}.`, { action: { label: "Show", run } });
+    if (!page.signal.aborted && current.source instanceof RecordPages && current.source.newestFirst) restart();
+  }
+
+  return () => {
+    const { selection, source, table } = current;
+    const live = source instanceof Tail;
+    const context = { topic, selection, table, restart };
+    const actions = html`
+      <button type="button" class="button" ?hidden=${live} @click=${restart}>${icon("refresh")} Refresh</button>
+      <button type="button" class="button" aria-pressed=${live} @click=${() => page.setQuery({ live: live ? null : true, from: null, expand: null })}>${icon("overview")} Live tail</button>
+      <button type="button" class="button primary" @click=${() => produce()}>${icon("send")} Produce</button>`;
+    return html`<section class="card record-browser" aria-label="Record browser">
+      ${toolbar.view({ live, invalidField: source.error?.problem["field"] })}
+      <div class="record-status">
+        ${live ? tailStatus(source) : pagesStatus(source, selection)}
+        <div class="row">${actions}</div>
+      </div>
+      ${live ? tailView(source, context) : pagesView(source, context)}
+    </section>`;
+  };
+}
+
+/** @param {URLSearchParams} query */
+function selectionOf(query) {
+  const [partition, from, filter] = ["partition", "from", "filter"].map((name) => query.get(name) ?? "");
+  return { partition, from, filter };
+}

@@ -1,0 +1,50 @@
+// The parts of a record, and the requests for a single record.
+import { apiUrl, get } from "../app/api.js";
+import { path } from "../app/location.js";
+import { fromBase64 } from "./format/bytes.js";
+
+/** @typedef {string | Uint8Array | null} Content A key, a value or a header value. It is bytes if it is not UTF-8. */
+
+/** A list shows one line of each record, so it asks for no more than this. */
+export const PREVIEW_BYTES = 1024;
+
+/** @param {string} topic */
+export const recordsPath = (topic) => path`/topics/${topic}/records`;
+
+/** @param {Api.Record} record */
+export const idOf = (record) => `${record.partition}/${record.offset}`;
+
+/**
+ * @param {Api.Record} record
+ * @returns {Content}
+ */
+export const keyOf = (record) => (record.key_base64 ? fromBase64(record.key_base64) : (record.key ?? null));
+
+/**
+ * @param {Api.Record | Api.RecordHeader} owner
+ * @returns {Content}
+ */
+export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_base64) : (owner.value ?? null));
+
+/** @param {Content} content */
+export const bytesOf = (content) =>
+  content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? "");
+
+/** @param {Api.Record} record */
+export const downloadUrl = ({ topic, partition, offset }) =>
+  apiUrl(path`/topics/${topic}/partitions/${partition}/records/${offset}/value`);
+
+/**
+ * Returns a record with up to `truncate` bytes of each part, or with all of them.
+ * @param {Api.Record} record
+ * @param {number} [truncate]
+ * @returns {Promise<Api.Record>}
+ */
+export async function loadRecord(record, truncate) {
+  if (!record.truncated) return record;
+  const { topic, partition, offset } = record;
+  /** @type {Api.RecordPage} */
+  const { records } = await get(recordsPath(topic), { partition, from: offset, until: offset + 1, truncate });
+  if (records[0]?.offset !== offset) throw new Error(`the record at offset ${offset} has been deleted`);
+  return records[0];
+}

@@ -1,0 +1,132 @@
+// The form that selects records: position, partitions and filter.
+import { redraw } from "../app/redraw.js";
+import { html, keyed, nothing } from "../lib.js";
+import { formText } from "../ui/dialog.js";
+import { dateTime } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
+
+/** @import { Selection } from "./pages.js" */
+
+const EXAMPLES = [
+  ['value.contains("timeout")', "Text in the value"],
+  ['key == "alice"', "One key"],
+  ['json.total > 100 && json.country in ["DE", "AT"]', "Fields of a JSON value"],
+  ["json.items.exists(item, item.count > 1)", "An element of an array"],
+  ['headers.source == "web"', "A header"],
+  ['value.matches("(?i)error|exception")', "A regular expression"],
+  ["value == null", "Tombstones"],
+  ["size(value_bytes) > 100000", "Large values"],
+];
+
+const POSITIONS = { newest: "Newest", start: "Oldest", offset: "From offset", time: "From time" };
+
+export class Toolbar {
+  #selection;
+  #apply;
+  #position;
+  #showsExamples = false;
+
+  /**
+   * @param {Selection} selection
+   * @param {(selection: Selection) => void} apply
+   */
+  constructor(selection, apply) {
+    this.#selection = selection;
+    this.#apply = apply;
+    this.#position = positionOf(selection.from);
+  }
+
+  /** @param {Selection} selection from the address, which a link may have changed */
+  update(selection) {
+    this.#selection = selection;
+    this.#position = positionOf(selection.from);
+    const form = document.querySelector("form.record-form");
+    if (form instanceof HTMLFormElement) queueMicrotask(() => form.reset());
+  }
+
+  /** @param {{live: boolean, invalidField: unknown}} state */
+  view({ live, invalidField }) {
+    const { partition, filter } = this.#selection;
+    const options = Object.entries(POSITIONS).map(
+      ([value, label]) => html`<option value=${value} ?selected=${value === this.#position}>${label}</option>`,
+    );
+    return html`<form class="record-form" autocomplete="off" aria-label="Select records" @submit=${this.#submitted}>
+      <div class="toolbar">
+        <select name="position" aria-label="Position" ?disabled=${live} @change=${this.#positionChanged}>${options}</select>
+        ${keyed(this.#position, this.#positionInput())}
+        <input name="partition" class="record-partitions" aria-label="Partitions" placeholder="All partitions" title="Partitions, such as 0,4-7" aria-invalid=${invalidField === "partition"} value=${partition} />
+        <label class="search record-filter">
+          ${icon("filter")}
+          <input name="filter" class="mono" aria-label="Filter" placeholder="Filter, such as json.total > 100" spellcheck="false" autocapitalize="off" aria-invalid=${invalidField === "filter"} value=${filter} />
+        </label>
+        <button class="button">Search</button>
+        <button type="button" class="button quiet" aria-expanded=${this.#showsExamples} @click=${this.#toggleExamples}>Examples ${icon(this.#showsExamples ? "up" : "down")}</button>
+      </div>
+      ${this.#showsExamples ? this.#examples() : nothing}
+    </form>`;
+  }
+
+  #positionInput() {
+    const { from } = this.#selection;
+    if (this.#position === "offset") {
+      const offset = positionOf(from) === "offset" ? from : "";
+      return html`<input name="offset" class="record-seek" aria-label="Offset" placeholder="Offset" required pattern="\\s*-?\\d+\\s*" title="An offset, or -100 for the last 100 records of each partition" value=${offset} />`;
+    }
+    if (this.#position !== "time") return nothing;
+    const millis = /^@\d+$/.test(from) ? Number(from.slice(1)) : Date.now() - 15 * 60_000;
+    return html`<input name="time" type="datetime-local" step="1" aria-label="Time" required value=${dateTime(millis).replace(" ", "T")} />`;
+  }
+
+  #examples() {
+    /** @param {string} expression */
+    const use = (expression) => (/** @type {{currentTarget: HTMLButtonElement}} */ event) => {
+      const input = /** @type {HTMLInputElement} */ (event.currentTarget.form?.elements.namedItem("filter"));
+      input.value = expression;
+      input.focus();
+      this.#toggleExamples();
+    };
+    return html`<div class="record-examples">
+      <p class="muted">
+        A filter is a CEL expression over <code>key</code>, <code>value</code>, <code>json</code>, <code>headers</code>,
+        <code>timestamp</code>, <code>partition</code> and <code>offset</code>. It runs on the server.
+      </p>
+      ${EXAMPLES.map(
+        ([expression, purpose]) =>
+          html`<button type="button" @click=${use(expression)}><span class="muted">${purpose}</span><code>${expression}</code></button>`,
+      )}
+    </div>`;
+  }
+
+  #toggleExamples = () => {
+    this.#showsExamples = !this.#showsExamples;
+    redraw();
+  };
+
+  /** @param {{target: HTMLSelectElement}} event */
+  #positionChanged = ({ target }) => {
+    this.#position = target.value;
+    if (target.form && (target.value === "newest" || target.value === "start")) this.#applyForm(target.form);
+    redraw();
+  };
+
+  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  #submitted = (event) => {
+    event.preventDefault();
+    this.#applyForm(event.target);
+  };
+
+  /** @param {HTMLFormElement} element */
+  #applyForm(element) {
+    const form = new FormData(element);
+    const time = `@${new Date(formText(form, "time")).getTime()}`;
+    const from = { start: "start", offset: formText(form, "offset"), time }[this.#position] ?? "";
+    const partition = formText(form, "partition").replace(/\s*([,-])\s*/g, "$1");
+    this.#apply({ from, partition, filter: formText(form, "filter") });
+  }
+}
+
+/** @param {string} from */
+function positionOf(from) {
+  if (from === "" || from === "start") return from || "newest";
+  return from.startsWith("@") ? "time" : "offset";
+}
