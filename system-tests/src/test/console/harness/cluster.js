@@ -10,7 +10,7 @@ import { freePort } from "./ports.js";
 import { eventually, WAIT_MILLIS } from "./wait.js";
 
 const ROOT = fileURLToPath(new URL("../../../../../", import.meta.url));
-const FUNES = join(ROOT, "log-cli/target/funes-0.1.0/bin/funes");
+export const FUNES = join(ROOT, "log-cli/target/funes-0.1.0/bin/funes");
 const START_MILLIS = 3 * WAIT_MILLIS;
 
 /** Where node logs and the screenshots of failed tests are written. */

@@ -24,7 +24,7 @@ export function pageTest(name, body, options = {}) {
     sharedBrowser ??= launchBrowser();
     const [cluster, browser] = await Promise.all([sharedCluster, sharedBrowser]);
     const { page, faults } = await openPage(browser, options);
-    const open = (route, node = 1) => page.goto(`${cluster.url(node)}/console/#${route}`);
+    const open = (route, node = 1) => page.goto(`${cluster.url(node)}/#${route}`);
     try {
       await body({ page, cluster, open });
       assert.deepEqual(faults, []);

@@ -2,13 +2,14 @@
 import { get, request } from "../app/api.js";
 import { navigate } from "../app/location.js";
 import { html, nothing } from "../lib.js";
+import { GROUP_TONES } from "../ui/cells.js";
 import { confirmAction } from "../ui/dialog.js";
 import { icon } from "../ui/icons.js";
 import { badge, pageHeader, tabs } from "../ui/layout.js";
 import { groupHref } from "../ui/links.js";
 import { show } from "../ui/states.js";
 import { toast, toastError } from "../ui/toast.js";
-import { groupPath, STATES } from "./common.js";
+import { groupPath, stateLabel } from "./common.js";
 import { historyTab } from "./history/tab.js";
 import { overviewTab } from "./overview.js";
 import { partitionsTab } from "./partitions.js";
@@ -40,7 +41,7 @@ export default function groupPage(page) {
     html`${pageHeader({
       title: page.name,
       parent: { label: "Groups", href: "#/groups" },
-      badges: group.data && badge(...STATES[group.data.state]),
+      badges: group.data && badge(stateLabel(group.data.state), GROUP_TONES[group.data.state]),
       actions: group.data && actions(page, group.data),
     })}
     ${show(group, content)}`;
@@ -51,12 +52,20 @@ export default function groupPage(page) {
  * @param {Api.Group} group
  */
 function actions(page, group) {
-  const pause = html`<button type="button" class="button" @click=${() => setPaused(page, !group.paused).catch(toastError)}>
+  const pause = html`<button
+    type="button"
+    class="button"
+    @click=${() => setPaused(page, !group.paused).catch(toastError)}
+  >
     ${icon(group.paused ? "play" : "pause")} ${group.paused ? "Resume" : "Pause"}
   </button>`;
-  return html`<button type="button" class="button primary" @click=${() => openResetDialog(page, group)}>${icon("clock")} Reset offsets</button>
+  return html`<button type="button" class="button primary" @click=${() => openResetDialog(page, group)}>
+      ${icon("clock")} Reset offsets
+    </button>
     ${group.kind === "classic" ? nothing : pause}
-    <button type="button" class="button destructive" @click=${() => deleteGroup(group)}>${icon("trash")} Delete</button>`;
+    <button type="button" class="button destructive" @click=${() => deleteGroup(group)}>
+      ${icon("trash")} Delete
+    </button>`;
 }
 
 /**

@@ -7,7 +7,7 @@ import { badge, card } from "../ui/layout.js";
 import { ListState } from "../ui/list.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
-import { groupPath, lagColumns, offsetText, options, partitionName } from "./common.js";
+import { groupPath, progressColumns, offsetText, options, partitionName } from "./common.js";
 
 /** @import { Page } from "../app/page.js" */
 /** @import { Poll } from "../app/poll.js" */
@@ -20,24 +20,32 @@ export function partitionsTab(page, current) {
   const list = new ListState(page, { sort: "partition" });
   const topic = () => page.query.get("topic") ?? "";
   /** @type {Poll<Api.GroupPartitionList>} */
-  const partitions = page.poll((signal) => {
-    const { sort, descending, offset, limit } = list;
-    const query = { topic: topic(), sort, order: descending ? "desc" : "asc", offset, limit };
-    return get(`${groupPath(page.name)}/partitions`, query, signal);
-  });
-  const setTopic = (/** @type {{target: HTMLSelectElement}} */ { target }) => page.setQuery({ topic: target.value, offset: null });
+  const partitions = page.poll((signal) =>
+    get(`${groupPath(page.name)}/partitions`, { ...list.query, topic: topic() }, signal),
+  );
+  const setTopic = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
+    page.setQuery({ topic: target.value, offset: null });
 
   /** @param {Api.GroupPartitionList} data */
   const content = ({ total, partitions: rows }) =>
     total === 0
-      ? empty({ icon: "topic", title: "No partitions", text: "The group has no subscription and no committed offset here." })
+      ? empty({
+          icon: "topic",
+          title: "No partitions",
+          text: "The group has no subscription and no committed offset here.",
+        })
       : html`${partitionTable(rows, list)} ${list.pager(total)}`;
 
   return () => {
     /** @type {[string, string][]} */
     const topics = current().topics.map((row) => [row.topic, row.topic]);
-    const actions = html`<select aria-label="Topic" @change=${setTopic}>${options([["", "All topics"], ...topics], topic())}</select>`;
-    return card({ title: "Partitions", note: "A committed offset links to the next record to read.", actions }, show(partitions, content));
+    const actions = html`<select aria-label="Topic" @change=${setTopic}>
+      ${options([["", "All topics"], ...topics], topic())}
+    </select>`;
+    return card(
+      { title: "Partitions", note: "A committed offset links to the next record to read.", actions },
+      show(partitions, content),
+    );
   };
 }
 
@@ -54,10 +62,14 @@ function partitionTable(rows, list) {
     columns: [
       { title: "Partition", sort: "partition", cell: (row) => html`<span class="name">${partitionName(row)}</span>` },
       { title: "Owner", optional: true, cell: owner },
-      { title: "Last commit", optional: true, cell: (row) => html`<span title=${dateTime(row.commitTimeMillis)}>${ago(row.commitTimeMillis)}</span>` },
+      {
+        title: "Last commit",
+        optional: true,
+        cell: (row) => html`<span title=${dateTime(row.commitTimeMillis)}>${ago(row.commitTimeMillis)}</span>`,
+      },
       { title: "Committed", numeric: true, cell: committed },
       { title: "End", numeric: true, optional: true, cell: (row) => row.endOffset ?? UNKNOWN },
-      ...lagColumns(rows),
+      ...progressColumns(rows),
     ],
   });
 }
@@ -65,7 +77,8 @@ function partitionTable(rows, list) {
 /** @param {Api.GroupPartition} row */
 function owner({ memberId, revoking }) {
   if (memberId === null) return html`<span class="muted">Unassigned</span>`;
-  return html`<span class="name" title=${memberId}>${memberId}</span> ${revoking ? badge("Revoking", "info") : nothing}`;
+  return html`<span class="name" title=${memberId}>${memberId}</span>
+    ${revoking ? badge("Revoking", "info") : nothing}`;
 }
 
 /** @param {Api.GroupPartition} row */

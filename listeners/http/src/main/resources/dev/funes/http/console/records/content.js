@@ -59,7 +59,9 @@ export function formatted(content, format, isPrefix) {
 function colored(tokens) {
   const first = tokens
     .slice(0, ELEMENTS_MAX)
-    .map(({ kind, text }) => (kind === "plain" ? visible(text) : html`<span class="token-${kind}">${visible(text)}</span>`));
+    .map(({ kind, text }) =>
+      kind === "plain" ? visible(text) : html`<span class="token-${kind}">${visible(text)}</span>`,
+    );
   const rest = tokens.slice(ELEMENTS_MAX).map((token) => token.text);
   return [first, visible(rest.join(""))];
 }

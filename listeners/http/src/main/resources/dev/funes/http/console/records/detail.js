@@ -59,14 +59,22 @@ export class RecordDetail {
     const record = this.#record;
     const value = valueOf(record);
     if (value === null) {
-      return html`<h3>Tombstone</h3><p class="muted">This record has no value. It marks its key as deleted.</p>`;
+      return html`<h3>Tombstone</h3>
+        <p class="muted">This record has no value. It marks its key as deleted.</p>`;
     }
     const shownBytes = bytesOf(value).length;
     const isPrefix = shownBytes < (record.valueBytes ?? 0);
     const formats = formatsOf(value, isPrefix);
     const current = this.#format ?? formats[0];
     const choice = (/** @type {Format} */ format) =>
-      html`<button type="button" class="button small" aria-pressed=${format === current} @click=${() => this.#show(format)}>${format}</button>`;
+      html`<button
+        type="button"
+        class="button small"
+        aria-pressed=${format === current}
+        @click=${() => this.#show(format)}
+      >
+        ${format}
+      </button>`;
     const fileName = `${record.topic}-${record.partition}-${record.offset}`;
     const cut = `Showing the first ${bytes(shownBytes)} of ${bytes(record.valueBytes)}. Download the value to see all of it.`;
     return html`<div class="row">
@@ -74,20 +82,32 @@ export class RecordDetail {
         <span class="muted record-size">${bytes(record.valueBytes)}</span>
         <div class="segments" role="group" aria-label="Format">${formats.map(choice)}</div>
         ${isPrefix ? nothing : copyButton("Copy the value", () => asText(value))}
-        <a class="button quiet small" href=${downloadUrl(record)} download=${fileName} aria-label="Download the value" title="Download the value">${icon("download")}</a>
+        <a
+          class="button quiet small"
+          href=${downloadUrl(record)}
+          download=${fileName}
+          aria-label="Download the value"
+          title="Download the value"
+          >${icon("download")}</a
+        >
       </div>
       <pre class="record-value" tabindex="0">${formatted(value, current, isPrefix)}</pre>
-      ${this.#error ? notice("problem", this.#error) : nothing} ${isPrefix ? html`<p class="muted">${cut}</p>` : nothing}`;
+      ${this.#error ? notice("problem", this.#error) : nothing}
+      ${isPrefix ? html`<p class="muted">${cut}</p>` : nothing}`;
   }
 
   #facts() {
     const { partition, offset, timestamp, keyBytes = 0 } = this.#record;
     const key = keyOf(this.#record);
-    const copy = key?.length && bytesOf(key).length >= keyBytes ? copyButton("Copy the key", () => asText(key)) : nothing;
+    const copy =
+      key?.length && bytesOf(key).length >= keyBytes ? copyButton("Copy the key", () => asText(key)) : nothing;
     return facts([
       ["Key", html`<span class="record-text">${inline(key, "null", 4096)}</span> ${copy}`],
       ["Position", `Partition ${partition}, offset ${offset}`],
-      ["Timestamp", timestamp < 0 ? "None" : html`${dateTime(timestamp, true)} <span class="muted">${age(timestamp)}</span>`],
+      [
+        "Timestamp",
+        timestamp < 0 ? "None" : html`${dateTime(timestamp, true)} <span class="muted">${age(timestamp)}</span>`,
+      ],
     ]);
   }
 
@@ -96,7 +116,9 @@ export class RecordDetail {
     const again = () => loadRecord(this.#record).then(this.#produceAgain, toastError);
     return html`<div class="row">
       <button type="button" class="button small" @click=${again}>${icon("send")} Produce again</button>
-      <a class="button small" href=${href(recordsPath(topic), { partition, from: offset, expand: true })}>Read from here</a>
+      <a class="button small" href=${href(recordsPath(topic), { partition, from: offset, expand: true })}
+        >Read from here</a
+      >
     </div>`;
   }
 }
@@ -105,7 +127,8 @@ export class RecordDetail {
 function headers(all) {
   if (all.length === 0) return html`<p class="muted">No headers</p>`;
   const row = (/** @type {Api.RecordHeader} */ header) =>
-    html`<dt class="record-text">${visible(header.name)}</dt><dd class="record-text">${inline(valueOf(header), "null", 4096)}</dd>`;
+    html`<dt class="record-text">${visible(header.name)}</dt>
+      <dd class="record-text">${inline(valueOf(header), "null", 4096)}</dd>`;
   return html`<section aria-label="Headers">
     <h3>Headers</h3>
     <dl class="facts record-headers">${all.slice(0, HEADERS_MAX).map(row)}</dl>

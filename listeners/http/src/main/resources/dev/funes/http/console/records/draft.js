@@ -82,5 +82,7 @@ function checkJson(text) {
  * @param {string} description
  */
 function encode(field, { format, text }, description) {
-  return format === "hex" && text !== null ? { [`${field}_base64`]: toBase64(fromHex(text, description)) } : { [field]: text };
+  return format === "hex" && text !== null
+    ? { [`${field}_base64`]: toBase64(fromHex(text, description)) }
+    : { [field]: text };
 }

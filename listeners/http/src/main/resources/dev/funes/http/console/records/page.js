@@ -24,7 +24,10 @@ export default function recordsTab(page) {
     const controller = new AbortController();
     const closed = AbortSignal.any([controller.signal, page.signal]);
     const source = new (page.query.has("live") ? Tail : RecordPages)(topic, selection, closed);
-    const table = new RecordTable({ produceAgain: produce, onExpand: () => source instanceof Tail && source.pause(true) });
+    const table = new RecordTable({
+      produceAgain: produce,
+      onExpand: () => source instanceof Tail && source.pause(true),
+    });
     if (page.query.has("expand")) table.expand(`${selection.partition}/${selection.from}`);
     return { selection, controller, source, table };
   }
@@ -50,9 +53,17 @@ export default function recordsTab(page) {
     const { selection, source, table } = current;
     const live = source instanceof Tail;
     const context = { topic, selection, table, restart };
-    const actions = html`
-      <button type="button" class="button" ?hidden=${live} @click=${restart}>${icon("refresh")} Refresh</button>
-      <button type="button" class="button" aria-pressed=${live} @click=${() => page.setQuery({ live: live ? null : true, from: null, expand: null })}>${icon("overview")} Live tail</button>
+    const actions = html` <button type="button" class="button" ?hidden=${live} @click=${restart}>
+        ${icon("refresh")} Refresh
+      </button>
+      <button
+        type="button"
+        class="button"
+        aria-pressed=${live}
+        @click=${() => page.setQuery({ live: live ? null : true, from: null, expand: null })}
+      >
+        ${icon("overview")} Live tail
+      </button>
       <button type="button" class="button primary" @click=${() => produce()}>${icon("send")} Produce</button>`;
     return html`<section class="card record-browser" aria-label="Record browser">
       ${toolbar.view({ live, invalidField: source.error?.problem["field"] })}

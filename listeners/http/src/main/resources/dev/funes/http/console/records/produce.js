@@ -37,7 +37,11 @@ export async function openProduceDialog(topic, original) {
     submit: "Produce",
     wide: true,
     body: () => [keyFields(draft), valueFields(draft.value), headerFields(draft.headers)],
-    onSubmit: async () => (produced = await request("POST", recordsPath(topic), { json: await toBatch(draft), contentType: "application/vnd.funes.records+json" })),
+    onSubmit: async () =>
+      (produced = await request("POST", recordsPath(topic), {
+        json: await toBatch(draft),
+        contentType: "application/vnd.funes.records+json",
+      })),
   });
   return produced?.records[0];
 }
@@ -63,7 +67,14 @@ function valueFields(value) {
   };
   const choices = Object.entries(VALUE_FORMATS).map(
     ([format, label]) =>
-      html`<button type="button" class="button small" aria-pressed=${format === value.format} @click=${() => choose(format)}>${label}</button>`,
+      html`<button
+        type="button"
+        class="button small"
+        aria-pressed=${format === value.format}
+        @click=${() => choose(format)}
+      >
+        ${label}
+      </button>`,
   );
   const setText = (/** @type {InputEvent} */ { target }) => (value.text = target.value);
   const setFile = (/** @type {InputEvent} */ { target }) => (value.file = target.files?.[0]);
@@ -72,7 +83,17 @@ function valueFields(value) {
       <span class="field-label">Value</span>
       <div class="segments" role="group" aria-label="Value format">${choices}</div>
     </div>
-    <textarea class="mono" rows="11" aria-label="Value" spellcheck="false" autofocus ?hidden=${!(value.format in PLACEHOLDERS)} placeholder=${PLACEHOLDERS[value.format] ?? ""} .defaultValue=${value.text ?? ""} @input=${setText}></textarea>
+    <textarea
+      class="mono"
+      rows="11"
+      aria-label="Value"
+      spellcheck="false"
+      autofocus
+      ?hidden=${!(value.format in PLACEHOLDERS)}
+      placeholder=${PLACEHOLDERS[value.format] ?? ""}
+      .defaultValue=${value.text ?? ""}
+      @input=${setText}
+    ></textarea>
     <input type="file" class="produce-file" aria-label="File" ?hidden=${value.format !== "file"} @change=${setFile} />
     ${value.format === "tombstone" ? html`<p class="produce-file muted">The record has no value. It marks its key as deleted.</p>` : nothing}
   </div>`;
@@ -83,7 +104,9 @@ function headerFields(headers) {
   const add = () => {
     headers.push({ name: "", value: partOf("") });
     redraw();
-    queueMicrotask(() => /** @type {HTMLElement} */ (document.querySelector(".produce-header:last-of-type input")).focus());
+    queueMicrotask(() =>
+      /** @type {HTMLElement} */ (document.querySelector(".produce-header:last-of-type input")).focus(),
+    );
   };
   /** @param {Draft["headers"][number]} header */
   const row = (header) => {
@@ -95,10 +118,26 @@ function headerFields(headers) {
       redraw();
     };
     return html`<div class="produce-header">
-      <input class="mono" aria-label="Header name" placeholder="Name" spellcheck="false" .defaultValue=${header.name} @input=${setName} />
-      <input class="mono" aria-label="Header value" placeholder=${header.value.text === null ? "null" : "Value"} spellcheck="false" .defaultValue=${header.value.text ?? ""} @input=${setValue} />
+      <input
+        class="mono"
+        aria-label="Header name"
+        placeholder="Name"
+        spellcheck="false"
+        .defaultValue=${header.name}
+        @input=${setName}
+      />
+      <input
+        class="mono"
+        aria-label="Header value"
+        placeholder=${header.value.text === null ? "null" : "Value"}
+        spellcheck="false"
+        .defaultValue=${header.value.text ?? ""}
+        @input=${setValue}
+      />
       ${formatSelect("Header format", header.value)}
-      <button type="button" class="button quiet" aria-label="Remove the header" @click=${remove}>${icon("close")}</button>
+      <button type="button" class="button quiet" aria-label="Remove the header" @click=${remove}>
+        ${icon("close")}
+      </button>
     </div>`;
   };
   return html`<div class="field">
@@ -113,7 +152,10 @@ function headerFields(headers) {
  * @param {Part} part
  */
 function formatSelect(label, part) {
-  return html`<select aria-label=${label} @input=${(/** @type {InputEvent} */ { target }) => (part.format = target.value)}>
+  return html`<select
+    aria-label=${label}
+    @input=${(/** @type {InputEvent} */ { target }) => (part.format = target.value)}
+  >
     ${Object.entries(PART_FORMATS).map(([format, name]) => html`<option value=${format} ?selected=${format === part.format}>${name}</option>`)}
   </select>`;
 }

@@ -27,8 +27,7 @@ export const keyOf = (record) => (record.key_base64 ? fromBase64(record.key_base
 export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_base64) : (owner.value ?? null));
 
 /** @param {Content} content */
-export const bytesOf = (content) =>
-  content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? "");
+export const bytesOf = (content) => (content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? ""));
 
 /** @param {Api.Record} record */
 export const downloadUrl = ({ topic, partition, offset }) =>

@@ -23,7 +23,7 @@ export function pagesView(pages, context) {
   const { records, error } = pages;
   const retry = error?.transient ? () => void pages.fill() : context.restart;
   return html`${error ? rejection(error, retry) : nothing}
-    ${records.length > 0 ? context.table.view(records) : error ? nothing : noRecords(pages, context)} ${pager(pages)}`;
+  ${records.length > 0 ? context.table.view(records) : error ? nothing : noRecords(pages, context)} ${pager(pages)}`;
 }
 
 /**
@@ -50,7 +50,9 @@ function pagesSummary(pages, { filter }) {
 function scanButton(pages) {
   if (!pages.unfinished || pages.error || (pages.loading && pages.scanned === 0)) return nothing;
   const toggle = () => (pages.loading ? pages.stop() : void pages.fill());
-  return html`<button type="button" class="button small" @click=${toggle}>${pages.loading ? "Stop" : "Continue scanning"}</button>`;
+  return html`<button type="button" class="button small" @click=${toggle}>
+    ${pages.loading ? "Stop" : "Continue scanning"}
+  </button>`;
 }
 
 /**
@@ -81,10 +83,18 @@ function noRecords(pages, { topic, selection }) {
 /** @param {RecordPages} pages */
 function pager(pages) {
   if (!pages.canTurn(-1) && !pages.canTurn(1)) return nothing;
-  if (pages.index === 0 && pages.records.length === 0 && (pages.loading || pages.error || pages.newestFirst)) return nothing;
+  if (pages.index === 0 && pages.records.length === 0 && (pages.loading || pages.error || pages.newestFirst))
+    return nothing;
   /** @type {(step: 1 | -1, content: unknown) => unknown} */
   const button = (step, content) =>
-    html`<button type="button" class="button small" aria-disabled=${!pages.canTurn(step)} @click=${() => turn(pages, step)}>${content}</button>`;
+    html`<button
+      type="button"
+      class="button small"
+      aria-disabled=${!pages.canTurn(step)}
+      @click=${() => turn(pages, step)}
+    >
+      ${content}
+    </button>`;
   const [previous, next] = pages.newestFirst ? ["Newer", "Older"] : ["Older", "Newer"];
   const place = pages.index < 0 ? `${plural(-pages.index, "page")} before the position` : `Page ${pages.index + 1}`;
   return html`<nav class="pager record-pager" aria-label="Pages">
@@ -117,7 +127,9 @@ export function tailView({ records, error }, { selection, table, restart }) {
 export function tailStatus(tail) {
   const { error, paused } = tail;
   return html`<span role="status" class="record-tail-state">${tailState(tail)}</span>
-    <button type="button" class="button small" ?hidden=${Boolean(error)} @click=${() => tail.pause(!paused)}>${icon(paused ? "play" : "pause")} ${paused ? "Resume" : "Pause"}</button>
+    <button type="button" class="button small" ?hidden=${Boolean(error)} @click=${() => tail.pause(!paused)}>
+      ${icon(paused ? "play" : "pause")} ${paused ? "Resume" : "Pause"}
+    </button>
     <span class="muted">${tailSummary(tail)}</span>`;
 }
 

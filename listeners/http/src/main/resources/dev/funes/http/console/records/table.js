@@ -53,7 +53,9 @@ export class RecordTable {
           <th scope="col" class="record-bytes numeric">Size</th>
         </tr>
       </thead>
-      <tbody>${repeat(records, idOf, (record) => this.#row(record))}</tbody>
+      <tbody>
+        ${repeat(records, idOf, (record) => this.#row(record))}
+      </tbody>
     </table>`;
   }
 
@@ -69,7 +71,14 @@ export class RecordTable {
     };
     return html`<tr class="record-row ${detail ? "expanded" : ""}" @click=${clicked}>
         <td class="record-time">
-          <button type="button" class="record-toggle" aria-expanded=${Boolean(detail)} aria-label="Partition ${partition}, offset ${offset}">${icon(detail ? "down" : "right")}</button>
+          <button
+            type="button"
+            class="record-toggle"
+            aria-expanded=${Boolean(detail)}
+            aria-label="Partition ${partition}, offset ${offset}"
+          >
+            ${icon(detail ? "down" : "right")}
+          </button>
           ${timestamp < 0 ? UNKNOWN : dateTime(timestamp, true)}
         </td>
         <td class="record-partition numeric">${partition}</td>
@@ -78,7 +87,13 @@ export class RecordTable {
         <td class="record-preview mono">${inline(value, "tombstone")}</td>
         <td class="record-bytes numeric muted">${value === null ? UNKNOWN : bytes(record.valueBytes)}</td>
       </tr>
-      ${detail ? html`<tr class="record-expansion"><td colspan="6">${detail.view()}</td></tr>` : nothing}`;
+      ${
+        detail
+          ? html`<tr class="record-expansion">
+              <td colspan="6">${detail.view()}</td>
+            </tr>`
+          : nothing
+      }`;
   }
 }
 

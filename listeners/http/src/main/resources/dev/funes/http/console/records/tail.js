@@ -95,7 +95,10 @@ export class Tail {
   #receive(text) {
     const lines = text.split("\n");
     const [event, id, data = ""] = ["event:", "id:", "data:"].map((name) =>
-      lines.find((line) => line.startsWith(name))?.slice(name.length).trimStart(),
+      lines
+        .find((line) => line.startsWith(name))
+        ?.slice(name.length)
+        .trimStart(),
     );
     if (event === "problem") {
       const problem = JSON.parse(data);

@@ -52,15 +52,36 @@ export class Toolbar {
     );
     return html`<form class="record-form" autocomplete="off" aria-label="Select records" @submit=${this.#submitted}>
       <div class="toolbar">
-        <select name="position" aria-label="Position" ?disabled=${live} @change=${this.#positionChanged}>${options}</select>
+        <select name="position" aria-label="Position" ?disabled=${live} @change=${this.#positionChanged}>
+          ${options}
+        </select>
         ${keyed(this.#position, this.#positionInput())}
-        <input name="partition" class="record-partitions" aria-label="Partitions" placeholder="All partitions" title="Partitions, such as 0,4-7" aria-invalid=${invalidField === "partition"} value=${partition} />
+        <input
+          name="partition"
+          class="record-partitions"
+          aria-label="Partitions"
+          placeholder="All partitions"
+          title="Partitions, such as 0,4-7"
+          aria-invalid=${invalidField === "partition"}
+          value=${partition}
+        />
         <label class="search record-filter">
           ${icon("filter")}
-          <input name="filter" class="mono" aria-label="Filter" placeholder="Filter, such as json.total > 100" spellcheck="false" autocapitalize="off" aria-invalid=${invalidField === "filter"} value=${filter} />
+          <input
+            name="filter"
+            class="mono"
+            aria-label="Filter"
+            placeholder="Filter, such as json.total > 100"
+            spellcheck="false"
+            autocapitalize="off"
+            aria-invalid=${invalidField === "filter"}
+            value=${filter}
+          />
         </label>
         <button class="button">Search</button>
-        <button type="button" class="button quiet" aria-expanded=${this.#showsExamples} @click=${this.#toggleExamples}>Examples ${icon(this.#showsExamples ? "up" : "down")}</button>
+        <button type="button" class="button quiet" aria-expanded=${this.#showsExamples} @click=${this.#toggleExamples}>
+          Examples ${icon(this.#showsExamples ? "up" : "down")}
+        </button>
       </div>
       ${this.#showsExamples ? this.#examples() : nothing}
     </form>`;
@@ -70,11 +91,27 @@ export class Toolbar {
     const { from } = this.#selection;
     if (this.#position === "offset") {
       const offset = positionOf(from) === "offset" ? from : "";
-      return html`<input name="offset" class="record-seek" aria-label="Offset" placeholder="Offset" required pattern="\\s*-?\\d+\\s*" title="An offset, or -100 for the last 100 records of each partition" value=${offset} />`;
+      return html`<input
+        name="offset"
+        class="record-seek"
+        aria-label="Offset"
+        placeholder="Offset"
+        required
+        pattern="\\s*-?\\d+\\s*"
+        title="An offset, or -100 for the last 100 records of each partition"
+        value=${offset}
+      />`;
     }
     if (this.#position !== "time") return nothing;
     const millis = /^@\d+$/.test(from) ? Number(from.slice(1)) : Date.now() - 15 * 60_000;
-    return html`<input name="time" type="datetime-local" step="1" aria-label="Time" required value=${dateTime(millis).replace(" ", "T")} />`;
+    return html`<input
+      name="time"
+      type="datetime-local"
+      step="1"
+      aria-label="Time"
+      required
+      value=${dateTime(millis).replace(" ", "T")}
+    />`;
   }
 
   #examples() {
@@ -92,7 +129,9 @@ export class Toolbar {
       </p>
       ${EXAMPLES.map(
         ([expression, purpose]) =>
-          html`<button type="button" @click=${use(expression)}><span class="muted">${purpose}</span><code>${expression}</code></button>`,
+          html`<button type="button" @click=${use(expression)}>
+            <span class="muted">${purpose}</span><code>${expression}</code>
+          </button>`,
       )}
     </div>`;
   }

@@ -17,7 +17,10 @@ export async function createBookmark(group) {
     title: "Add a bookmark",
     submit: "Add bookmark",
     body: () =>
-      html`<p>A bookmark saves the group's current offsets, so that you can reset to them later. It does not expire with the history.</p>
+      html`<p>
+          A bookmark saves the group's current offsets, so that you can reset to them later. It does not expire with the
+          history.
+        </p>
         ${field("Name", html`<input name="name" placeholder="before-deploy" spellcheck="false" autocapitalize="off" />`, "Letters, digits, periods, underscores and hyphens.")}
         <label class="check"><input type="checkbox" name="replace" /> Replace a bookmark of this name</label>`,
     canSubmit: (form) => formText(form, "name") !== "",

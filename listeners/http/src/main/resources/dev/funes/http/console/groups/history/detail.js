@@ -22,12 +22,20 @@ const ROWS_MAX = 100;
 export async function loadOffsets(group, point, signal) {
   if (point.kind === "bookmark") {
     /** @type {Api.OffsetList} */
-    const { total, offsets } = await get(`${groupPath(group)}/offsets`, { bookmark: point.bookmark.name, limit: ROWS_MAX }, signal);
+    const { total, offsets } = await get(
+      `${groupPath(group)}/offsets`,
+      { bookmark: point.bookmark.name, limit: ROWS_MAX },
+      signal,
+    );
     return { key: point.key, total, rows: offsets.map((row) => ({ ...row, fromOffset: null, toOffset: row.offset })) };
   }
   const { id, changeCount } = point.entry;
   /** @type {Api.History} */
-  const { entries } = await get(`${groupPath(group)}/history`, { before: id + 1, limit: 1, changesLimit: ROWS_MAX }, signal);
+  const { entries } = await get(
+    `${groupPath(group)}/history`,
+    { before: id + 1, limit: 1, changesLimit: ROWS_MAX },
+    signal,
+  );
   if (entries[0]?.id !== id) throw new Error("this entry has expired from the history");
   return { key: point.key, total: changeCount, rows: entries[0].changes };
 }
@@ -35,7 +43,9 @@ export async function loadOffsets(group, point, signal) {
 /** @param {Point} point */
 export function pointFacts(point) {
   /** @type {[string, unknown][]} */
-  const items = [["Time", html`${dateTime(point.timeMillis, true)} <span class="muted">${ago(point.timeMillis)}</span>`]];
+  const items = [
+    ["Time", html`${dateTime(point.timeMillis, true)} <span class="muted">${ago(point.timeMillis)}</span>`],
+  ];
   if (point.kind !== "bookmark") {
     const { memberId, undoneId, undoneById } = point.entry;
     if (memberId !== null) items.push(["Member", memberId]);
@@ -58,7 +68,9 @@ export function offsetsTable(point, { total, rows }) {
     { title: "Change", numeric: true, cell: change },
   ];
   const columns = point.kind === "bookmark" ? [partition, to] : [partition, from, to, moved];
-  return html`<div class="boxed-table" tabindex="0">${table({ label: "Offsets", rows, key: partitionName, columns })}</div>
+  return html`<div class="boxed-table" tabindex="0">
+      ${table({ label: "Offsets", rows, key: partitionName, columns })}
+    </div>
     ${total > rows.length ? html`<p class="muted">Showing ${rows.length} of ${count(total)} partitions.</p>` : nothing}`;
 }
 

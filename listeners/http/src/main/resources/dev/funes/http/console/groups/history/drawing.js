@@ -103,7 +103,8 @@ export class Drawing {
     const { step, times } = timeTicks(this.#from, this.#until, Math.max(2, (end - LEFT) / 90));
     const ticks = times.map((time) => {
       const text = dateTime(time);
-      const label = step >= 86_400_000 || text.endsWith("00:00:00") ? text.slice(5, 10) : text.slice(11, step < 60_000 ? 19 : 16);
+      const label =
+        step >= 86_400_000 || text.endsWith("00:00:00") ? text.slice(5, 10) : text.slice(11, step < 60_000 ? 19 : 16);
       const x = this.x(time);
       return svg`<path class="timeline-axis" d="M${x} ${AXIS}v4" />
         <text x=${Math.min(x, this.#width - 28)} y=${AXIS + 17} text-anchor="middle">${label}</text>`;
@@ -112,7 +113,9 @@ export class Drawing {
   }
 
   #line() {
-    const steps = this.points.flatMap(({ timeMillis, position }) => (position === null ? [] : [[this.x(timeMillis), this.#y(position)]]));
+    const steps = this.points.flatMap(({ timeMillis, position }) =>
+      position === null ? [] : [[this.x(timeMillis), this.#y(position)]],
+    );
     if (this.#start !== null) steps.unshift([LEFT, this.#y(this.#start)]);
     if (steps.length === 0) return nothing;
     const [[x, y]] = steps;
@@ -121,25 +124,33 @@ export class Drawing {
   }
 
   #commits() {
-    const ticks = this.points.filter(({ kind }) => kind === "commit").map((point) => `M${this.x(point.timeMillis) + 0.5} ${AXIS}v-8`);
+    const ticks = this.points
+      .filter(({ kind }) => kind === "commit")
+      .map((point) => `M${this.x(point.timeMillis) + 0.5} ${AXIS}v-8`);
     return svg`<path class="timeline-commits" d=${dropRepeats(ticks).join("")} />`;
   }
 
   /** Pins alternate between two lanes where they are close, and get a label where there is room for it. */
   #pins() {
     const nextX = LANES_Y.map(() => Infinity);
-    const pins = this.points.filter(({ kind }) => kind !== "commit").reverse().map((point) => {
-      const x = this.x(point.timeMillis);
-      const title = titleOf(point);
-      const label = title.length > LABEL_LENGTH_MAX ? `${title.slice(0, LABEL_LENGTH_MAX - 1)}…` : title;
-      const labelWidth = label.length * CHARACTER_WIDTH + PIN_RADIUS + 6;
-      const fitting = nextX.findIndex((next) => x + Math.min(labelWidth, this.#width - x) + PIN_RADIUS < next);
-      const lane = fitting >= 0 ? fitting : nextX.indexOf(Math.max(...nextX));
-      const isLeft = x + labelWidth > this.#width;
-      nextX[lane] = fitting >= 0 && isLeft ? x - labelWidth + PIN_RADIUS : x;
-      return { point, x, y: LANES_Y[lane], label: fitting >= 0 ? label : "", isLeft };
-    }).reverse();
-    const stems = pins.map(({ point, x, y }) => svg`<path class="timeline-stem ${KINDS[point.kind].color}" d="M${x} ${y}V${AXIS}" />`);
+    const pins = this.points
+      .filter(({ kind }) => kind !== "commit")
+      .reverse()
+      .map((point) => {
+        const x = this.x(point.timeMillis);
+        const title = titleOf(point);
+        const label = title.length > LABEL_LENGTH_MAX ? `${title.slice(0, LABEL_LENGTH_MAX - 1)}…` : title;
+        const labelWidth = label.length * CHARACTER_WIDTH + PIN_RADIUS + 6;
+        const fitting = nextX.findIndex((next) => x + Math.min(labelWidth, this.#width - x) + PIN_RADIUS < next);
+        const lane = fitting >= 0 ? fitting : nextX.indexOf(Math.max(...nextX));
+        const isLeft = x + labelWidth > this.#width;
+        nextX[lane] = fitting >= 0 && isLeft ? x - labelWidth + PIN_RADIUS : x;
+        return { point, x, y: LANES_Y[lane], label: fitting >= 0 ? label : "", isLeft };
+      })
+      .reverse();
+    const stems = pins.map(
+      ({ point, x, y }) => svg`<path class="timeline-stem ${KINDS[point.kind].color}" d="M${x} ${y}V${AXIS}" />`,
+    );
     const heads = pins.map(
       ({ point, x, y, label, isLeft }) =>
         svg`<g class="timeline-pin ${KINDS[point.kind].color}" transform="translate(${x} ${y})">

@@ -31,7 +31,10 @@ export class EntryList {
    */
   view(points, selected, follows) {
     const all = points.filter(({ kind }) => this.#showsCommits || kind !== "commit").reverse();
-    let first = Math.max(0, all.findIndex(({ key }) => key === this.#firstKey));
+    let first = Math.max(
+      0,
+      all.findIndex(({ key }) => key === this.#firstKey),
+    );
     const revealedKey = follows ? undefined : selected.key;
     if (revealedKey !== this.#revealedKey) {
       const index = Math.max(0, all.indexOf(selected));
@@ -44,10 +47,22 @@ export class EntryList {
       this.#firstKey = undefined;
       redraw();
     };
-    const actions = html`<label class="check"><input type="checkbox" .checked=${this.#showsCommits} @change=${toggle} /> Show commits</label>`;
+    const actions = html`<label class="check"
+      ><input type="checkbox" .checked=${this.#showsCommits} @change=${toggle} /> Show commits</label
+    >`;
     if (all.length === 0) return card({ title: "Entries", actions }, empty({ title: "No resets or bookmarks" }));
-    const rows = repeat(all.slice(first, first + PAGE_POINTS), (point) => point.key, (point) => this.#row(point, point === selected));
-    return card({ title: "Entries", actions }, html`<ol class="history-entries">${rows}</ol>${this.#pager(all, first)}`);
+    const rows = repeat(
+      all.slice(first, first + PAGE_POINTS),
+      (point) => point.key,
+      (point) => this.#row(point, point === selected),
+    );
+    return card(
+      { title: "Entries", actions },
+      html`<ol class="history-entries">
+          ${rows}
+        </ol>
+        ${this.#pager(all, first)}`,
+    );
   }
 
   /**
@@ -79,12 +94,15 @@ export class EntryList {
         this.#firstKey = target === 0 ? undefined : all[target].key;
         redraw();
       };
-      return html`<button type="button" class="button small" aria-disabled=${target === first} @click=${turn}>${label}</button>`;
+      return html`<button type="button" class="button small" aria-disabled=${target === first} @click=${turn}>
+        ${label}
+      </button>`;
     };
     const end = Math.min(first + PAGE_POINTS, all.length);
     return html`<nav class="pager" aria-label="Pages">
       <span class="muted">${count(first + 1)}–${count(end)} of ${count(all.length)}</span>
-      ${button("Newest", 0)} ${button("Newer", Math.max(0, first - PAGE_POINTS))} ${button("Older", end < all.length ? end : first)}
+      ${button("Newest", 0)} ${button("Newer", Math.max(0, first - PAGE_POINTS))}
+      ${button("Older", end < all.length ? end : first)}
     </nav>`;
   }
 }

@@ -56,7 +56,13 @@ export function toPoints(entries, bookmarks) {
   /** @param {number} since */
   const addBookmarks = (since) => {
     for (let bookmark; (bookmark = waiting.at(-1)) && bookmark.timeMillis >= since; waiting.pop()) {
-      points.push({ key: `bookmark:${bookmark.name}`, kind: "bookmark", timeMillis: bookmark.timeMillis, position, bookmark });
+      points.push({
+        key: `bookmark:${bookmark.name}`,
+        kind: "bookmark",
+        timeMillis: bookmark.timeMillis,
+        position,
+        bookmark,
+      });
     }
   };
   for (const [i, loaded] of entries.entries()) {
@@ -73,7 +79,9 @@ export function toPoints(entries, bookmarks) {
 }
 
 const SECOND = 1000;
-const TICK_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200, 86_400].map((seconds) => seconds * SECOND);
+const TICK_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200, 86_400].map(
+  (seconds) => seconds * SECOND,
+);
 
 /**
  * Returns at most about `countMax` round times of the local time zone.

@@ -51,9 +51,19 @@ export function historyTab(page, current) {
   function actions(undoable) {
     const undoButton =
       undoable && undoable.kind !== "bookmark"
-        ? html`<button type="button" class="button small" title="Restores the offsets from before this entry, and overwrites later commits" @click=${(/** @type {MouseEvent} */ event) => event.detail < 2 && undoEntry(undoable.entry.id)}>${icon("undo")} Undo ${titleOf(undoable).toLowerCase()}</button>`
+        ? html`<button
+            type="button"
+            class="button small"
+            title="Restores the offsets from before this entry, and overwrites later commits"
+            @click=${(/** @type {MouseEvent} */ event) => event.detail < 2 && undoEntry(undoable.entry.id)}
+          >
+            ${icon("undo")} Undo ${titleOf(undoable).toLowerCase()}
+          </button>`
         : nothing;
-    return html`<button type="button" class="button small" @click=${addBookmark}>${icon("bookmark")} Add a bookmark</button> ${undoButton}`;
+    return html`<button type="button" class="button small" @click=${addBookmark}>
+        ${icon("bookmark")} Add a bookmark
+      </button>
+      ${undoButton}`;
   }
 
   /** @param {Point} point */
@@ -63,9 +73,18 @@ export function historyTab(page, current) {
       void offsets.refresh();
     }
     const isBookmark = point.kind === "bookmark";
-    const reset = () => openResetDialog(page, current(), isBookmark ? { to: "bookmark", value: point.bookmark.name } : { to: "history", value: point.key });
-    const remove = async () => isBookmark && (await deleteBookmark(page.name, point.bookmark.name)) && page.setQuery({ at: null });
-    const rows = offsets.error || offsets.data?.key === point.key ? show(offsets, (data) => data && offsetsTable(point, data)) : loading();
+    const reset = () =>
+      openResetDialog(
+        page,
+        current(),
+        isBookmark ? { to: "bookmark", value: point.bookmark.name } : { to: "history", value: point.key },
+      );
+    const remove = async () =>
+      isBookmark && (await deleteBookmark(page.name, point.bookmark.name)) && page.setQuery({ at: null });
+    const rows =
+      offsets.error || offsets.data?.key === point.key
+        ? show(offsets, (data) => data && offsetsTable(point, data))
+        : loading();
     return html`<section class="card history-detail" aria-label="Selected point">
       <header class="card-header">
         <span class="toned ${KINDS[point.kind].color}">${icon(KINDS[point.kind].icon)}</span>
@@ -85,7 +104,10 @@ export function historyTab(page, current) {
     const selected = chosen ?? points.at(-1);
     if (!selected) {
       const text = "Commits, resets and bookmarks appear here.";
-      return card({ title: "Timeline", actions: actions(undefined) }, empty({ icon: "clock", title: "No history", text }));
+      return card(
+        { title: "Timeline", actions: actions(undefined) },
+        empty({ icon: "clock", title: "No history", text }),
+      );
     }
     return html`${timeline.view(points, selected, actions(points.find(({ key }) => key === String(undoableId))))}
       <div class="history-columns">${list.view(points, selected, !chosen)} ${detail(selected)}</div>`;

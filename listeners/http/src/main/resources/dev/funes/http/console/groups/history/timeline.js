@@ -10,7 +10,12 @@ import { summaryOf, titleOf } from "./words.js";
 
 const MINUTE = 60_000;
 /** @type {[string, number][]} */
-const SPANS = [["15 min", 15 * MINUTE], ["1 h", 60 * MINUTE], ["24 h", 1440 * MINUTE], ["All", Infinity]];
+const SPANS = [
+  ["15 min", 15 * MINUTE],
+  ["1 h", 60 * MINUTE],
+  ["24 h", 1440 * MINUTE],
+  ["All", Infinity],
+];
 const SPAN_MILLIS_MIN = 1000;
 const DRAG_PIXELS_MIN = 8;
 
@@ -54,18 +59,38 @@ export class Timeline {
     this.#selected = selected;
     const drawing = this.#width > 0 ? (this.#drawing ??= new Drawing(points, this.#times(), this.#width)) : undefined;
     const spans = SPANS.map(
-      ([label, span]) => html`<button type="button" class="button small" aria-pressed=${span === this.#range} @click=${() => this.#setRange(span)}>${label}</button>`,
+      ([label, span]) =>
+        html`<button
+          type="button"
+          class="button small"
+          aria-pressed=${span === this.#range}
+          @click=${() => this.#setRange(span)}
+        >
+          ${label}
+        </button>`,
     );
     return card(
       {
         title: "Timeline",
         note: "The group's position in records, relative to now",
-        actions: html`<div class="segments" role="group" aria-label="Time range">${spans}</div>${actions}`,
+        actions: html`<div class="segments" role="group" aria-label="Time range">${spans}</div>
+          ${actions}`,
       },
       html`<div
-          class="timeline" role="slider" tabindex="0" aria-label="Point in the history" aria-describedby="timeline-help"
-          aria-valuemin="1" aria-valuemax=${points.length} aria-valuenow=${points.indexOf(selected) + 1} aria-valuetext=${describe(selected)}
-          @keydown=${this.#keyPressed} @pointerdown=${this.#pressed} @pointermove=${this.#moved} @pointerup=${this.#released} @pointerleave=${this.#left}
+          class="timeline"
+          role="slider"
+          tabindex="0"
+          aria-label="Point in the history"
+          aria-describedby="timeline-help"
+          aria-valuemin="1"
+          aria-valuemax=${points.length}
+          aria-valuenow=${points.indexOf(selected) + 1}
+          aria-valuetext=${describe(selected)}
+          @keydown=${this.#keyPressed}
+          @pointerdown=${this.#pressed}
+          @pointermove=${this.#moved}
+          @pointerup=${this.#released}
+          @pointerleave=${this.#left}
           ${ref(this.#attached)}
         >
           <svg width="100%" height=${HEIGHT} aria-hidden="true">
@@ -75,7 +100,10 @@ export class Timeline {
         </div>
         <div class="timeline-footer">
           <span>${describe(this.#pointed ?? selected)}</span>
-          <span id="timeline-help" class="muted optional">Drag to zoom · <kbd>←</kbd> <kbd>→</kbd> step · with <kbd>Shift</kbd> skip commits · <kbd>+</kbd> <kbd>−</kbd> zoom</span>
+          <span id="timeline-help" class="muted optional"
+            >Drag to zoom · <kbd>←</kbd> <kbd>→</kbd> step · with <kbd>Shift</kbd> skip commits · <kbd>+</kbd>
+            <kbd>−</kbd> zoom</span
+          >
         </div>`,
     );
   }
@@ -105,7 +133,8 @@ export class Timeline {
     this.#setRange(coversAll ? Infinity : { from: center - half, until: center + half });
   }
 
-  #attached = (/** @type {Element | undefined} */ element) => (element ? this.#resizes.observe(element) : this.#resizes.disconnect());
+  #attached = (/** @type {Element | undefined} */ element) =>
+    element ? this.#resizes.observe(element) : this.#resizes.disconnect();
 
   #keyPressed = (/** @type {KeyboardEvent} */ event) => {
     if (!this.#selected || event.altKey || event.ctrlKey || event.metaKey) return;

@@ -24,6 +24,9 @@ export function titleOf(point) {
 export function summaryOf(point) {
   if (point.kind === "bookmark") return `Bookmark of ${plural(point.bookmark.partitionCount, "partition")}`;
   const { forwardRecords, backwardRecords, changeCount } = point.entry;
-  const moves = [backwardRecords > 0 && `${count(backwardRecords)} back`, forwardRecords > 0 && `${count(forwardRecords)} forward`];
+  const moves = [
+    backwardRecords > 0 && `${count(backwardRecords)} back`,
+    forwardRecords > 0 && `${count(forwardRecords)} forward`,
+  ];
   return `${moves.filter(Boolean).join(", ") || "Offsets changed"} in ${plural(changeCount, "partition")}`;
 }

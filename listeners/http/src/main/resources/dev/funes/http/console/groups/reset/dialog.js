@@ -48,11 +48,25 @@ export async function openResetDialog(page, group, preset = { to: "time", value:
   function body(form) {
     const to = formText(form, "to") || preset.to;
     const initial = (to === preset.to && preset.value) || (to === "time" ? hourAgo : "");
-    const partitions = html`<input name="partitions" placeholder="All, or such as 0,4-7" ?disabled=${formText(form, "topic") === ""} />`;
+    const partitions = html`<input
+      name="partitions"
+      placeholder="All, or such as 0,4-7"
+      ?disabled=${formText(form, "topic") === ""}
+    />`;
     return html`<div class="fields">
-        ${field("Reset to", html`<select name="to">${options(TARGETS, preset.to)}</select>`)}
+        ${field(
+          "Reset to",
+          html`<select name="to">
+            ${options(TARGETS, preset.to)}
+          </select>`,
+        )}
         ${keyed(to, valueField(to, initial, bookmarks))}
-        ${field("Topic", html`<select name="topic">${options([["", "All topics"], ...topics], "")}</select>`)}
+        ${field(
+          "Topic",
+          html`<select name="topic">
+            ${options([["", "All topics"], ...topics], "")}
+          </select>`,
+        )}
         ${field("Partitions", partitions)}
       </div>
       <section class="dry-run" aria-label="Dry run">
@@ -95,12 +109,20 @@ export async function openResetDialog(page, group, preset = { to: "time", value:
     /** @type {Api.ResetResult} */
     const result = await request("POST", `${base}/reset`, { json: dryRun?.reset });
     const partitions = plural(result.partitions.filter(changes).length, "partition");
-    if (result.historyId !== null) offerUndo(page, result.historyId, `Reset ${partitions} of ${group.name}. ${effect(result)}`);
+    if (result.historyId !== null)
+      offerUndo(page, result.historyId, `Reset ${partitions} of ${group.name}. ${effect(result)}`);
     void page.refresh();
   }
 
   const canSubmit = () => dryRun?.result?.partitions.some(changes) ?? false;
-  await openDialog({ title: `Reset the offsets of ${group.name}`, wide: true, submit: "Reset offsets", body, canSubmit, onSubmit: apply });
+  await openDialog({
+    title: `Reset the offsets of ${group.name}`,
+    wide: true,
+    submit: "Reset offsets",
+    body,
+    canSubmit,
+    onSubmit: apply,
+  });
   setDryRun(undefined);
 }
 
@@ -111,7 +133,8 @@ export async function openResetDialog(page, group, preset = { to: "time", value:
  */
 function valueField(to, initial, bookmarks) {
   /** @type {(label: string, placeholder: string) => unknown} */
-  const text = (label, placeholder) => field(label, html`<input name="value" placeholder=${placeholder} value=${initial} />`);
+  const text = (label, placeholder) =>
+    field(label, html`<input name="value" placeholder=${placeholder} value=${initial} />`);
   switch (to) {
     case "time":
       return field("Local time", html`<input name="value" type="datetime-local" step="1" value=${initial} />`);
@@ -122,7 +145,12 @@ function valueField(to, initial, bookmarks) {
     case "history":
       return text("Just after entry", "17");
     case "bookmark":
-      return field("Bookmark", html`<select name="value">${bookmarks.map(({ name }) => html`<option ?selected=${name === initial}>${name}</option>`)}</select>`);
+      return field(
+        "Bookmark",
+        html`<select name="value">
+          ${bookmarks.map(({ name }) => html`<option ?selected=${name === initial}>${name}</option>`)}
+        </select>`,
+      );
     default:
       return nothing;
   }

@@ -74,9 +74,13 @@ export function effect({ readAgainRecords, skippedRecords }) {
 function resultView(result) {
   const all = result.partitions;
   const changed = all.filter(changes).length;
-  const moved = (/** @type {Api.ResetPartition} */ row) => row.readAgainRecords + row.skippedRecords + Number(changes(row));
+  const moved = (/** @type {Api.ResetPartition} */ row) =>
+    row.readAgainRecords + row.skippedRecords + Number(changes(row));
   const rows = all.length > ROWS_MAX ? all.toSorted((a, b) => moved(b) - moved(a)).slice(0, ROWS_MAX) : all;
-  const scope = changed === 0 ? "No offset would change." : `The offset changes in ${count(changed)} of ${plural(all.length, "partition")}.`;
+  const scope =
+    changed === 0
+      ? "No offset would change."
+      : `The offset changes in ${count(changed)} of ${plural(all.length, "partition")}.`;
   return html`${notice(result.skippedRecords > 0 ? "warning" : "info", html`<b>${effect(result)}</b> ${scope}`)}
   ${all.length > 0 ? html`<div class="boxed-table" tabindex="0">${partitionTable(rows)}</div>` : nothing}
   ${all.length > ROWS_MAX ? html`<p class="muted">Showing the ${ROWS_MAX} partitions that move the most.</p>` : nothing}`;
@@ -88,7 +92,8 @@ function partitionTable(rows) {
   const amount = (records, tone) => (records > 0 ? html`<b class="toned ${tone}">${count(records)}</b>` : UNKNOWN);
   /** @param {Api.ResetPartition} row */
   const to = ({ requestedOffset, toOffset, endOffset }) =>
-    html`${requestedOffset === null ? nothing : badge(requestedOffset > endOffset ? "clamped to end" : "clamped to start")} ${offsetText(toOffset)}`;
+    html`${requestedOffset === null ? nothing : badge(requestedOffset > endOffset ? "clamped to end" : "clamped to start")}
+    ${offsetText(toOffset)}`;
   return table({
     label: "Dry run",
     rows,

@@ -10,7 +10,10 @@ const PARTITIONS_MAX = 20_000;
 export function resetRequest(field) {
   const [topic, partitions] = [field("topic"), field("partitions")];
   if (topic === "") return target(field);
-  return { ...target(field), topics: [partitions === "" ? { topic } : { topic, partitions: parsePartitions(partitions) }] };
+  return {
+    ...target(field),
+    topics: [partitions === "" ? { topic } : { topic, partitions: parsePartitions(partitions) }],
+  };
 }
 
 /**
@@ -32,7 +35,10 @@ function target(field) {
     case "shift":
       return { to, shiftBy: integer(value, /^[-+]?\d+$/, "enter a number of records, such as -100") };
     case "history":
-      return { to, historyId: integer(value.replace(/^#/, ""), /^\d+$/, "enter the number of a history entry, such as 17") };
+      return {
+        to,
+        historyId: integer(value.replace(/^#/, ""), /^\d+$/, "enter the number of a history entry, such as 17"),
+      };
     case "bookmark":
       if (value === "") throw new Error("choose a bookmark; the Offset history tab creates them");
       return { to, bookmark: value };
