@@ -2,6 +2,7 @@ package dev.funes.replication.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -22,13 +23,14 @@ class CheckpointCopiesTest {
   private static final TermIndexed FIRST = new TermIndexed(1, 53);
   private static final TermIndexed SECOND = new TermIndexed(1, 59);
 
-  private final CheckpointCopies copies = copies();
+  private final CatchUp catchUp = catchUp();
+  private final CheckpointCopies copies = new CheckpointCopies(new RaftGroupId(1), catchUp);
 
-  private static CheckpointCopies copies() {
+  private static CatchUp catchUp() {
     DiskReserve.State roomy = new DiskReserve.State(Long.MAX_VALUE, 1_000, false);
     CatchUp catchUp = new CatchUp(1 << 30, (_, _) -> {}, () -> roomy);
     catchUp.readFrom(new LocalCheckpoints(_ -> null));
-    return new CheckpointCopies(new RaftGroupId(1), catchUp);
+    return catchUp;
   }
 
   @AfterEach
@@ -62,6 +64,7 @@ class CheckpointCopiesTest {
     assertThatThrownBy(() -> second.get(20, TimeUnit.SECONDS))
         .hasCauseInstanceOf(IOException.class)
         .hasMessageContaining("is no longer the leader");
+    await().atMost(20, TimeUnit.SECONDS).until(catchUp::totals, new CatchUp.Totals(1, 1)::equals);
   }
 
   @Test

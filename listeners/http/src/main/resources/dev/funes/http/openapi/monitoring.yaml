@@ -45,11 +45,11 @@ components:
         status: {type: string, enum: [ok, ready]}
     NotReadyProblem:
       type: object
-      required: [type, title, status, detail, code, reasons]
+      required: [type, title, status, detail, code]
       properties:
         type: {type: string}
         title: {type: string}
         status: {type: integer}
         detail: {type: string}
         code: {type: string}
-        reasons: {type: array, items: {type: string}, description: "One line each. They name no topic, group or user."}
+        reasons: {type: array, items: {type: string}, description: "One line each. They name no topic, group or user. Absent once the listener is closing."}
