@@ -2,8 +2,9 @@
 <!-- Node logging: one line per event on standard output, for the service manager to collect. -->
 <configuration>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
-    <!-- Logs the same Ratis warning or error at most twice a minute. -->
+    <!-- Logs the same warning or error at most twice a minute, and counts the rest. -->
     <filter class="dev.funes.server.RepeatedLogFilter"/>
+    <!-- FUNES_LOG_FORMAT=json replaces this encoder. -->
     <encoder>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{1}: %replace(%msg %ex){'\s*[\r\n]+\s*', ' | '}%nopex%n</pattern>
     </encoder>

@@ -13,6 +13,7 @@ import dev.funes.cli.diagnose.DoctorCommand;
 import dev.funes.cli.diagnose.ExplainCommand;
 import dev.funes.cli.group.GroupCommand;
 import dev.funes.cli.node.DevCommand;
+import dev.funes.cli.node.NodeLog;
 import dev.funes.cli.node.ServerCommand;
 import dev.funes.cli.offline.DumpCommand;
 import dev.funes.cli.offline.VerifyCommand;
@@ -91,6 +92,9 @@ public final class FunesCommandLine {
     ParseResult command = parsed.subcommand();
     if (command != null) {
       rejectConnectionOptions(parsed, command.commandSpec());
+      if (NODE_COMMANDS.contains(command.commandSpec().name()) && !command.isUsageHelpRequested()) {
+        NodeLog.applyFormat(command);
+      }
     }
     return new RunLast().execute(parsed);
   }

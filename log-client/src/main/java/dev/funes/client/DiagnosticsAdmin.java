@@ -1,7 +1,11 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.ExplainRequest;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.List;
 
 /**
  * Explains lag and unavailability, and checks the nodes. Obtain it from {@link Admin#diagnostics}.
@@ -41,7 +45,34 @@ public final class DiagnosticsAdmin {
     return explain(ExplainRequest.newBuilder().setNodeId(nodeId));
   }
 
+  /**
+   * Checks the fsync latency, clock, limits, disk, ports and version of every node. It needs
+   * DESCRIBE on the cluster. The nodes are ordered by id.
+   */
+  public List<CheckedNode> checkNodes() {
+    return call(
+            DiagnosticsServiceGrpc.getCheckNodesMethod(), CheckNodesRequest.getDefaultInstance())
+        .getNodesList()
+        .stream()
+        .map(CheckedNode::new)
+        .toList();
+  }
+
   private Explanation explain(ExplainRequest.Builder request) {
-    return new Explanation(calls.call(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
+    return new Explanation(call(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
+  }
+
+  private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+    try {
+      return calls.call(method, request);
+    } catch (FunesException e) {
+      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+        throw new FunesException(
+            e.code(),
+            "the node runs an older version of Funes without diagnostics; connect to an upgraded node",
+            e);
+      }
+      throw e;
+    }
   }
 }

@@ -13,6 +13,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
+import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainRequest;
@@ -29,10 +30,12 @@ import java.util.function.Supplier;
 public final class Diagnostics implements DiagnosticsApi {
   private final MonitoredNode node;
   private final Broker broker;
+  private final HostReports reports;
 
   public Diagnostics(MonitoredNode node, Broker broker) {
     this.node = node;
     this.broker = broker;
+    this.reports = new HostReports(node, () -> broker.metrics().recent());
   }
 
   @Override
@@ -111,7 +114,11 @@ public final class Diagnostics implements DiagnosticsApi {
       throw unknownNode(id);
     }
     var cluster = sources.cluster();
-    var host = CompletableFuture.completedFuture(HostReport.getDefaultInstance());
+    HostReport none = HostReport.getDefaultInstance();
+    var host =
+        sources.mayDescribeCluster()
+            ? reports.of(new NodeId(id), false).exceptionally(_ -> none)
+            : CompletableFuture.completedFuture(none);
     return when(
         List.of(cluster, host),
         () -> {
@@ -137,6 +144,34 @@ public final class Diagnostics implements DiagnosticsApi {
   @Override
   public CompletableFuture<CheckNodesResponse> checkNodes(
       RequestContext context, CheckNodesRequest request) {
-    return CompletableFuture.completedFuture(CheckNodesResponse.getDefaultInstance());
+    if (request.getLocalOnly()) {
+      return reports
+          .own(request.getProbe())
+          .thenApply(report -> CheckNodesResponse.newBuilder().setReport(report).build());
+    }
+    var cluster = broker.cluster().describe(context, DescribeClusterRequest.getDefaultInstance());
+    var probes =
+        Blocking.all(
+            broker.view().placement().nodes().stream().map(each -> probe(each.id())).toList());
+    return when(
+        List.of(cluster, probes),
+        () -> new ClusterChecks(cluster.join().getNodesList(), probes.join()).check());
+  }
+
+  private CompletableFuture<ClusterChecks.Probed> probe(NodeId id) {
+    var clock =
+        id.equals(node.routing().replica().self())
+            ? CompletableFuture.completedFuture(Optional.of(ClockOffset.ZERO))
+            : ClockOffset.measure(node.peers(), id, node.clock());
+    return reports
+        .of(id, true)
+        .thenCombine(
+            clock,
+            (report, offset) ->
+                new ClusterChecks.Probed(id.value(), report, offset.orElse(null), false))
+        .exceptionally(
+            failure ->
+                new ClusterChecks.Probed(
+                    id.value(), null, null, HostReports.isUnsupported(failure)));
   }
 }

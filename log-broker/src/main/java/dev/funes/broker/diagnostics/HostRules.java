@@ -1,59 +1,156 @@
 package dev.funes.broker.diagnostics;
 
-import dev.funes.proto.v1.Node;
-import java.util.Arrays;
-import java.util.regex.Pattern;
+import dev.funes.proto.v1.FsyncProbe;
+import dev.funes.proto.v1.HostReport;
+import dev.funes.proto.v1.PortProbe;
+import dev.funes.proto.v1.Severity;
+import dev.funes.replication.disk.DiskReserve;
+import dev.funes.replication.disk.ProcessLimits;
+import dev.funes.units.Amounts;
+import java.util.List;
+import java.util.Set;
 
-/** Judges the host and the version of a node. */
+/** Judges the disk, the clock and the limits of a host. Each method adds one finding. */
 final class HostRules {
-  static final double FSYNC_WARNING_MILLIS = 50;
   static final String FSYNC_ADVICE =
-      "Use a local SSD that other programs do not keep busy, at least for the Raft log.";
+      "Use a local SSD that other programs do not keep busy, at least for the Raft logs (raft-data).";
   static final String DISK_ADVICE = "Enlarge the disk, or shorten the retention of large topics.";
 
+  private static final double FSYNC_WARNING_MILLIS = 20;
+  private static final double FSYNC_PROBLEM_MILLIS = 500;
+  private static final double SKEW_WARNING_MILLIS = 500;
+  private static final double SKEW_PROBLEM_MILLIS = 30_000;
+  private static final double OPEN_FILES_SHARE_MAX = 0.9;
+  private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs");
+
   private HostRules() {}
+
+  static void fsync(FsyncProbe probe, Findings findings) {
+    if (!probe.getFailure().isEmpty()) {
+      findings
+          .problem(
+              "fsync",
+              "A test write in %s failed: %s.".formatted(probe.getDirectory(), probe.getFailure()))
+          .advice(
+              "Check that the disk works, and that the node's user may write to the directory.");
+    } else if (IN_MEMORY.contains(probe.getFileSystem())) {
+      findings
+          .warning(
+              "fsync",
+              "%s is on %s, so a reboot loses its data."
+                  .formatted(probe.getDirectory(), probe.getFileSystem()))
+          .advice("Move the directory to a disk.");
+    } else {
+      Severity severity =
+          severity(probe.getMedianMillis(), FSYNC_WARNING_MILLIS, FSYNC_PROBLEM_MILLIS);
+      String text =
+          "Median %s, slowest %s, in %s (%s)."
+              .formatted(
+                  Amounts.duration(probe.getMedianMillis()),
+                  Amounts.duration(probe.getMaxMillis()),
+                  probe.getDirectory(),
+                  probe.getFileSystem());
+      findings
+          .add(severity, "fsync", text)
+          .advice(
+              severity == Severity.SEVERITY_OK
+                  ? ""
+                  : "Every write waits for an fsync. " + FSYNC_ADVICE)
+          .with(Figures.millis("median", probe.getMedianMillis()))
+          .with(Figures.millis("slowest", probe.getMaxMillis()));
+    }
+  }
+
+  /** Only the skew that the round trip cannot account for counts. */
+  static void clock(ClockOffset offset, int referenceNode, Findings findings) {
+    double skew = Math.abs(offset.millis());
+    Severity severity =
+        severity(skew - offset.uncertaintyMillis(), SKEW_WARNING_MILLIS, SKEW_PROBLEM_MILLIS);
+    String text =
+        "%s %s node %d, give or take %s."
+            .formatted(
+                Amounts.duration(skew),
+                offset.millis() < 0 ? "behind" : "ahead of",
+                referenceNode,
+                Amounts.duration(offset.uncertaintyMillis()));
+    findings
+        .add(severity, "clock", text)
+        .advice(
+            severity == Severity.SEVERITY_OK
+                ? ""
+                : "Synchronize the clocks with NTP. Retention, lag in seconds and the expiry of tokens depend on them.")
+        .with(Figures.millis("offset", offset.millis()))
+        .with(Figures.millis("uncertainty", offset.uncertaintyMillis()));
+  }
+
+  static void openFiles(HostReport report, Findings findings) {
+    long limit = report.getOpenFilesMax();
+    List<String> shortages =
+        new ProcessLimits(limit, Long.MAX_VALUE).shortages(report.getPartitionCount());
+    String text =
+        report.getOpenFiles() == 0
+            ? "The limit is %s.".formatted(Amounts.count(limit))
+            : "%s of %s in use."
+                .formatted(Amounts.count(report.getOpenFiles()), Amounts.count(limit));
+    String advice = "Raise the limit with LimitNOFILE in the systemd unit, or with ulimit -n.";
+    Findings.Draft finding;
+    if (report.getOpenFiles() > OPEN_FILES_SHARE_MAX * limit) {
+      finding = findings.problem("open-files", text).advice(advice);
+    } else if (!shortages.isEmpty()) {
+      finding =
+          findings
+              .warning("open-files", Words.capitalized(shortages.getFirst()) + ".")
+              .advice(advice);
+    } else {
+      finding = findings.ok("open-files", text);
+    }
+    finding.with(Figures.count("limit", limit));
+  }
+
+  static void mappings(HostReport report, Findings findings) {
+    long limit = report.getMappingsMax();
+    List<String> shortages =
+        new ProcessLimits(Long.MAX_VALUE, limit).shortages(report.getPartitionCount());
+    Findings.Draft finding =
+        shortages.isEmpty()
+            ? findings.ok("mappings", "vm.max_map_count is %s.".formatted(Amounts.count(limit)))
+            : findings
+                .warning("mappings", Words.capitalized(shortages.getFirst()) + ".")
+                .advice("Raise vm.max_map_count with sysctl.");
+    finding.with(Figures.count("limit", limit));
+  }
+
+  /** The total is 0 if it is unknown. */
+  static void disk(DiskReserve.State disk, long totalBytes, Findings findings) {
+    String text =
+        "%s free, with a reserve of %s."
+            .formatted(Amounts.bytes(disk.freeBytes()), Amounts.bytes(disk.reserveBytes()));
+    Findings.Draft finding;
+    if (disk.isShort()) {
+      finding = findings.problem("disk", text + " New records are rejected.").advice(DISK_ADVICE);
+    } else if (isDiskLow(disk.freeBytes(), disk.reserveBytes(), totalBytes)) {
+      finding = findings.warning("disk", text + " The disk is nearly full.").advice(DISK_ADVICE);
+    } else {
+      finding = findings.ok("disk", text);
+    }
+    finding
+        .with(Figures.bytes("free", disk.freeBytes()))
+        .with(Figures.bytes("reserve", disk.reserveBytes()));
+  }
 
   /** True if less than twice the reserve, or less than 5 % of the disk, is free. */
   static boolean isDiskLow(long freeBytes, long reserveBytes, long totalBytes) {
     return freeBytes / 2 < reserveBytes || freeBytes < totalBytes / 20;
   }
 
-  /** Reports a node that runs an older version than another. Returns false if it does not. */
-  static boolean outdated(Node node, ClusterFacts cluster, String code, Findings findings) {
-    Node newest =
-        cluster.nodes().stream().filter(Node::getReachable).max(HostRules::byVersion).orElse(node);
-    if (byVersion(node, newest) >= 0) {
-      return false;
+  static String failure(PortProbe probe) {
+    return "%s %s (%s)".formatted(probe.getName(), probe.getAddress(), probe.getFailure());
+  }
+
+  private static Severity severity(double value, double warning, double problem) {
+    if (value > problem) {
+      return Severity.SEVERITY_PROBLEM;
     }
-    findings
-        .warning(
-            code,
-            "Node %d runs %s, but node %d runs %s."
-                .formatted(
-                    node.getAddress().getNodeId(),
-                    version(node),
-                    newest.getAddress().getNodeId(),
-                    version(newest)))
-        .advice("Finish the rolling upgrade.");
-    return true;
-  }
-
-  static String version(Node node) {
-    return "version %s (feature level %d)"
-        .formatted(node.getVersion(), node.getSupportedFeatureLevel());
-  }
-
-  private static int byVersion(Node first, Node second) {
-    int byLevel =
-        Integer.compare(first.getSupportedFeatureLevel(), second.getSupportedFeatureLevel());
-    return byLevel != 0 ? byLevel : Arrays.compare(numbers(first), numbers(second));
-  }
-
-  private static int[] numbers(Node node) {
-    return Pattern.compile("\\d{1,9}")
-        .matcher(node.getVersion())
-        .results()
-        .mapToInt(each -> Integer.parseInt(each.group()))
-        .toArray();
+    return value > warning ? Severity.SEVERITY_WARNING : Severity.SEVERITY_OK;
   }
 }

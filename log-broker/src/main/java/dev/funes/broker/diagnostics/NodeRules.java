@@ -19,6 +19,9 @@ import java.util.List;
  * @param host empty if the node did not report it, or if the principal may not know it
  */
 record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMillis) {
+  /** Higher than the limit for a probe, because these fsyncs cover up to several megabytes. */
+  private static final double FSYNC_MILLIS_MAX = 100;
+
   private static final double HEAP_SHARE_MAX = 0.9;
 
   /** Leadership returns to a restarted node some seconds after it has caught up. */
@@ -82,7 +85,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
     }
     resources(findings);
     certificate(findings);
-    HostRules.outdated(node, cluster, "old-version", findings);
+    Versions.reportIfOutdated(node, cluster.nodes(), "old-version", findings);
     leadership(findings);
   }
 
@@ -105,7 +108,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
   }
 
   private void resources(Findings findings) {
-    if (host.getRecentFsyncMillis() > HostRules.FSYNC_WARNING_MILLIS) {
+    if (host.getRecentFsyncMillis() > FSYNC_MILLIS_MAX) {
       findings
           .warning(
               "slow-fsync",

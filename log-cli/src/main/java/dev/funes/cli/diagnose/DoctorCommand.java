@@ -1,9 +1,133 @@
 package dev.funes.cli.diagnose;
 
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.client.Admin;
+import dev.funes.client.CheckedNode;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.NodeAddress;
+import dev.funes.server.HostCheck;
+import dev.funes.server.NodeConfig;
+import dev.funes.server.StartException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code funes doctor}. */
 @Command(
     name = "doctor",
-    description = "Check fsync latency, clock skew, limits, ports and versions.")
-public final class DoctorCommand {}
+    description = {
+      "Check fsync latency, clock skew, limits, ports and versions.",
+      "Asks every node of a running cluster. With --config and --node, it checks this host instead, and the node need not be running."
+    },
+    footer = {
+      "%nThe exit code is 10 if there is a problem, and 0 if there are only warnings.",
+      "%nExamples:",
+      "  funes doctor",
+      "  funes doctor -f json | jq '.nodes[].checks[] | select(.severity != \"ok\")'",
+      "  funes doctor --config cluster.yaml --node 1"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+public final class DoctorCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The cluster configuration file (YAML). Requires --node.")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--node",
+      paramLabel = "ID",
+      description = "ID of the node that runs on this host. Requires --config.")
+  private @Nullable Integer node;
+
+  @Option(names = "--join", description = "Read FILE as 'funes server --join' does.")
+  private boolean join;
+
+  @Override
+  public Integer call() {
+    DoctorReport report;
+    if (config != null && node != null) {
+      report = checkHost(config, node);
+    } else if (config == null && node == null && !join) {
+      report = checkCluster();
+    } else {
+      throw new ParameterException(
+          spec.commandLine(), "to check this host, give both --config and --node");
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON -> JsonOut.print(out, report::write);
+      case TABLE -> report.print(out);
+    }
+    return Item.exitCode(report.severity());
+  }
+
+  private DoctorReport checkCluster() {
+    List<CheckedNode> nodes = askCluster();
+    List<ClientPorts> ports = nodes.stream().map(ClientPorts::new).toList();
+    List<DoctorReport.Section> sections = new ArrayList<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      NodeAddress address = nodes.get(i).address();
+      List<Item> checks =
+          Stream.concat(
+                  nodes.get(i).checks().stream().map(Item::of), Stream.of(ports.get(i).await()))
+              .toList();
+      sections.add(new DoctorReport.Section(address.nodeId(), address.server().toString(), checks));
+    }
+    return new DoctorReport(sections);
+  }
+
+  private List<CheckedNode> askCluster() {
+    try (Admin admin = connection.admin()) {
+      return admin.diagnostics().checkNodes();
+    } catch (FunesException e) {
+      if (e.code() != ErrorCode.UNREACHABLE && e.code() != ErrorCode.TIMEOUT) {
+        throw e;
+      }
+      throw new CommandFailure(
+          ExitCode.UNREACHABLE,
+          e.getMessage()
+              + "; check --server, or run 'funes doctor --config FILE --node ID' on a node's host",
+          null,
+          e);
+    }
+  }
+
+  private DoctorReport checkHost(Path file, int id) {
+    if (spec.root().commandLine().getParseResult().asCommandLineList().stream()
+        .anyMatch(level -> level.getParseResult().hasMatchedOption("--server"))) {
+      throw new ParameterException(spec.commandLine(), "use --server or --config, not both");
+    }
+    if (!Files.exists(file)) {
+      throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + file);
+    }
+    try {
+      NodeConfig loaded = NodeConfig.load(file, id, join);
+      List<Item> checks = HostCheck.run(loaded).stream().map(Item::of).toList();
+      return new DoctorReport(
+          List.of(new DoctorReport.Section(id, loaded.endpoint().clientAddress(), checks)));
+    } catch (StartException e) {
+      throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
+    }
+  }
+}

@@ -1,7 +1,6 @@
 package dev.funes.cli.diagnose;
 
 import dev.funes.cli.console.Connection;
-import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Groups;
 import dev.funes.cli.console.JsonOut;
@@ -10,7 +9,6 @@ import dev.funes.cli.console.Topics;
 import dev.funes.client.Admin;
 import dev.funes.client.Explanation;
 import dev.funes.client.FunesException;
-import dev.funes.client.Severity;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,7 +54,7 @@ public final class ExplainCommand extends Subcommands {
         case JSON -> JsonOut.print(out, json -> ExplanationOutput.write(explanation, json));
         case TABLE -> ExplanationOutput.print(explanation, out);
       }
-      return explanation.severity() == Severity.PROBLEM ? ExitCode.UNHEALTHY : ExitCode.OK;
+      return Item.exitCode(explanation.severity());
     }
   }
 

@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes server --config cluster.yaml --node 1",
       "  funes server --config cluster.yaml --node 4 --join",
+      "  funes server --config cluster.yaml --node 1 --log-format json",
       "  funes server --config cluster.yaml --check",
       "  FUNES_JAVA_OPTS=-Xmx4g funes server --config /etc/funes/cluster.yaml --node 2"
     })
@@ -71,6 +72,13 @@ public final class ServerCommand implements Callable<Integer> {
         "FILE must list this node and at least one node of that cluster."
       })
   private boolean join;
+
+  @Option(
+      names = NodeLog.FORMAT_OPTION,
+      paramLabel = "FORMAT",
+      description = "Log format: text or json. Default: FUNES_LOG_FORMAT if set, otherwise text.")
+  @SuppressWarnings("UnusedVariable") // read by option name
+  private @Nullable String logFormat;
 
   @Override
   public Integer call() throws InterruptedException {

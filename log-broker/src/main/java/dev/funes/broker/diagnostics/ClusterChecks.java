@@ -1,0 +1,149 @@
+package dev.funes.broker.diagnostics;
+
+import dev.funes.proto.v1.CheckNodesResponse;
+import dev.funes.proto.v1.Finding;
+import dev.funes.proto.v1.HostReport;
+import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.PortProbe;
+import dev.funes.replication.disk.DiskReserve;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Turns what the nodes have reported into the checks of each node. */
+record ClusterChecks(List<Node> nodes, List<Probed> probes) {
+
+  /**
+   * The result of asking one node.
+   *
+   * @param report null if the node sent none
+   * @param clock relative to the node that asked; null if it could not be measured
+   * @param isOld true if the node's version does not know the call
+   */
+  record Probed(
+      int node, @Nullable HostReport report, @Nullable ClockOffset clock, boolean isOld) {}
+
+  CheckNodesResponse check() {
+    CheckNodesResponse.Builder response = CheckNodesResponse.newBuilder();
+    for (Node node : nodes) {
+      response
+          .addNodesBuilder()
+          .setAddress(node.getAddress())
+          .putAllListeners(node.getListenersMap())
+          .addAllChecks(check(node));
+    }
+    return response.build();
+  }
+
+  private List<Finding> check(Node node) {
+    int id = node.getAddress().getNodeId();
+    Findings findings = new Findings();
+    if (!node.getReachable()) {
+      findings
+          .problem("response", "The node does not respond.")
+          .advice("Start it, or run 'funes doctor --config FILE --node " + id + "' on its host.");
+      ports(id, findings);
+      return findings.list();
+    }
+    Probed probed =
+        probes.stream()
+            .filter(each -> each.node == id)
+            .findFirst()
+            .orElse(new Probed(id, null, null, false));
+    HostReport report = probed.report;
+    if (report != null) {
+      report.getFsyncsList().forEach(probe -> HostRules.fsync(probe, findings));
+      clock(probed, findings);
+      HostRules.openFiles(report, findings);
+      HostRules.mappings(report, findings);
+    } else if (!probed.isOld) {
+      findings
+          .warning("response", "The node did not report on its host in time.")
+          .advice("It may be overloaded. Run the command again.");
+    }
+    HostRules.disk(
+        new DiskReserve.State(
+            node.getDataBytesFree(), node.getDiskReserveBytes(), node.getDiskShort()),
+        report == null ? 0 : report.getDiskTotalBytes(),
+        findings);
+    ports(id, findings);
+    version(node, probed, findings);
+    return findings.list();
+  }
+
+  /** Compares with the median clock, so that one wrong clock is blamed on its own node. */
+  private void clock(Probed probed, Findings findings) {
+    TreeMap<Integer, ClockOffset> clocks = new TreeMap<>();
+    for (Probed each : probes) {
+      if (each.clock != null) {
+        clocks.put(each.node, each.clock);
+      }
+    }
+    if (probed.clock == null) {
+      findings
+          .warning("clock", "The node did not report its time.")
+          .advice("Run the command again.");
+      return;
+    }
+    Map.Entry<Integer, ClockOffset> median =
+        clocks.entrySet().stream()
+            .sorted(Comparator.comparingDouble(each -> each.getValue().millis()))
+            .toList()
+            .get((clocks.size() - 1) / 2);
+    if (median.getKey() != probed.node) {
+      HostRules.clock(probed.clock.from(median.getValue()), median.getKey(), findings);
+    } else {
+      findings.ok(
+          "clock",
+          clocks.size() == 1
+              ? "There is no other clock to compare with."
+              : "The other nodes are compared with this clock.");
+    }
+  }
+
+  private void ports(int id, Findings findings) {
+    Set<Integer> tried = new TreeSet<>();
+    Set<Integer> failed = new TreeSet<>();
+    Set<String> failures = new TreeSet<>();
+    for (Probed other : probes) {
+      for (PortProbe port :
+          other.report == null ? List.<PortProbe>of() : other.report.getPeerPortsList()) {
+        if (port.getNodeId() == id) {
+          tried.add(other.node);
+          if (!port.getFailure().isEmpty()) {
+            failed.add(other.node);
+            failures.add(HostRules.failure(port));
+          }
+        }
+      }
+    }
+    if (!failed.isEmpty()) {
+      findings
+          .problem(
+              "peer-ports",
+              "%s cannot reach %s.".formatted(Words.named("Node", failed), Words.list(failures)))
+          .advice("If the node is running, check its 'host' and 'bind' settings and the firewall.");
+    } else if (!tried.isEmpty()) {
+      findings.ok(
+          "peer-ports",
+          "%s can reach its port and raft-port.".formatted(Words.named("Node", tried)));
+    }
+  }
+
+  private void version(Node node, Probed probed, Findings findings) {
+    if (probed.isOld) {
+      findings
+          .warning(
+              "version",
+              "The node runs %s, an older release that cannot report its fsync latency, clock and limits."
+                  .formatted(Versions.of(node)))
+          .advice("Finish the rolling upgrade.");
+    } else if (!Versions.reportIfOutdated(node, nodes, "version", findings)) {
+      findings.ok("version", Words.capitalized(Versions.of(node)) + ".");
+    }
+  }
+}

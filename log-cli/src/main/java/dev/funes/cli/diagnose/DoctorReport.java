@@ -1,0 +1,55 @@
+package dev.funes.cli.diagnose;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.client.Severity;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The results of {@code funes doctor}. */
+record DoctorReport(List<Section> nodes) {
+
+  record Section(int nodeId, String address, List<Item> checks) {}
+
+  Severity severity() {
+    return checks().map(Item::severity).max(Comparator.naturalOrder()).orElse(Severity.OK);
+  }
+
+  private Stream<Item> checks() {
+    return nodes.stream().flatMap(node -> node.checks.stream());
+  }
+
+  void print(PrintWriter out) {
+    for (Section node : nodes) {
+      out.println("node %d at %s".formatted(node.nodeId, node.address));
+      for (Item check : node.checks) {
+        String prefix = "  %s%-14s".formatted(check.label(), check.code());
+        Paragraph.print(prefix, check.text(), out);
+        check.printAdvice(prefix.length(), out);
+      }
+      out.println();
+    }
+    out.println(count(Severity.PROBLEM) + ", " + count(Severity.WARNING));
+    out.flush();
+  }
+
+  private String count(Severity severity) {
+    long count = checks().filter(check -> check.severity() == severity).count();
+    return count + " " + Item.name(severity) + (count == 1 ? "" : "s");
+  }
+
+  void write(JsonGenerator json) throws IOException {
+    json.writeStringField("severity", Item.name(severity()));
+    json.writeArrayFieldStart("nodes");
+    for (Section node : nodes) {
+      json.writeStartObject();
+      json.writeNumberField("nodeId", node.nodeId);
+      json.writeStringField("address", node.address);
+      Item.write("checks", node.checks, json);
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+}

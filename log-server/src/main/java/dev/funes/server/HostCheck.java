@@ -1,0 +1,58 @@
+package dev.funes.server;
+
+import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.diagnostics.LocalChecks;
+import dev.funes.proto.v1.Finding;
+import dev.funes.proto.v1.Severity;
+import dev.funes.server.grpc.peer.GrpcPeerClient;
+import dev.funes.server.grpc.transport.PeerDialer;
+import dev.funes.server.grpc.transport.Peers;
+import java.util.List;
+
+/** Checks whether this host is fit to run a configured node. It blocks, and changes nothing. */
+public final class HostCheck {
+  private HostCheck() {}
+
+  /**
+   * Runs the checks. They contact only the nodes of the configuration.
+   *
+   * @throws StartException if the node's TLS files cannot be used
+   */
+  public static List<Finding> run(NodeConfig config) {
+    NodeSecurity security = config.security() == null ? null : config.security().load();
+    try (PeerClient peers =
+        new GrpcPeerClient(new Peers(config::placement, PeerDialer.of(security)))) {
+      LocalChecks checks = new LocalChecks(config.placement(), config.self(), peers);
+      checks.checkDisks(
+          List.of(config.raftData(), config.data()), config.replicaLimits().diskReserveBytes());
+      checks.checkClock();
+      checks.checkLimits();
+      checkOwnPorts(config, checks);
+      checks.checkPeers();
+      String version = HostCheck.class.getPackage().getImplementationVersion();
+      checks.checkVersion(version == null ? "development" : version);
+      return checks.results();
+    }
+  }
+
+  private static void checkOwnPorts(NodeConfig config, LocalChecks checks) {
+    if (checks.isRunning()) {
+      checks.add(Severity.SEVERITY_OK, "ports", "The node is running, and holds its ports.", "");
+      return;
+    }
+    try {
+      ListenChecks.requireFreePorts(config);
+      ListenChecks.loopbackWarning(config)
+          .ifPresentOrElse(
+              warning -> checks.add(Severity.SEVERITY_WARNING, "ports", warning + ".", ""),
+              () -> checks.add(Severity.SEVERITY_OK, "ports", "The node's ports are free.", ""));
+    } catch (StartException e) {
+      checks.add(
+          Severity.SEVERITY_PROBLEM,
+          "ports",
+          e.getMessage() + ".",
+          "Correct the configuration, or stop the process that holds the port.");
+    }
+  }
+}
