@@ -14,7 +14,7 @@ COPY --from=build /dist /opt/funes
 ENV PATH=/opt/funes/bin:$PATH
 USER funes
 VOLUME /var/lib/funes
-EXPOSE 7070 7080 9092
+EXPOSE 7070 7080 7090 9092
 # Checks that the client port is open at the container's own address. That holds for a node whose
 # `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
 # The funes command is not used because it would start a JVM and need credentials for every check.

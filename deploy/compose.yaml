@@ -85,9 +85,9 @@ configs:
       data: /var/lib/funes/node-{id}
       bind: 0.0.0.0
       nodes:
-        - {id: 1, host: node-1, port: 7070, raft-port: 7080, kafka-port: 9092}
-        - {id: 2, host: node-2, port: 7070, raft-port: 7080, kafka-port: 9092}
-        - {id: 3, host: node-3, port: 7070, raft-port: 7080, kafka-port: 9092}
+        - {id: 1, host: node-1, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
+        - {id: 2, host: node-2, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
+        - {id: 3, host: node-3, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
       security:
         ca: /security/ca/ca.pem
         certificate: /security/node-{id}/node.pem

@@ -16,12 +16,13 @@ data: /var/lib/funes/node-{id}
 replication-factor: 3
 
 # The initial nodes. Add others later with "funes server --join" and "funes cluster add-node".
-# Funes clients connect to port, and Kafka clients to the optional kafka-port. Raft traffic between
-# nodes uses raft-port.
+# Funes clients connect to port, and Kafka clients to the optional kafka-port. The optional
+# http-port serves the console, the HTTP API and the metrics. Raft traffic between nodes uses
+# raft-port.
 nodes:
-  - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
-  - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
-  - {id: 3, host: funes-3.example.net, port: 7070, raft-port: 7080, kafka-port: 9092}
+  - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
+  - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
+  - {id: 3, host: funes-3.example.net, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
 
 # A node listens on its host and advertises that address to clients. Behind NAT, in a container,
 # or where the host name resolves to 127.0.1.1, set the local address to listen on:
