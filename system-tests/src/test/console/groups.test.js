@@ -141,7 +141,7 @@ pageTest("the timeline resets to a commit and to a bookmark, and undoes a reset"
 
 pageTest("a running group shows its member, and is paused and resumed", async ({ page, cluster, open }) => {
   const offsets = await createGroup(cluster, "grp-live", "grp-live", [[0, 0]]);
-  const stop = cluster.startCommand("consume", "grp-live", "--group", "grp-live", "--follow");
+  const stop = cluster.startCommand("consume", "grp-live", "--group", "grp-live");
   try {
     await open("/groups/grp-live");
     await page.getByRole("table", { name: "Members" }).getByText("Connected", { exact: true }).waitFor();

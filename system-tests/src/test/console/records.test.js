@@ -69,7 +69,7 @@ pageTest("a filter runs on the server, and an invalid one is explained in place"
 
   await filter.fill("json.n >");
   await filter.press("Enter");
-  assert.match(await page.locator(".record-browser").getByRole("alert").innerText(), /column/);
+  assert.match(await page.locator(".record-browser").getByRole("alert").innerText(), /1:9: unexpected end/);
   assert.equal(await filter.getAttribute("aria-invalid"), "true");
 
   await button(page, "Examples").click();
