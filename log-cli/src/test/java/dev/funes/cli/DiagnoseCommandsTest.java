@@ -9,8 +9,13 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plaintext clients have full access to this cluster, and the rules apply to certificates. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -119,8 +125,72 @@ class DiagnoseCommandsTest {
         .failedWith(ExitCode.DENIED, "no DESCRIBE permission on topic secret");
     runAsAlice("explain topic missing")
         .failedWith(ExitCode.DENIED, "no DESCRIBE permission on topic missing");
+    runAsAlice("doctor").failedWith(ExitCode.DENIED, "no DESCRIBE permission on the cluster");
     runAsAlice("explain group other")
         .failedWith(ExitCode.DENIED, "no DESCRIBE permission on group other");
+  }
+
+  @Test
+  void doctorChecksEveryNode() {
+    eventually(
+        () -> {
+          JsonNode nodes = json(run("doctor -f json")).get("nodes");
+          assertThat(nodes).hasSize(3);
+          for (JsonNode node : nodes) {
+            assertThat(node.findValuesAsText("code"))
+                .containsExactly(
+                    "fsync",
+                    "clock",
+                    "open-files",
+                    "mappings",
+                    "disk",
+                    "peer-ports",
+                    "version",
+                    "client-ports");
+            assertThat(severities(node, "clock", "peer-ports", "version", "client-ports"))
+                .containsOnly("ok");
+          }
+        });
+  }
+
+  private static List<String> severities(JsonNode report, String... codes) {
+    return report.findParents("code").stream()
+        .filter(check -> List.of(codes).contains(check.get("code").asText()))
+        .map(check -> check.get("severity").asText())
+        .toList();
+  }
+
+  @Test
+  void doctorChecksAHostWithoutCreatingAnything(@TempDir Path directory) throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Path data = directory.resolve("data");
+      String config =
+          """
+          cluster: another
+          data: %s
+          nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d}]
+          """
+              .formatted(
+                  data, CLUSTER.node(1).config().endpoint().clientPort(), taken.getLocalPort());
+      String file = Files.writeString(directory.resolve("cluster.yaml"), config).toString();
+
+      Cli.Result result = Cli.runExactly(new byte[0], "doctor", "--config", file, "--node", "1");
+
+      assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.UNHEALTHY);
+      assertThat(words(result))
+          .contains(" fsync ", " disk ", "PROBLEM ports 'port' ", "of node 1 cannot be used");
+      assertThat(data).doesNotExist();
+      run("doctor --config " + file + " --node 1").failedWith(ExitCode.USAGE, "not both");
+      run("doctor --node 1").failedWith(ExitCode.USAGE, "give both --config and --node");
+    }
+  }
+
+  @Test
+  void unknownLogFormatIsRejectedBeforeANodeStarts() {
+    Cli.runExactly(new byte[0], "server", "--config", "none", "--log-format", "xml")
+        .failedWith(ExitCode.USAGE, "--log-format: 'xml' is not one of text, json");
+    Cli.runIn(Map.of("FUNES_LOG_FORMAT", "xml"), new byte[0], "server", "--config", "none")
+        .failedWith(ExitCode.USAGE, "FUNES_LOG_FORMAT: 'xml' is not one of text, json");
   }
 
   @Test
@@ -149,6 +219,10 @@ class DiagnoseCommandsTest {
           }
           assertThat(codes(run("explain group shipping -f json")))
               .containsExactly("no-coordinator");
+          Cli.Result doctor = run("doctor");
+          assertThat(doctor.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
+          assertThat(words(doctor))
+              .contains("PROBLEM response The node does not respond.", "Node 1 cannot reach port");
         });
   }
 }

@@ -64,7 +64,7 @@ public final class DiagnosticsAdmin {
 
   private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
     try {
-      return calls.call(method, request);
+      return calls.callSlow(method, request);
     } catch (FunesException e) {
       if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
         throw new FunesException(

@@ -71,7 +71,15 @@ final class UnaryCalls {
    */
   <Q, A> A callUntil(
       MethodDescriptor<Q, A> method, Q request, Function<A, Optional<Failure>> passing) {
-    Result<A> result = ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing);
+    return value(ask(method, request, true, ATTEMPTS_IN_TIMEOUT, passing));
+  }
+
+  /** Like {@link #call}, with longer attempts for a node that itself waits for other nodes. */
+  <Q, A> A callSlow(MethodDescriptor<Q, A> method, Q request) {
+    return value(ask(method, request, true, 2, result -> Optional.empty()));
+  }
+
+  private static <A> A value(Result<A> result) {
     if (result.value() == null) {
       throw result.exception();
     }

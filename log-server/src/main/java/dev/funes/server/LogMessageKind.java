@@ -19,7 +19,7 @@ final class LogMessageKind {
               // Durations, sizes and counts.
               "\\b\\d[\\d.,]*+(?= ?(?:ns|ms|s|seconds|bytes|entries|times|more)\\b)",
               // Positions in a Raft log, and the ids of calls.
-              "(?<=(?:[iI]ndex|term|attempt|cid|callId|seq|errorCount)[ =:]|#)\\d+",
+              "(?<=(?:[iI]ndex|term|attempt|cid|callId|seq|Count|Time)[ =:]|#)\\d+",
               // The port of a client.
               "(?<=(?:remote=|from |with )/[\\d.]{7,15}:)\\d+"));
 

@@ -45,7 +45,10 @@ record ClusterChecks(List<Node> nodes, List<Probed> probes) {
     if (!node.getReachable()) {
       findings
           .problem("response", "The node does not respond.")
-          .advice("Start it, or run 'funes doctor --config FILE --node " + id + "' on its host.");
+          .advice(
+              "Start it, or restart it if it hangs. For the cause, read its log and run 'funes doctor --config FILE --node "
+                  + id
+                  + "' on its host.");
       ports(id, findings);
       return findings.list();
     }

@@ -20,9 +20,12 @@ final class GroupRules {
     MemberRules members = new MemberRules(facts, findings);
     LagRules lag = new LagRules(facts, findings);
     leaderless(facts, findings);
-    if (!members.reportIfStopped()) {
+    if (members.reportIfStopped()) {
+      lag.reportRetention();
+    } else {
       members.reportMembers();
-      if (facts.isBehind()) {
+      boolean hasAbandoned = members.reportAbandoned();
+      if (facts.isBehind() && !hasAbandoned) {
         if (findings.isEmpty()) {
           lag.reportTrend();
         }
@@ -32,9 +35,7 @@ final class GroupRules {
       if (findings.isEmpty()) {
         lag.reportNormalLag();
       }
-      members.reportAssignment();
-    } else {
-      lag.reportRetention();
+      members.reportIdle();
     }
     List<GroupPartition> partitions = facts.partitions();
     return findings.explanation(

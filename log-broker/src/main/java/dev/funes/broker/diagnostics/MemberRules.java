@@ -156,13 +156,11 @@ final class MemberRules {
         && (sinceCommit(partitions) > COMMIT_MILLIS_MAX || GroupFacts.rate(partitions) == 0);
   }
 
-  /** Reports lag on partitions that no member reads, and members that have nothing to read. */
-  void reportAssignment() {
+  /** Reports lag on partitions that no member reads. Returns false if there is none. */
+  boolean reportAbandoned() {
     if (group.getState() != GroupState.GROUP_STATE_STABLE) {
-      return;
+      return false;
     }
-    List<GroupPartition> owned =
-        facts.partitions().stream().filter(each -> !each.getMemberId().isEmpty()).toList();
     List<GroupPartition> abandoned =
         facts.partitions().stream()
             .filter(each -> each.getMemberId().isEmpty() && GroupFacts.isBehind(each))
@@ -178,10 +176,19 @@ final class MemberRules {
               "Subscribe a consumer to the topic. If the group no longer needs it, this lag does no harm.")
           .with(Figures.records("lag without an owner", GroupFacts.lag(abandoned)));
     }
+    return !abandoned.isEmpty();
+  }
+
+  /** Reports members that have nothing to read. */
+  void reportIdle() {
+    List<GroupPartition> owned =
+        facts.partitions().stream().filter(each -> !each.getMemberId().isEmpty()).toList();
     // A member whose topics are hidden from the principal may well own partitions.
     long subscribers =
         group.getMembersList().stream().filter(each -> each.getTopicsCount() > 0).count();
-    if (!owned.isEmpty() && subscribers > owned.size()) {
+    if (group.getState() == GroupState.GROUP_STATE_STABLE
+        && !owned.isEmpty()
+        && subscribers > owned.size()) {
       findings
           .add(
               facts.isBehind() ? Severity.SEVERITY_WARNING : Severity.SEVERITY_OK,

@@ -1,0 +1,106 @@
+package dev.funes.broker.diagnostics;
+
+import static dev.funes.broker.diagnostics.TestCluster.codes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.proto.v1.DescribeTopicResponse;
+import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.GetActivityHistoryResponse;
+import dev.funes.proto.v1.GroupActivity;
+import dev.funes.proto.v1.Series;
+import dev.funes.proto.v1.Severity;
+import dev.funes.proto.v1.TopicLag;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class TopicRulesTest {
+  private final DescribeTopicResponse.Builder topic = DescribeTopicResponse.newBuilder();
+  private final List<GroupActivity> groups = new ArrayList<>();
+  private TestCluster cluster = new TestCluster(3);
+  private Recent recent = Recent.NONE;
+
+  /** The topic is in Raft groups 1 and 2. */
+  @BeforeEach
+  void describeTopic() {
+    topic.getTopicBuilder().setName("orders");
+    topic.addPartitionsBuilder().setPartition(0).setRaftGroup(1).setEndOffset(5_000);
+    topic.addPartitionsBuilder().setPartition(1).setRaftGroup(2).setEndOffset(0);
+  }
+
+  private ExplainResponse explain() {
+    return new TopicRules(topic.build(), cluster.facts(), recent, groups).explain();
+  }
+
+  private void addGroup(String name, String topicName, long lagMillis) {
+    TopicLag.Builder lag =
+        TopicLag.newBuilder().setTopic(topicName).setLagRecords(900).setLagMillis(lagMillis);
+    groups.add(GroupActivity.newBuilder().setGroup(name).addTopics(lag).build());
+  }
+
+  @Test
+  void troubleElsewhereRaisesNoAlarm() {
+    cluster.raftGroup(3).clearLeader();
+    cluster.replica(3, 1).setStall("it hangs");
+    addGroup("other", "payments", 100_000);
+    addGroup("quick", "orders", 2_000);
+    assertThat(codes(explain())).containsExactly("healthy");
+  }
+
+  @Test
+  void lostQuorumNamesTheNodesThatAreNeeded() {
+    cluster = new TestCluster(5);
+    cluster.stop(5);
+    assertThat(explain().getFindings(0).getText())
+        .isEqualTo("Node 5 is unreachable, which leaves 2 partitions with fewer replicas.");
+    cluster.stop(4);
+    assertThat(explain().getFindings(0).getText()).endsWith("stop if another node fails.");
+    cluster.stop(3);
+    assertThat(explain().getFindings(0).getText())
+        .isEqualTo(
+            "Partitions 0 and 1 have no leader and cannot accept records. Raft groups 1 and 2 need 1 of nodes 3, 4 and 5 for a quorum.");
+  }
+
+  @Test
+  void electionIsToldFromALostQuorum() {
+    cluster.raftGroup(2).clearLeader().clearVoters();
+    assertThat(explain().getFindings(0).getText())
+        .startsWith("Partition 1 has no leader")
+        .contains("an election should end");
+  }
+
+  @Test
+  void replicasAndDisksAreReportedWithTheProblemFirst() {
+    cluster.replica(1, 1).setLagEntries(5_000);
+    cluster.replica(1, 2).setStall("it hangs");
+    cluster.node(3).setDiskShort(true).getScrubBuilder().setDamagedSegments(2);
+    assertThat(codes(explain()))
+        .containsExactly("disk-full", "replica-behind", "replica-stalled", "corrupt-segments");
+    assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_PROBLEM);
+  }
+
+  @Test
+  void errorsLaggingGroupsAndSkewAreWarnings() {
+    recent =
+        new Recent(
+            GetActivityHistoryResponse.newBuilder()
+                .addTimeMillis(1)
+                .addSeries(Series.newBuilder().setName("errors").addValues(7))
+                .build());
+    addGroup("slow", "orders", 100_000);
+    topic.getPartitionsBuilder(0).setEndOffset(500_000);
+    assertThat(codes(explain())).containsExactly("request-errors", "lagging-group", "skew");
+    assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_WARNING);
+  }
+
+  @Test
+  void textStaysShortWithManyPartitions() {
+    IntStream.range(2, 10_000)
+        .forEach(i -> topic.addPartitionsBuilder().setPartition(i).setRaftGroup(1));
+    cluster.stop(2, 3);
+    assertThat(explain().getSummary())
+        .startsWith("Partitions 0, 1, 2, 3, 4 and 9,995 more have no leader");
+  }
+}
