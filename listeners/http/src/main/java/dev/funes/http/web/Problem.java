@@ -80,8 +80,7 @@ public final class Problem extends RuntimeException {
   public Map<String, Object> document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("type", "urn:funes:problem:" + code.toLowerCase(Locale.ROOT).replace('_', '-'));
-    document.put(
-        "title", code.charAt(0) + code.substring(1).toLowerCase(Locale.ROOT).replace('_', ' '));
+    document.put("title", title());
     document.put("status", status);
     document.put("detail", printable(String.valueOf(getMessage())));
     document.put("code", code);
@@ -97,6 +96,11 @@ public final class Problem extends RuntimeException {
   public Response.Full response() {
     return new Response.Full(status, headers, Json.write(document()))
         .withHeader("Content-Type", "application/problem+json");
+  }
+
+  private String title() {
+    int capitals = code.startsWith("TLS_") || code.startsWith("URI_") ? 3 : 1;
+    return code.substring(0, capitals) + code.substring(capitals).toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   private static String printable(String text) {
