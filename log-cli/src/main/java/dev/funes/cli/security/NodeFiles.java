@@ -77,6 +77,7 @@ record NodeFiles(NodeConfig config, SecurityConfig security) {
     for (ListenerAddress listener : config.listeners()) {
       named.add(listener.advertised().host());
       named.addAll(listener.bindHosts());
+      named.addAll(listener.otherHosts());
     }
     named.addAll(further);
     Set<String> hosts = new LinkedHashSet<>();

@@ -100,7 +100,8 @@ public final class Problem extends RuntimeException {
 
   private String title() {
     int capitals = code.startsWith("TLS_") || code.startsWith("URI_") ? 3 : 1;
-    return code.substring(0, capitals) + code.substring(capitals).toLowerCase(Locale.ROOT).replace('_', ' ');
+    return code.substring(0, capitals)
+        + code.substring(capitals).toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   private static String printable(String text) {

@@ -16,6 +16,8 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.funes.client.Admin;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.client.QuotaLimits;
 import dev.funes.http.TestHttp;
 import dev.funes.http.TestHttp.Reply;
@@ -105,7 +107,12 @@ class HttpSecurityTest {
 
   @Test
   void aNewPasswordEndsTheLoginsSessionsAndStreamsOfTheOldOne() {
-    admin.security().createUser("alice", PASSWORD);
+    try {
+      admin.security().createUser("alice", PASSWORD);
+    } catch (FunesException e) {
+      // The client repeated the request, and found the user that its first attempt had created.
+      assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+    }
     TestHttp byPassword = nobody.withHeader("Authorization", basic("alice", PASSWORD));
     TestHttp bySession = logIn(credentials("alice", PASSWORD));
     assertThat(user(byPassword)).isEqualTo("alice");
