@@ -56,11 +56,26 @@ final class JsonSyntax {
       String message = "the JSON has more than " + DEPTH_MAX + " levels of nesting";
       throw Problem.of(Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, DEPTH_MAX));
     } catch (JsonProcessingException e) {
-      boolean ended = e.getOriginalMessage().contains("end-of-input");
-      throw invalid(ended ? "unexpected end" : "syntax error", e.getLocation(), firstLine);
+      throw invalid(cause(e.getOriginalMessage()), e.getLocation(), firstLine);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Jackson's own messages name Java classes and quote the input. */
+  private static String cause(String message) {
+    if (message.contains("end-of-input")) {
+      return "unexpected end";
+    } else if (message.contains("comment")) {
+      return "a comment";
+    } else if (message.startsWith("Non-standard token")) {
+      return "NaN or Infinity";
+    } else if (message.contains("double-quote to start field name")) {
+      return "expected a field name in double quotes";
+    } else if (message.startsWith("Unrecognized token")) {
+      return "text without double quotes";
+    }
+    return "unexpected character";
   }
 
   private static Problem invalid(String cause, JsonLocation at, int firstLine) {

@@ -69,7 +69,10 @@ class BodiesTest {
   @Test
   void anInvalidBodyIsRejectedWithItsCause() {
     rejects(JSON, "", "the body is empty");
-    rejects(JSON, "{\"a\":\n tru}", "syntax error at line 2");
+    rejects(JSON, "{\"a\":\n tru}", "text without double quotes at line 2");
+    rejects(JSON, "// note\n{}", "a comment at line 1");
+    rejects(JSON, "[NaN]", "NaN or Infinity");
+    rejects(JSON, "{\"a\":1,}", "expected a field name");
     rejects(JSON, "\"open", "unexpected end");
     rejects(JSON, "{} {}", "application/x-ndjson");
     rejects(JSON, "[".repeat(1_001) + "]".repeat(1_001), "more than 1000 levels");
