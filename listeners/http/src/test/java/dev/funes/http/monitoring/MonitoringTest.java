@@ -1,0 +1,251 @@
+package dev.funes.http.monitoring;
+
+import static dev.funes.client.AccessRule.Operation.DESCRIBE;
+import static dev.funes.http.monitoring.MonitoringFiles.find;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.Consumer;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicPartition;
+import dev.funes.client.TopicSettings;
+import dev.funes.http.TestHttp;
+import dev.funes.http.monitoring.MonitoringFiles.DocumentedMetric;
+import dev.funes.http.monitoring.MonitoringFiles.Query;
+import dev.funes.record.Compression;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Scrapes three secure nodes that have traffic, errors and lagging groups. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class MonitoringTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(3)
+          .withListener("http")
+          .withSecurity()
+          .with(ReplicaLimits.DEFAULTS.withCheckpoints(256 << 10, 600_000));
+
+  private static final List<Integer> NODES = List.of(1, 2, 3);
+  private static final int DIRECT_APPEND_BYTES = 600 << 10;
+  private static final Map<String, TestHttp> CLIENTS = new HashMap<>();
+
+  @BeforeAll
+  static void createTraffic() {
+    try (Admin admin = Admin.open(config("admin"));
+        Producer producer = Producer.open(config("admin"))) {
+      for (String topic : List.of("orders", "secrets")) {
+        admin.createTopic(topic, 1, TopicSettings.DEFAULTS);
+        producer.send(ProducerRecord.of(topic, null, new byte[10])).join();
+        producer.send(ProducerRecord.of(topic, null, new byte[DIRECT_APPEND_BYTES])).join();
+        for (String group : List.of("billing", "spies")) {
+          admin.commitOffsets(group, List.of(CommittedOffset.of(new TopicPartition(topic, 0), 1)));
+        }
+      }
+      List<ProducerRecord> conflicting = List.of(ProducerRecord.of("orders", null, new byte[1]));
+      assertThatThrownBy(producer.appendAt(new TopicPartition("orders", 0), 99, conflicting)::join)
+          .hasMessageContaining("99");
+      admin
+          .security()
+          .addRules(
+              List.of(
+                  AccessRule.allow("viewer", DESCRIBE, ResourceType.CLUSTER, AccessRule.ANY),
+                  AccessRule.allow("viewer", DESCRIBE, ResourceType.TOPIC, "orders"),
+                  AccessRule.allow("viewer", DESCRIBE, ResourceType.GROUP, "billing")));
+    }
+    try (Consumer consumer = Consumer.open(config("admin"), null)) {
+      TopicPartition partition = new TopicPartition("orders", 0);
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 0);
+      eventually(() -> assertThat(consumer.poll(Duration.ofMillis(200))).isNotEmpty());
+    }
+    eventually(() -> scrapeAll("admin")); // Pauses are counted from the first scrape.
+    System.gc();
+  }
+
+  @Test
+  void theDashboardAndTheAlertsUseOnlyMetricsAndLabelsThatExist() throws IOException {
+    List<Query> queries = new ArrayList<>(MonitoringFiles.dashboardQueries());
+    queries.addAll(MonitoringFiles.alertQueries());
+    assertThat(queries).hasSizeGreaterThan(60);
+
+    eventually(
+        () -> {
+          Scrape scrape = Scrape.parse(scrapeAll("admin"));
+          assertThat(queries).flatMap(query -> QueryCheck.problems(query, scrape)).isEmpty();
+          assertThat(
+                  List.of(
+                      new Query("funes_missing", ""),
+                      new Query("funes_ready{topic=~\"a\"}", ""),
+                      new Query("funes_fsync_seconds_count{file=\"a\"}", ""),
+                      new Query("sum by (topic) (funes_ready)", ""),
+                      new Query("funes_ready", "{{ $labels.topic }}")))
+              .noneMatch(wrong -> QueryCheck.problems(wrong, scrape).isEmpty());
+        });
+  }
+
+  @Test
+  void theReferenceListsExactlyTheExportedMetrics() throws IOException {
+    List<DocumentedMetric> documented = MonitoringFiles.documentedMetrics();
+    List<String> mentioned = find("(funes_\\w*[a-z])\\b", MonitoringFiles.reference());
+
+    eventually(
+        () -> {
+          Scrape scrape = Scrape.parse(scrapeAll("admin"));
+          assertThat(scrape.types().keySet()).containsAll(mentioned);
+          assertThat(scrape.types().keySet())
+              .filteredOn(name -> !name.startsWith("funes_jvm_"))
+              .map(name -> describe(name, scrape))
+              .containsExactlyInAnyOrderElementsOf(documented);
+        });
+  }
+
+  @Test
+  void everyAlertIsDocumentedAndHasAUnitTest() throws IOException {
+    List<String> alerts =
+        MonitoringFiles.alerts().stream().map(rule -> rule.get("alert").asText()).toList();
+
+    assertThat(find("(?m)^\\| `(Funes\\w+)`", MonitoringFiles.reference())).isEqualTo(alerts);
+    assertThat(
+            find("alertname: (\\w+)", MonitoringFiles.read("deploy/monitoring/alerts-test.yaml")))
+        .containsAll(alerts);
+  }
+
+  @Test
+  void theValuesReflectTheCluster() {
+    eventually(
+        () -> {
+          Scrape scrape = Scrape.parse(scrapeAll("admin"));
+          assertThat(List.of("queue", "replication", "apply"))
+              .allMatch(stage -> scrape.sum("funes_" + stage + "_seconds_sum") > 0);
+          assertThat(List.of("raft_log", "segment"))
+              .allMatch(file -> scrape.sum("funes_fsync_seconds_sum", Map.of("file", file)) > 0);
+          assertThat(scrape.sum("funes_raft_leader"))
+              .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
+          assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
+          assertThat(scrape.sum("funes_ready")).isEqualTo(3);
+          assertThat(scrape.sum("funes_partitions")).isEqualTo(6);
+          assertThat(scrape.sum("funes_group_lag_records")).isEqualTo(4);
+          assertThat(scrape.sum("funes_disk_free_bytes"))
+              .isBetween(1.0, scrape.sum("funes_disk_size_bytes"));
+        });
+  }
+
+  @Test
+  void aScrapeOmitsWhatThePrincipalMayNotDescribe() {
+    eventually(
+        () -> {
+          assertThat(scrapeAll("admin")).contains("secrets", "spies");
+          assertThat(scrapeAll("viewer")).contains("group=\"billing\",topic=\"orders\"");
+        });
+    eventually(() -> assertThat(scrapeAll("viewer")).doesNotContain("secrets", "spies"));
+  }
+
+  @Test
+  void onlyTheHealthChecksArePublic() {
+    TestHttp anonymous = TestHttp.overTls(CLUSTER, 1);
+    TestHttp stranger = TestHttp.as(CLUSTER, 1, "stranger");
+
+    assertThat(anonymous.get("/healthz").ok().get("status").asText()).isEqualTo("ok");
+    assertThat(anonymous.get("/metrics").status()).isEqualTo(401);
+    eventually(() -> assertThat(stranger.get("/metrics").status()).isEqualTo(403));
+    awaitReady(1);
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void readinessFollowsTheQuorumAndTheShutdown() {
+    TestHttp first = TestHttp.overTls(CLUSTER, 1);
+    CLUSTER.kill(2);
+    CLUSTER.kill(3);
+
+    eventually(() -> assertThat(reasons(first)).contains("the metadata Raft group has no leader"));
+    assertThat(first.get("/healthz").status()).isEqualTo(200);
+    assertThat(Scrape.parse(scrape(1, "admin")).sum("funes_raft_leaderless")).isPositive();
+
+    CLUSTER.restart(2);
+    awaitReady(1);
+    awaitReady(2);
+    eventually(
+        () ->
+            assertThat(
+                    Scrape.parse(scrape(1, "admin") + scrape(2, "admin"))
+                        .sum("funes_follower_unreachable", Map.of("follower", "3")))
+                .isPositive());
+
+    CLUSTER.node(1).replica().monitor().markShuttingDown();
+    assertThat(reasons(first)).containsExactly("the node is shutting down");
+  }
+
+  private static List<String> reasons(TestHttp http) {
+    TestHttp.Reply reply = http.get("/readyz");
+    assertThat(reply.status()).isEqualTo(503);
+    assertThat(reply.headers().firstValue("Content-Type")).hasValue("application/problem+json");
+    return reply.json().get("reasons").valueStream().map(JsonNode::asText).toList();
+  }
+
+  private static void awaitReady(int node) {
+    TestHttp http = TestHttp.overTls(CLUSTER, node);
+    eventually(
+        () -> assertThat(http.get("/readyz").ok().get("status").asText()).isEqualTo("ready"));
+  }
+
+  private static DocumentedMetric describe(String name, Scrape scrape) {
+    String type = scrape.types().get(name);
+    boolean timer = Set.of("histogram", "summary").contains(type);
+    return new DocumentedMetric(name, type, scrape.labelNames(timer ? name + "_count" : name));
+  }
+
+  private static String scrapeAll(String user) {
+    return NODES.stream().map(node -> scrape(node, user)).collect(Collectors.joining());
+  }
+
+  private static String scrape(int node, String user) {
+    TestHttp.Reply reply =
+        CLIENTS.computeIfAbsent(user + node, _ -> TestHttp.as(CLUSTER, node, user)).get("/metrics");
+    assertThat(reply.status()).as(reply.text()).isEqualTo(200);
+    return reply.text();
+  }
+
+  private static ClientConfig config(String user) {
+    return ClientConfig.builder()
+        .servers(CLUSTER.addresses())
+        .tls(CLUSTER.caFile())
+        .certificate(CLUSTER.certificateFile(user), CLUSTER.keyFile(user))
+        .compression(Compression.NONE)
+        .requestTimeout(Duration.ofSeconds(60))
+        .build();
+  }
+
+  private static void eventually(ThrowingRunnable assertion) {
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(250))
+        .untilAsserted(assertion);
+  }
+}
