@@ -105,6 +105,13 @@ public final class Errors {
         endOffset);
   }
 
+  public static BrokerError undoConflict(long undoableId, long expectedId) {
+    String message =
+        "an undo would now revert history entry %d, not %d; nothing was changed"
+            .formatted(undoableId, expectedId);
+    return of(ErrorCode.OFFSET_CONFLICT, message).withField("undo_id");
+  }
+
   public static BrokerError unknownGroup(String group) {
     return of(ErrorCode.UNKNOWN_GROUP, "group " + group + " has no committed offsets")
         .withField("group");

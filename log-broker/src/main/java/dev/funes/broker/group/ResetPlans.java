@@ -1,6 +1,7 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
@@ -52,10 +53,20 @@ final class ResetPlans {
             named -> {
               ResetTargets chosen = new ResetTargets(states, state, request, named);
               long undoneId = request.hasUndo() ? chosen.undone().id() : 0;
+              requireExpected(request, undoneId);
               List<Target> targets = chosen.targets().stream().sorted(BY_PARTITION).toList();
               return moves(targets, peers)
                   .thenApply(moves -> new ResetPlan(cause(request), undoneId, moves));
             });
+  }
+
+  private static void requireExpected(ResetOffsetsRequest request, long undoneId) {
+    if (request.getUndoId() != 0 && request.getUndoId() != undoneId) {
+      throw new BrokerException(
+          request.hasUndo()
+              ? Errors.undoConflict(undoneId, request.getUndoId())
+              : Errors.invalid("undo_id", "undo_id is allowed only when undo is set"));
+    }
   }
 
   private static OffsetCause cause(ResetOffsetsRequest request) {

@@ -127,7 +127,7 @@ record ClusterJson(
           led.stream().mapToInt(RaftGroup::getPartitionCount).sum(),
           Values.when(sampled.getReachable(), sampled.getConnections()),
           Values.when(sampled.hasProduceP99Millis(), sampled.getProduceP99Millis()),
-          RatesJson.when(sampled.getReachable(), sampled.getRates()));
+          RatesJson.when(sampled.hasRates(), sampled.getRates()));
     }
   }
 

@@ -10,11 +10,18 @@ import java.util.Map;
 final class Fields {
   private static final Map<String, String> EVERYWHERE =
       Map.of(
-          "partition_count", "partitionCount",
-          "shift_by", "shiftBy",
-          "history_id", "historyId",
-          "timestamp_millis", "timeMillis",
-          "node_id", "node");
+          "partition_count",
+          "partitionCount",
+          "shift_by",
+          "shiftBy",
+          "history_id",
+          "historyId",
+          "timestamp_millis",
+          "timeMillis",
+          "node_id",
+          "node",
+          "undo_id",
+          "historyId");
 
   private Fields() {}
 

@@ -1,6 +1,5 @@
 package dev.funes.http.admin;
 
-import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupMember;
 import dev.funes.proto.v1.GroupPartition;
@@ -27,21 +26,18 @@ final class GroupJson {
       @Nullable Long lagMillis,
       @Nullable Double recordsPerSecond,
       List<String> topics) {
-    /** Omits the topics that have been deleted since the sample. */
-    static Summary of(GroupSummary group, Sample sample, ClusterView view) {
-      List<TopicLag> lags =
-          sample.group(group.getGroup()).stream()
-              .flatMap(sampled -> sampled.getTopicsList().stream())
-              .filter(lag -> view.topic(lag.getTopic()) != null)
-              .toList();
+
+    static Summary of(GroupSummary group, Sample sample) {
+      List<TopicLag> lags = sample.lags(group.getGroup());
       return new Summary(
           group.getGroup(),
           Values.name(group.getState()),
           group.getMemberCount(),
-          Values.sum(lags, TopicLag::getLagRecords),
+          Values.sum(lags, lag -> Values.when(lag.hasLagRecords(), lag.getLagRecords())),
           Values.max(lags, lag -> Values.when(lag.hasLagMillis(), lag.getLagMillis())),
           Values.when(
-              !lags.isEmpty(), lags.stream().mapToDouble(TopicLag::getRecordsPerSecond).sum()),
+              lags.stream().anyMatch(TopicLag::hasRecordsPerSecond),
+              lags.stream().mapToDouble(TopicLag::getRecordsPerSecond).sum()),
           lags.stream().map(TopicLag::getTopic).toList());
     }
   }

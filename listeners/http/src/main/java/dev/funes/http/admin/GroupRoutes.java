@@ -1,7 +1,6 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
-import dev.funes.cluster.ClusterView;
 import dev.funes.http.admin.GroupJson.PartitionRow;
 import dev.funes.http.admin.GroupJson.Summary;
 import dev.funes.http.web.Request;
@@ -61,11 +60,11 @@ record GroupRoutes(Broker broker) {
     Optional<String> state = Inputs.oneOf(request, "state", STATES);
     Optional<List<GroupSummary>> current = BestEffort.groups(broker, request);
     Sample sample = Sample.latest(broker, request);
-    ClusterView view = broker.view();
+
     List<Summary> groups =
         current.orElseGet(sample::groups).stream()
             .filter(group -> listing.matches(group.getGroup()))
-            .map(group -> Summary.of(group, sample, view))
+            .map(group -> Summary.of(group, sample))
             .filter(group -> state.map(group.state()::equals).orElse(true))
             .toList();
     return Response.json(

@@ -7,10 +7,10 @@ import dev.funes.proto.v1.GetActivityResponse;
 import dev.funes.proto.v1.GroupActivity;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.TopicActivity;
+import dev.funes.proto.v1.TopicLag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The latest activity sample, as one principal may see it, indexed by name. */
@@ -46,8 +46,9 @@ final class Sample {
     return topics.getOrDefault(name, TopicActivity.getDefaultInstance());
   }
 
-  Optional<GroupActivity> group(String name) {
-    return Optional.ofNullable(groups.get(name));
+  /** Returns no topics if the group has not been sampled. */
+  List<TopicLag> lags(String group) {
+    return groups.getOrDefault(group, GroupActivity.getDefaultInstance()).getTopicsList();
   }
 
   /** The groups at the time of the sample, ordered by name. */

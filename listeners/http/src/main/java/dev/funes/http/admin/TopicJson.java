@@ -1,7 +1,6 @@
 package dev.funes.http.admin;
 
 import dev.funes.cluster.TopicConfig;
-import dev.funes.proto.v1.GroupActivity;
 import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.Partition;
@@ -73,15 +72,14 @@ final class TopicJson {
       String group,
       String state,
       int memberCount,
-      long lagRecords,
+      @Nullable Long lagRecords,
       @Nullable Long lagMillis,
-      double recordsPerSecond) {
+      @Nullable Double recordsPerSecond) {
     /** Returns the sampled lag of these groups by topic, the largest first. */
     static Map<String, List<Group>> byTopic(List<GroupSummary> groups, Sample sample) {
       Map<String, List<Group>> byTopic = new HashMap<>();
       for (GroupSummary group : groups) {
-        for (TopicLag lag :
-            sample.group(group.getGroup()).map(GroupActivity::getTopicsList).orElse(List.of())) {
+        for (TopicLag lag : sample.lags(group.getGroup())) {
           byTopic
               .computeIfAbsent(lag.getTopic(), _ -> new ArrayList<>())
               .add(
@@ -89,12 +87,12 @@ final class TopicJson {
                       group.getGroup(),
                       Values.name(group.getState()),
                       group.getMemberCount(),
-                      lag.getLagRecords(),
+                      Values.when(lag.hasLagRecords(), lag.getLagRecords()),
                       Values.when(lag.hasLagMillis(), lag.getLagMillis()),
-                      lag.getRecordsPerSecond()));
+                      Values.when(lag.hasRecordsPerSecond(), lag.getRecordsPerSecond())));
         }
       }
-      Comparator<Group> order = Comparator.comparingLong(Group::lagRecords).reversed();
+      Comparator<Group> order = Listing.key(Group::lagRecords).comparator(true);
       byTopic.values().forEach(each -> each.sort(order));
       return byTopic;
     }

@@ -7,7 +7,6 @@ import dev.funes.http.web.Route;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ public final class OpenApiRoutes {
     LoaderOptions options = new LoaderOptions();
     options.setAllowDuplicateKeys(false);
     try (InputStream yaml = OpenApiRoutes.class.getResourceAsStream(file)) {
-      if (yaml == null) return new HashMap<>();
+
       return new Yaml(new SafeConstructor(options)).load(Objects.requireNonNull(yaml, file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

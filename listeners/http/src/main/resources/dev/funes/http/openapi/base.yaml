@@ -38,7 +38,7 @@ components:
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
   parameters:
     Topic: {name: topic, in: path, required: true, schema: {type: string}, description: The name of a topic.}
-    Group: {name: group, in: path, required: true, schema: {type: string}, description: "The name of a consumer group, percent-encoded. A slash is %2F."}
+    Group: {name: group, in: path, required: true, schema: {type: string}, description: "The name of a consumer group, percent-encoded. A slash is %2F. Browsers cannot send the names . and .., and curl needs --path-as-is for them."}
     PageOffset: {name: offset, in: query, schema: {type: integer, minimum: 0, default: 0}, description: The number of items to skip.}
     PageLimit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}, description: The maximum number of items.}
     Search: {name: search, in: query, schema: {type: string}, description: "Selects the names that contain this text, in any case."}

@@ -86,7 +86,8 @@ paths:
       tags: [offsets]
       summary: "Returns the committed offsets, now or at an earlier point"
       description: >-
-        Give at most one of timeMillis, historyId and bookmark. Offsets are ordered by topic and partition.
+        Give at most one of timeMillis, historyId and bookmark. Offsets are ordered by topic and partition. A group that does
+        not exist has no current offsets.
       parameters:
         - {name: topic, in: query, schema: {type: array, items: {type: string}}, description: Selects topics. May be repeated.}
         - {name: timeMillis, in: query, schema: {type: integer, format: int64}, description: The offsets at this time.}
@@ -369,15 +370,15 @@ components:
         offset: {type: integer, format: int64, description: For offset. The same offset in every partition.}
         shiftBy: {type: integer, format: int64, description: For shift. May be negative. A group with members must be paused first.}
         bookmark: {type: string, description: For bookmark. Partitions that are not in it do not change.}
-        historyId: {type: integer, format: int64, description: For history. The offsets just after this entry. Partitions that had none then do not change.}
-        topics: {type: array, items: {$ref: "#/components/schemas/ResetTopic"}, description: "Absent selects every partition with a committed offset, or every partition in the bookmark or at the history entry."}
+        historyId: {type: integer, format: int64, description: "For history. The offsets just after this entry. Partitions that had none then, and topics that the principal may not describe, do not change."}
+        topics: {type: array, items: {$ref: "#/components/schemas/ResetTopic"}, description: "Absent selects every partition with a committed offset, or every partition in the bookmark or at the history entry. An empty list is rejected."}
         dryRun: {type: boolean, description: Returns the result but changes nothing.}
     ResetTopic:
       type: object
       required: [topic]
       properties:
         topic: {type: string}
-        partitions: {type: array, items: {type: integer}, description: Absent selects all partitions.}
+        partitions: {type: array, items: {type: integer}, description: Absent selects all partitions. An empty list is rejected.}
     Undo:
       type: object
       properties:

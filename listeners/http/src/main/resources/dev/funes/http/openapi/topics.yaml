@@ -131,9 +131,9 @@ components:
         group: {type: string}
         state: {$ref: "#/components/schemas/GroupState"}
         memberCount: {type: integer}
-        lagRecords: {type: integer, format: int64, description: The records that the group can still read.}
+        lagRecords: {type: [integer, "null"], format: int64, description: The records that the group can still read.}
         lagMillis: {type: [integer, "null"], format: int64, description: The age of the oldest unread record. 0 without lag.}
-        recordsPerSecond: {type: number, description: Records committed per second.}
+        recordsPerSecond: {type: [number, "null"], description: Records committed per second.}
     TopicConfig:
       type: object
       required: [name, value, defaultValue, explicit, description]
