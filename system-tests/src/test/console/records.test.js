@@ -69,7 +69,10 @@ pageTest("a filter runs on the server, and an invalid one is explained in place"
 
   await filter.fill("json.n >");
   await filter.press("Enter");
-  assert.match(await page.locator(".record-browser").getByRole("alert").innerText(), /1:9: unexpected end/);
+  assert.match(
+    await page.locator(".record-browser").getByRole("alert").innerText(),
+    /line 1, column 9: unexpected end/,
+  );
   assert.equal(await filter.getAttribute("aria-invalid"), "true");
 
   await button(page, "Examples").click();
@@ -80,6 +83,21 @@ pageTest("a filter runs on the server, and an invalid one is explained in place"
   await page.keyboard.press("Enter");
   await showsOffsets(page, [200]);
   assert.deepEqual(await cells(page, "preview"), ["tombstone"]);
+
+  // The node ends a page early after a million records. A limit of 1 has the same effect on a small topic.
+  await page.route(/\/records\?/, (route) =>
+    route.continue({
+      url: route
+        .request()
+        .url()
+        .replace(/limit=\d+/, "limit=1"),
+    }),
+  );
+  await filter.fill("json.n % 50 == 0");
+  await filter.press("Enter");
+  await showsOffsets(page, [150, 100, 50]);
+  await button(page, "Continue scanning").click();
+  await showsOffsets(page, [150, 100, 50, 0]);
 });
 
 pageTest("record contents are formatted, and are always text", async ({ page, cluster, open }) => {
@@ -189,8 +207,11 @@ pageTest("the live tail follows a topic, pauses, and keeps a bounded list", asyn
 });
 
 pageTest("reading and the live tail continue when a leader is killed", async ({ page, cluster, open }) => {
-  const onePerPartition = (value) => range(0, 5).map((partition) => ({ partition, value }));
-  await createTopic(cluster, "rec-kill", 6, onePerPartition("before"));
+  // One request per partition, because a request for several may be written in part.
+  const produceToEach = (value) =>
+    Promise.all(range(0, 5).map((partition) => produce(cluster, "rec-kill", [{ partition, value }])));
+  await createTopic(cluster, "rec-kill", 6);
+  await produceToEach("before");
   const shows = (value) =>
     eventually(async () => {
       const [partitions, values] = [await cells(page, "partition"), await cells(page, "preview")];
@@ -203,7 +224,7 @@ pageTest("reading and the live tail continue when a leader is killed", async ({ 
     return partitions.find(({ leader }) => leader > 1) ?? assert.fail("node 1 leads every partition");
   });
   await cluster.kill(leader);
-  for (const record of onePerPartition("after")) await produce(cluster, "rec-kill", [record]);
+  await produceToEach("after");
   await shows("after");
 
   await button(page, "Live tail").click();

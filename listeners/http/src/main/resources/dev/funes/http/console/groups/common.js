@@ -1,7 +1,7 @@
 // What the pages of groups share.
 import { path } from "../app/location.js";
-import { html } from "../lib.js";
-import { bar, figure, lagColumns } from "../ui/cells.js";
+import { html, nothing } from "../lib.js";
+import { bar, figure, lagColumns, lagTone } from "../ui/cells.js";
 import { rate } from "../ui/format.js";
 
 /** @import { Column } from "../ui/table.js" */
@@ -28,7 +28,11 @@ export function progressColumns(rows) {
   const largest = Math.max(0, ...rows.map((row) => row.lagRecords ?? 0));
   const [lag, behind] = lagColumns;
   return [
-    { ...lag, cell: (row) => html`${lag.cell(row)} ${bar(row.lagRecords ?? 0, largest, "amber")}` },
+    {
+      ...lag,
+      cell: (row) =>
+        html`${lag.cell(row)} ${rows.length > 1 ? bar(row.lagRecords ?? 0, largest, lagTone(row.lagMillis)) : nothing}`,
+    },
     behind,
     { title: "Commit rate", numeric: true, optional: true, cell: (row) => figure(row.recordsPerSecond, rate) },
   ];

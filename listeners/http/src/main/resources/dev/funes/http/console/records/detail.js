@@ -4,7 +4,7 @@ import { href } from "../app/location.js";
 import { redraw } from "../app/redraw.js";
 import { html, nothing } from "../lib.js";
 import { copyButton } from "../ui/copy.js";
-import { ago, bytes, dateTime, sentence } from "../ui/format.js";
+import { bytes, dateTime, sentence } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { facts } from "../ui/layout.js";
 import { notice } from "../ui/states.js";
@@ -104,10 +104,7 @@ export class RecordDetail {
     return facts([
       ["Key", html`<span class="record-text">${inline(key, "null", 4096)}</span> ${copy}`],
       ["Position", `Partition ${partition}, offset ${offset}`],
-      [
-        "Timestamp",
-        timestamp < 0 ? "None" : html`${dateTime(timestamp, true)} <span class="muted">${age(timestamp)}</span>`,
-      ],
+      ["Timestamp", timestamp < 0 ? "None" : dateTime(timestamp, true)],
     ]);
   }
 
@@ -134,11 +131,6 @@ function headers(all) {
     <dl class="facts record-headers">${all.slice(0, HEADERS_MAX).map(row)}</dl>
     ${all.length > HEADERS_MAX ? html`<p class="muted">Showing ${HEADERS_MAX} of ${all.length} headers.</p>` : nothing}
   </section>`;
-}
-
-/** @param {number} timestamp */
-function age(timestamp) {
-  return timestamp > Date.now() + 60_000 ? "in the future" : ago(timestamp);
 }
 
 /** @param {NonNullable<Content>} content */

@@ -17,7 +17,10 @@ export default function recordsTab(page) {
   const topic = page.name;
   const toolbar = new Toolbar(selectionOf(page.query), (selection) => page.setQuery({ ...selection, expand: null }));
   let current = start();
-  page.onQuery(restart);
+  page.onQuery(() => {
+    restart();
+    toolbar.update(current.selection);
+  });
 
   function start() {
     const selection = selectionOf(page.query);
@@ -36,7 +39,6 @@ export default function recordsTab(page) {
     current.controller.abort();
     current = start();
     redraw();
-    toolbar.update(current.selection);
   }
 
   /** @param {Api.Record} [original] */
@@ -45,8 +47,11 @@ export default function recordsTab(page) {
     if (!produced) return;
     const { partition, offset } = produced;
     const run = () => (location.hash = href(recordsPath(topic), { partition, from: offset, expand: true }));
-    toast(`Produced to partition ${partition} at offset ${offset}.`, { action: { label: "Show", run } });
-    if (!page.signal.aborted && current.source instanceof RecordPages && current.source.newestFirst) restart();
+    const { source, selection } = current;
+    const showsNewest = source instanceof Tail ? !source.paused : source.newestFirst;
+    const appears = showsNewest && !selection.filter && !selection.partition;
+    toast(`Produced to partition ${partition} at offset ${offset}.`, appears ? {} : { action: { label: "Show", run } });
+    if (appears && source instanceof RecordPages) restart();
   }
 
   return () => {
@@ -60,7 +65,7 @@ export default function recordsTab(page) {
         type="button"
         class="button"
         aria-pressed=${live}
-        @click=${() => page.setQuery({ live: live ? null : true, from: null, expand: null })}
+        @click=${() => page.setQuery({ ...toolbar.typed(), live: live ? null : true, from: null, expand: null })}
       >
         ${icon("overview")} Live tail
       </button>

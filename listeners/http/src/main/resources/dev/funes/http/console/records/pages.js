@@ -9,6 +9,7 @@ import { PREVIEW_BYTES, recordsPath } from "./record.js";
 /** @typedef {{partition: string, from: string, filter: string}} Selection An empty `from` selects the newest records. */
 
 const PAGE_RECORDS = 50;
+const RETRY_MILLIS = 2000;
 
 // A filter that matches little could scan the whole topic, so the user has to ask for more than this.
 const REQUESTS_PER_STEP = 3;
@@ -118,7 +119,9 @@ export class RecordPages {
       if (signal.aborted) return;
       this.error = asApiError(error);
     }
-    this.stop();
+    this.loading = false;
+    if (this.error?.transient) setTimeout(() => signal.aborted || this.fill(), RETRY_MILLIS);
+    redraw();
   }
 
   stop() {

@@ -153,5 +153,8 @@ function tailSummary({ records, received, waiting, paused }) {
  */
 function rejection(error, retry) {
   const isInput = error.status === 400 || error.problem["field"] !== undefined;
-  return isInput ? notice("problem", sentence(error.message)) : failure(error, retry);
+  if (!isInput) return failure(error, retry);
+  const text = error.message.replace(/^filter (\d+):(\d+)/, "the filter is invalid at line $1, column $2");
+  const hint = html`<p class="muted">To search for text, write <code>value.contains("text")</code>.</p>`;
+  return notice("problem", html`${sentence(text)} ${text === error.message ? nothing : hint}`);
 }

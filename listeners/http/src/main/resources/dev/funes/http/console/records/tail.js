@@ -120,9 +120,15 @@ export class Tail {
   /** Adds a few earlier records for context. It runs after the stream has started, so that there is no gap. */
   async #addEarlier() {
     const query = { ...this.#query, order: "newest", limit: EARLIER_RECORDS };
-    // The stream reports any failure that lasts.
-    const page = await get(recordsPath(this.#topic), query, this.#closed).catch(() => null);
-    this.#setRecords([...this.records, ...(page?.records ?? [])]);
-    redraw();
+    try {
+      /** @type {Api.RecordPage} */
+      const { records } = await get(recordsPath(this.#topic), query, this.#closed);
+      this.#setRecords([...this.records, ...records]);
+      redraw();
+    } catch (error) {
+      // The stream reports any failure that lasts.
+      const isUseful = error instanceof ApiError && error.transient && this.received < EARLIER_RECORDS;
+      if (isUseful) setTimeout(() => this.#addEarlier(), RECONNECT_MILLIS);
+    }
   }
 }

@@ -1,6 +1,6 @@
 // The form that selects records: position, partitions and filter.
 import { redraw } from "../app/redraw.js";
-import { html, keyed, nothing } from "../lib.js";
+import { html, keyed, nothing, ref } from "../lib.js";
 import { formText } from "../ui/dialog.js";
 import { dateTime } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -10,8 +10,8 @@ import { icon } from "../ui/icons.js";
 const EXAMPLES = [
   ['value.contains("timeout")', "Text in the value"],
   ['key == "alice"', "One key"],
-  ['json.total > 100 && json.country in ["DE", "AT"]', "Fields of a JSON value"],
-  ["json.items.exists(item, item.count > 1)", "An element of an array"],
+  ['json.total > 100 && json.to == "DE"', "Fields of a JSON value"],
+  ["json.items.exists(i, i.count > 1)", "An element of an array"],
   ['headers.source == "web"', "A header"],
   ['value.matches("(?i)error|exception")', "A regular expression"],
   ["value == null", "Tombstones"],
@@ -25,6 +25,8 @@ export class Toolbar {
   #apply;
   #position;
   #showsExamples = false;
+  /** @type {HTMLFormElement | undefined} */
+  #form;
 
   /**
    * @param {Selection} selection
@@ -40,8 +42,9 @@ export class Toolbar {
   update(selection) {
     this.#selection = selection;
     this.#position = positionOf(selection.from);
-    const form = document.querySelector("form.record-form");
-    if (form instanceof HTMLFormElement) queueMicrotask(() => form.reset());
+    // After the redraw, which gives the fields their new defaults.
+    redraw();
+    queueMicrotask(() => this.#form?.reset());
   }
 
   /** @param {{live: boolean, invalidField: unknown}} state */
@@ -50,7 +53,13 @@ export class Toolbar {
     const options = Object.entries(POSITIONS).map(
       ([value, label]) => html`<option value=${value} ?selected=${value === this.#position}>${label}</option>`,
     );
-    return html`<form class="record-form" autocomplete="off" aria-label="Select records" @submit=${this.#submitted}>
+    return html`<form
+      class="record-form"
+      autocomplete="off"
+      aria-label="Select records"
+      @submit=${this.#submitted}
+      ${ref(this.#attached)}
+    >
       <div class="toolbar">
         <select name="position" aria-label="Position" ?disabled=${live} @change=${this.#positionChanged}>
           ${options}
@@ -86,6 +95,21 @@ export class Toolbar {
       ${this.#showsExamples ? this.#examples() : nothing}
     </form>`;
   }
+
+  /**
+   * What the fields contain, even if the user has not submitted it.
+   * @returns {Selection}
+   */
+  typed() {
+    const form = new FormData(this.#form);
+    const time = `@${Date.parse(formText(form, "time"))}`;
+    const from = { start: "start", offset: formText(form, "offset"), time }[this.#position] ?? "";
+    const partition = formText(form, "partition").replace(/\s*([,-])\s*/g, "$1");
+    return { from, partition, filter: formText(form, "filter") };
+  }
+
+  #attached = (/** @type {Element | undefined} */ element) =>
+    (this.#form = /** @type {HTMLFormElement | undefined} */ (element));
 
   #positionInput() {
     const { from } = this.#selection;
@@ -144,24 +168,15 @@ export class Toolbar {
   /** @param {{target: HTMLSelectElement}} event */
   #positionChanged = ({ target }) => {
     this.#position = target.value;
-    if (target.form && (target.value === "newest" || target.value === "start")) this.#applyForm(target.form);
+    if (target.value === "newest" || target.value === "start") this.#apply(this.typed());
     redraw();
   };
 
-  /** @param {SubmitEvent & {target: HTMLFormElement}} event */
+  /** @param {SubmitEvent} event */
   #submitted = (event) => {
     event.preventDefault();
-    this.#applyForm(event.target);
+    this.#apply(this.typed());
   };
-
-  /** @param {HTMLFormElement} element */
-  #applyForm(element) {
-    const form = new FormData(element);
-    const time = `@${new Date(formText(form, "time")).getTime()}`;
-    const from = { start: "start", offset: formText(form, "offset"), time }[this.#position] ?? "";
-    const partition = formText(form, "partition").replace(/\s*([,-])\s*/g, "$1");
-    this.#apply({ from, partition, filter: formText(form, "filter") });
-  }
 }
 
 /** @param {string} from */

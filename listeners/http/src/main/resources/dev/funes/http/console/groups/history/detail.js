@@ -9,7 +9,7 @@ import { groupPath, offsetText, partitionName } from "../common.js";
 /** @import { Column } from "../../ui/table.js" */
 /** @import { Point } from "./model.js" */
 
-/** @typedef {{key: string, total: number, rows: Api.OffsetChange[]}} Offsets */
+/** @typedef {{total: number, rows: Api.OffsetChange[]}} Offsets */
 
 const ROWS_MAX = 100;
 
@@ -27,7 +27,7 @@ export async function loadOffsets(group, point, signal) {
       { bookmark: point.bookmark.name, limit: ROWS_MAX },
       signal,
     );
-    return { key: point.key, total, rows: offsets.map((row) => ({ ...row, fromOffset: null, toOffset: row.offset })) };
+    return { total, rows: offsets.map((row) => ({ ...row, fromOffset: null, toOffset: row.offset })) };
   }
   const { id, changeCount } = point.entry;
   /** @type {Api.History} */
@@ -37,7 +37,7 @@ export async function loadOffsets(group, point, signal) {
     signal,
   );
   if (entries[0]?.id !== id) throw new Error("this entry has expired from the history");
-  return { key: point.key, total: changeCount, rows: entries[0].changes };
+  return { total: changeCount, rows: entries[0].changes };
 }
 
 /** @param {Point} point */

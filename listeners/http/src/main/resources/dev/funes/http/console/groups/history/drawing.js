@@ -96,7 +96,7 @@ export class Drawing {
   #axes() {
     const end = this.#width - RIGHT;
     const values = valueTicks(this.#low, this.#high).map((value) => {
-      const label = value === 0 ? "now" : `${value < 0 ? "−" : "+"}${compact(Math.abs(value))}`;
+      const label = value === 0 ? "current" : `${value < 0 ? "−" : "+"}${compact(Math.abs(value))}`;
       return svg`<path class="timeline-grid" d="M${LEFT} ${this.#y(value)}H${end}" />
         <text x=${LEFT - 8} y=${this.#y(value) + 4} text-anchor="end">${label}</text>`;
     });

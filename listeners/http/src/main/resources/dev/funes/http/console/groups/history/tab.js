@@ -1,10 +1,11 @@
 // The Offset history tab of a group. The query parameter "at" selects a point; without it, the newest is selected.
 import { get } from "../../app/api.js";
 import { Poll } from "../../app/poll.js";
+import { redraw } from "../../app/redraw.js";
 import { html, nothing } from "../../lib.js";
 import { icon } from "../../ui/icons.js";
 import { card } from "../../ui/layout.js";
-import { empty, loading, show } from "../../ui/states.js";
+import { empty, show } from "../../ui/states.js";
 import { toastError } from "../../ui/toast.js";
 import { groupPath } from "../common.js";
 import { openResetDialog } from "../reset/dialog.js";
@@ -17,7 +18,10 @@ import { Timeline } from "./timeline.js";
 import { KINDS, titleOf } from "./words.js";
 
 /** @import { Page } from "../../app/page.js" */
+/** @import { Offsets } from "./detail.js" */
 /** @import { Point } from "./model.js" */
+
+const ADDRESS_PAUSE_MILLIS = 300;
 
 /**
  * @param {Page} page
@@ -25,13 +29,33 @@ import { KINDS, titleOf } from "./words.js";
  */
 export function historyTab(page, current) {
   const history = pollHistory(page);
-  const select = (/** @type {Point} */ point) => page.setQuery({ at: point.key });
+  let at = page.query.get("at");
+  let addressTimer = 0;
+  page.onQuery(() => {
+    clearTimeout(addressTimer);
+    at = page.query.get("at");
+  });
   const timeline = new Timeline(select, page.signal);
   const list = new EntryList(select);
   /** @type {Point | undefined} The point whose offsets are loaded or loading. */
   let shown;
-  const offsets = new Poll(async (signal) => shown && loadOffsets(page.name, shown, signal), 0, page.signal);
+  /** @type {Offsets | undefined} They never change, so the poll only repeats a load that failed. */
+  let loaded;
+  const offsets = new Poll(
+    async (signal) => (loaded ??= shown && (await loadOffsets(page.name, shown, signal))),
+    2000,
+    page.signal,
+  );
   let undoing = false;
+
+  /** @param {Point} point */
+  function select(point) {
+    at = point.key;
+    redraw();
+    // A change of the address reloads the page's data, which a held key must not do for every point.
+    clearTimeout(addressTimer);
+    addressTimer = window.setTimeout(() => page.setQuery({ at }), ADDRESS_PAUSE_MILLIS);
+  }
 
   async function addBookmark() {
     const name = await createBookmark(page.name);
@@ -70,6 +94,7 @@ export function historyTab(page, current) {
   function detail(point) {
     if (point.key !== shown?.key || point.timeMillis !== shown.timeMillis) {
       shown = point;
+      loaded = offsets.data = offsets.error = undefined;
       void offsets.refresh();
     }
     const isBookmark = point.kind === "bookmark";
@@ -81,10 +106,7 @@ export function historyTab(page, current) {
       );
     const remove = async () =>
       isBookmark && (await deleteBookmark(page.name, point.bookmark.name)) && page.setQuery({ at: null });
-    const rows =
-      offsets.error || offsets.data?.key === point.key
-        ? show(offsets, (data) => data && offsetsTable(point, data))
-        : loading();
+    const rows = show(offsets, (data) => data && offsetsTable(point, data));
     return html`<section class="card history-detail" aria-label="Selected point">
       <header class="card-header">
         <span class="toned ${KINDS[point.kind].color}">${icon(KINDS[point.kind].icon)}</span>
@@ -100,7 +122,7 @@ export function historyTab(page, current) {
 
   /** @param {{points: Point[], undoableId: number | null}} data */
   function content({ points, undoableId }) {
-    const chosen = points.find(({ key }) => key === page.query.get("at"));
+    const chosen = points.find(({ key }) => key === at);
     const selected = chosen ?? points.at(-1);
     if (!selected) {
       const text = "Commits, resets and bookmarks appear here.";

@@ -72,7 +72,7 @@ export class Timeline {
     return card(
       {
         title: "Timeline",
-        note: "The group's position in records, relative to now",
+        note: "Records behind or ahead of the current offsets",
         actions: html`<div class="segments" role="group" aria-label="Time range">${spans}</div>
           ${actions}`,
       },

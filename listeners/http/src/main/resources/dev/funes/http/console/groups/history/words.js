@@ -1,5 +1,5 @@
 // The names, colors and descriptions of the points of a history.
-import { count, plural } from "../../ui/format.js";
+import { plural } from "../../ui/format.js";
 
 /** @import { IconName } from "../../ui/icons.js" */
 /** @import { Point } from "./model.js" */
@@ -25,8 +25,8 @@ export function summaryOf(point) {
   if (point.kind === "bookmark") return `Bookmark of ${plural(point.bookmark.partitionCount, "partition")}`;
   const { forwardRecords, backwardRecords, changeCount } = point.entry;
   const moves = [
-    backwardRecords > 0 && `${count(backwardRecords)} back`,
-    forwardRecords > 0 && `${count(forwardRecords)} forward`,
+    backwardRecords > 0 && `${plural(backwardRecords, "record")} back`,
+    forwardRecords > 0 && `${plural(forwardRecords, "record")} forward`,
   ];
   return `${moves.filter(Boolean).join(", ") || "Offsets changed"} in ${plural(changeCount, "partition")}`;
 }

@@ -11,6 +11,7 @@ import { groupPath, offsetText, partitionName } from "../common.js";
 /** @import { ApiError } from "../../app/api.js" */
 
 const TYPING_PAUSE_MILLIS = 200;
+const RETRY_MILLIS = 2000;
 const ROWS_MAX = 100;
 
 /** The outcome of one reset, without applying it. */
@@ -20,7 +21,7 @@ export class DryRun {
   /** @type {ApiError | undefined} */
   #error;
   #group;
-  #timer;
+  #cancelled = false;
   /** @type {unknown} Sorting 20,000 partitions is too slow to repeat on every redraw. */
   #table;
 
@@ -31,27 +32,26 @@ export class DryRun {
   constructor(group, reset) {
     this.#group = group;
     this.reset = reset;
-    this.#timer = setTimeout(() => this.#run(), TYPING_PAUSE_MILLIS);
+    setTimeout(() => this.#run(), TYPING_PAUSE_MILLIS);
   }
 
   cancel() {
-    clearTimeout(this.#timer);
+    this.#cancelled = true;
   }
 
   view() {
     if (this.result) return (this.#table ??= resultView(this.result));
     if (!this.#error) return loading();
-    const retry = html`<button type="button" class="button small" @click=${() => this.#run()}>Try again</button>`;
-    return notice("problem", html`${sentence(this.#error.message)} ${this.#error.transient ? retry : nothing}`);
+    return notice("problem", sentence(this.#error.message));
   }
 
   async #run() {
-    this.#error = undefined;
-    redraw();
+    if (this.#cancelled) return;
     try {
       this.result = await request("POST", `${groupPath(this.#group)}/reset`, { json: { ...this.reset, dryRun: true } });
     } catch (error) {
       this.#error = asApiError(error);
+      if (this.#error.transient) setTimeout(() => this.#run(), RETRY_MILLIS);
     }
     redraw();
   }
