@@ -36,7 +36,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {description: 'One value, also for `+json` types. It is checked for syntax and stored unchanged, except for a byte order mark.'}
+            schema: {description: 'One value, also for `+json` types. It is checked for syntax and stored unchanged, except that it is UTF-8 without a byte order mark.'}
           application/xml:
             schema: {type: string, description: 'One value, also for `text/xml` and `+xml` types. It must be well-formed, have no DTD, and is stored unchanged.'}
           text/*:
@@ -60,8 +60,8 @@ paths:
       summary: Read a range of records
       description: |
         Returns one page of the records between `from` and `until`, merged by timestamp. The records of
-        a partition stay in offset order. A page ends at `limit`, at 4 MiB, after 1,000,000 scanned
-        records or after 2 seconds, so it can be short or empty although `more` is true.
+        a partition stay in offset order. A page ends at `limit`, or at about 4 MiB, 1,000,000 scanned
+        records or 2 seconds, so it can be short or empty although `more` is true.
       parameters:
         - $ref: '#/components/parameters/RecordsPartition'
         - name: from
@@ -227,7 +227,7 @@ components:
         scanned: {type: integer, format: int64, description: 'How many records this page has passed, including those that did not match the filter.'}
         offsets:
           type: array
-          description: Only with `group`. The next offset of each partition in which this page has advanced. Commit them after processing the records.
+          description: Only with `group`. The next offset of each partition where that differs from the committed offset. Commit them after processing the records.
           items:
             type: object
             required: [topic, partition, offset]
@@ -272,4 +272,4 @@ components:
             properties:
               partition: {type: integer}
               offset: {type: integer, format: int64}
-              timestamp: {type: integer, format: int64}
+              timestamp: {type: integer, format: int64, description: 'In a topic that uses `LogAppendTime`, the stored timestamp may differ.'}
