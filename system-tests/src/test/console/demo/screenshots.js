@@ -36,7 +36,10 @@ if (!url) throw new Error("usage: node demo/screenshots.js URL [WORD...]");
 const browser = await launchBrowser();
 for (const [window, options] of Object.entries(WINDOWS)) {
   const { page, faults } = await openPage(browser, options);
-  page.on("console", (message) => message.type() === "error" && faults.push(`${message.text()} ${message.location().url}`));
+  page.on(
+    "console",
+    (message) => message.type() === "error" && faults.push(`${message.text()} ${message.location().url}`),
+  );
   for (const [name, [route, button]] of Object.entries(PAGES)) {
     const file = `${name}-${window}.png`;
     if (window === "readme" && name !== "overview") continue;

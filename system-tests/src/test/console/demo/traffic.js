@@ -11,7 +11,7 @@ const sku = () => `SKU-${randomInt(1000, 1200)}`;
 const json = (key, value) => ({
   key,
   value: JSON.stringify(value),
-  headers: [{ key: "trace-id", value: randomUUID().slice(0, 18) }],
+  headers: [{ name: "trace-id", value: randomUUID().slice(0, 18) }],
 });
 
 /** Each topic has its partition count, its mean number of records per second, and a function that makes a record. */
@@ -20,7 +20,8 @@ const TOPICS = {
     partitions: 12,
     rate: 30,
     configs: { "retention.ms": DAY_MILLIS },
-    record: () => json(customer(), { path: pick("/", "/cart", "/search", `/products/${sku()}`), millis: randomInt(900) }),
+    record: () =>
+      json(customer(), { path: pick("/", "/cart", "/search", `/products/${sku()}`), millis: randomInt(900) }),
   },
   orders: {
     partitions: 6,
@@ -44,7 +45,10 @@ const TOPICS = {
   shipments: {
     partitions: 3,
     rate: 2,
-    record: () => ({ key: order(), value: `<shipment carrier="${pick("post", "express")}"><kg>${randomInt(1, 20)}</kg></shipment>` }),
+    record: () => ({
+      key: order(),
+      value: `<shipment carrier="${pick("post", "express")}"><kg>${randomInt(1, 20)}</kg></shipment>`,
+    }),
   },
   "orders.dead-letters": { partitions: 1, rate: 0 },
 };
@@ -72,7 +76,9 @@ export async function runTraffic(cluster) {
   const started = Date.now();
   for (let second = 0; ; second++) {
     const jobs = BATCH_JOBS.filter(({ seconds }) => second % seconds === 0).map((job) => commitEnds(cluster, job));
-    const batches = Object.entries(TOPICS).map(([name, topic], i) => produce(cluster, name, topic, second, 1 + (i % 3)));
+    const batches = Object.entries(TOPICS).map(([name, topic], i) =>
+      produce(cluster, name, topic, second, 1 + (i % 3)),
+    );
     // Failures are expected while a node is down.
     Promise.all([...jobs, ...batches]).catch((error) => console.error(error.message));
     await sleep(started + 1000 * (second + 1) - Date.now());

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import { eventually, pageTest } from "./harness/index.js";
+
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+const tab = (page, name) => page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name });
+
+async function explicitConfigs(cluster, topic) {
+  const { configs } = await cluster.api("GET", `/topics/${topic}`);
+  return Object.fromEntries(configs.filter((config) => config.explicit).map(({ name, value }) => [name, value]));
+}
+
+pageTest("a topic is created, altered and deleted", async ({ page, cluster, open }) => {
+  const dialog = page.getByRole("dialog");
+  await open("/topics");
+  await button(page, "Create topic").click();
+  await dialog.getByLabel("Name", { exact: true }).fill("not valid");
+  await button(dialog, "Create").click();
+  await dialog.getByRole("alert").getByText(/name/).waitFor();
+
+  await dialog.getByLabel("Name", { exact: true }).fill(" ui-life ");
+  await dialog.getByLabel("Partitions").fill("2");
+  await dialog.getByLabel("Retention time", { exact: true }).fill("1.5");
+  await dialog.getByLabel("Unit of retention time").selectOption("hours");
+  await dialog.getByText("More configs").click();
+  await dialog.getByLabel("One name=value per line").fill("\ufeffmax.message.bytes = 65536\r\n\r\n");
+  await button(dialog, "Create").click();
+  await page.getByRole("heading", { name: "ui-life" }).waitFor();
+  assert.deepEqual(await explicitConfigs(cluster, "ui-life"), {
+    "max.message.bytes": "65536",
+    "retention.ms": "5400000",
+  });
+
+  await tab(page, "Settings").click();
+  await page.getByRole("row", { name: "Retention time" }).getByText("90 minutes").waitFor();
+  await button(page, "Edit Retention size per partition").click();
+  await dialog.getByLabel("Unit of retention size").selectOption("GiB");
+  await dialog.getByRole("spinbutton").fill("2");
+  await dialog.getByText("Records beyond the retention will be deleted").waitFor();
+  await button(dialog, "Save").click();
+  await dialog.waitFor({ state: "detached" });
+  await button(page, "Edit Largest batch").click();
+  await dialog.getByLabel("Use the default").check();
+  await button(dialog, "Save").click();
+  await dialog.waitFor({ state: "detached" });
+  assert.deepEqual(await explicitConfigs(cluster, "ui-life"), {
+    "retention.bytes": "2147483648",
+    "retention.ms": "5400000",
+  });
+
+  await tab(page, "Partitions").click();
+  await button(page, "Add partitions").click();
+  await dialog.getByLabel("New total").fill("60");
+  await button(dialog, "Add").click();
+  await page.getByText("1–50 of 60").waitFor();
+  await button(page, "Next").click();
+  await page.getByRole("link", { name: "Partition 59" }).waitFor();
+
+  await button(page, "Delete").click();
+  await dialog.getByRole("textbox").fill("ui-lif");
+  assert.ok(await button(dialog, "Delete topic").isDisabled());
+  await dialog.getByRole("textbox").fill("ui-life");
+  await button(dialog, "Delete topic").click();
+  await page.getByRole("heading", { name: "Topics" }).waitFor();
+  await open("/topics/ui-life");
+  await page.getByText("Not found").waitFor();
+});
+
+pageTest("the topic list searches, sorts and shows the lag of each group as text", async ({ page, cluster, open }) => {
+  const group = `<img src=x onerror=alert(1)>/?#%`;
+  await cluster.api("POST", "/topics", { name: "ui-list-a" });
+  await cluster.api("POST", "/topics", { name: "ui-list-b", partitionCount: 2 });
+  await cluster.api("POST", "/topics/ui-list-a/records", "1\n2\n3\n", { "content-type": "application/x-ndjson" });
+  const offsets = [{ topic: "ui-list-a", partition: 0, offset: 1 }];
+  await cluster.api("POST", `/groups/${encodeURIComponent(group)}/offsets`, { offsets });
+  const names = () => page.getByRole("table", { name: "Topics" }).locator("td:first-child").allInnerTexts();
+
+  await open("/topics");
+  await page.getByLabel("Search topics").fill("UI-LIST");
+  await eventually(async () => assert.deepEqual(await names(), ["ui-list-a", "ui-list-b"]));
+  await button(page, "Partitions").click();
+  await page.reload();
+  await eventually(async () => assert.deepEqual(await names(), ["ui-list-b", "ui-list-a"]));
+
+  await page
+    .getByRole("row", { name: "ui-list-a" })
+    .getByRole("link", { name: `${group} 2` })
+    .click();
+  await page.getByRole("heading", { name: group }).waitFor();
+});
+
+pageTest("the command that an empty topic offers produces a record", async ({ page, cluster, open }) => {
+  await cluster.api("POST", "/topics", { name: "ui-empty" });
+  await open("/topics/ui-empty");
+  await page.locator(".empty", { hasText: "has no records" }).getByLabel("Copy the command").click();
+  await page.getByText("Copied.").waitFor();
+  await promisify(execFile)("sh", ["-c", await page.evaluate(() => navigator.clipboard.readText())]);
+  const { records } = await cluster.api("GET", "/topics/ui-empty/records");
+  assert.deepEqual(
+    records.map(({ value }) => value),
+    ["hello"],
+  );
+});
