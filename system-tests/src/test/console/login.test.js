@@ -50,7 +50,10 @@ pageTest(
       const origin = cluster.url().replace("http:", "https:");
       await page.goto(`${origin}/#/topics/visible/settings`);
       await logIn(page, "wrong password");
-      await page.getByRole("alert").getByText(/password/).waitFor();
+      await page
+        .getByRole("alert")
+        .getByText(/password/)
+        .waitFor();
       await logIn(page, PASSWORD);
       await page.getByText("need the DESCRIBE_CONFIGS permission").waitFor();
 

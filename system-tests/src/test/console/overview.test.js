@@ -54,7 +54,7 @@ pageTest(
       .getByText(/node 3/i)
       .first()
       .waitFor();
-    await page.getByRole("table", { name: "Raft groups" }).getByText("Node 3 unreachable").first().waitFor();
+    await page.getByRole("table", { name: "Raft groups" }).getByText("Node 3: unreachable").first().waitFor();
 
     await cluster.startNode(3);
     await health(page).getByText("The cluster is healthy").waitFor();

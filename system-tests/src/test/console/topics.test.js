@@ -57,7 +57,7 @@ pageTest("a topic is created, altered and deleted", async ({ page, cluster, open
   await button(page, "Next").click();
   await page.getByRole("link", { name: "Partition 59" }).waitFor();
 
-  await button(page, "Delete").click();
+  await button(page, "Delete topic").click();
   await dialog.getByRole("textbox").fill("ui-lif");
   assert.ok(await button(dialog, "Delete topic").isDisabled());
   await dialog.getByRole("textbox").fill("ui-life");

@@ -25,8 +25,10 @@ const PAGES = {
   partitions: ["/topics/orders/partitions"],
   settings: ["/topics/orders/settings"],
   retention: ["/topics/orders/settings", "Edit Retention time"],
-  delete: ["/topics/orders", "Delete"],
+  delete: ["/topics/orders", "Delete topic"],
   groups: ["/groups"],
+  history: ["/groups/warehouse-export/history"],
+  reset: ["/groups/warehouse-export", "Reset offsets"],
   group: ["/groups/warehouse-export"],
 };
 

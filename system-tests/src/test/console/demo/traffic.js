@@ -62,7 +62,7 @@ const CONSUMERS = {
 /** Groups without members, which commit the end offsets of their topics once in this many seconds. */
 const BATCH_JOBS = [
   { group: "warehouse-export", topics: ["orders", "page-views"], seconds: 200 },
-  { group: "fraud-check", topics: ["payments"], seconds: 45 },
+  { group: "fraud-check", topics: ["payments"], seconds: 12 },
 ];
 
 /** Creates the topics, and keeps producing and consuming until the process ends. */
@@ -71,17 +71,16 @@ export async function runTraffic(cluster) {
     await cluster.api("POST", "/topics", { name, partitionCount: partitions, configs });
   }
   for (const [group, topics] of Object.entries(CONSUMERS)) {
-    cluster.startCommand("consume", "--group", group, ...topics);
+    cluster.startCommand("consume", "--timeout", "2m", "--group", group, ...topics);
   }
-  const started = Date.now();
   for (let second = 0; ; second++) {
     const jobs = BATCH_JOBS.filter(({ seconds }) => second % seconds === 0).map((job) => commitEnds(cluster, job));
     const batches = Object.entries(TOPICS).map(([name, topic], i) =>
       produce(cluster, name, topic, second, 1 + (i % 3)),
     );
     // Failures are expected while a node is down.
-    Promise.all([...jobs, ...batches]).catch((error) => console.error(error.message));
-    await sleep(started + 1000 * (second + 1) - Date.now());
+    const requests = [...jobs, ...batches].map((request) => request.catch((error) => console.error(error.message)));
+    await Promise.all([...requests, sleep(1000)]);
   }
 }
 
@@ -95,7 +94,7 @@ async function produce(cluster, name, { rate, record }, second, node) {
     body: JSON.stringify({ records }),
   });
   const text = await response.text();
-  if (!response.ok) throw new Error(`cannot produce to ${name}: ${text}`);
+  if (!response.ok) throw new Error(`cannot produce to ${name}: ${JSON.parse(text).detail}`);
 }
 
 async function commitEnds(cluster, { group, topics }) {

@@ -1,3 +1,4 @@
+import { connection } from "./app/api.js";
 import { mount } from "./app/redraw.js";
 import { Router } from "./app/router.js";
 import { loadSession, session } from "./app/session.js";
@@ -5,6 +6,8 @@ import { login } from "./shell/login.js";
 import { shell } from "./shell/shell.js";
 import { routes } from "./routes.js";
 import { loading } from "./ui/states.js";
+
+const PRELOAD_MILLIS = 5000;
 
 const router = new Router(routes);
 
@@ -14,3 +17,6 @@ mount(/** @type {HTMLElement} */ (document.getElementById("app")), () => {
   return session.state === "login" ? login() : loading();
 });
 void loadSession();
+
+// A browser does not retry a module that failed to load, so load all pages while the node is reachable.
+setTimeout(() => connection.lost || Promise.allSettled(routes.map((route) => route.load())), PRELOAD_MILLIS);

@@ -55,8 +55,7 @@ export function get(target, query = {}, signal) {
  * @returns {Promise<any>} the JSON of the response, or null if it has none
  */
 export async function request(method, target, { query, json, body, contentType, signal } = {}) {
-  // X-Requested-With tells the node not to ask for Basic credentials, which would open the browser's own dialog.
-  const headers = new Headers({ Accept: "application/json", "X-Requested-With": "funes-console" });
+  const headers = new Headers({ Accept: "application/json" });
   if (json !== undefined || contentType) headers.set("Content-Type", contentType ?? "application/json");
   const content = json === undefined ? (body ?? null) : JSON.stringify(json);
   let response, text;

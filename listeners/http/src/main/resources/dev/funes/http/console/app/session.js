@@ -7,7 +7,7 @@ const RETRY_MILLIS = 2000;
 export const session = {
   /** @type {"loading" | "login" | "open"} */
   state: "loading",
-  /** @type {{securityEnabled: boolean, principal: string | null, tokensAccepted: boolean, nodeId: number} | null} */
+  /** @type {Api.Session | null} */
   info: null,
   /** Whether the login page appears because the node no longer accepts the cookie. */
   expired: false,
@@ -34,7 +34,7 @@ export async function loadSession() {
   redraw();
 }
 
-/** @param {{user: string, password: string} | {token: string}} credentials */
+/** @param {Api.Login} credentials */
 export async function logIn(credentials) {
   await request("POST", "/session", { json: credentials });
   await loadSession();
@@ -43,4 +43,6 @@ export async function logIn(credentials) {
 export async function logOut() {
   await request("DELETE", "/session");
   await loadSession();
+  if (session.state === "open")
+    throw new Error("you are still logged in, because the browser sends a certificate or other credentials");
 }

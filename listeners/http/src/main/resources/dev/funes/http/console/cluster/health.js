@@ -10,7 +10,7 @@ const LINES_MAX = 6;
 export function health({ healthy, problems, warnings, movesLeft }) {
   const lines = [...problems, ...warnings];
   if (lines.length > LINES_MAX + 1) {
-    lines.splice(LINES_MAX, Infinity, `${lines.length - LINES_MAX} more; "funes cluster status" lists them all`);
+    lines.splice(LINES_MAX, Infinity, `${lines.length - LINES_MAX} more; 'funes cluster status' lists them all`);
   }
   if (movesLeft > 0) lines.push(`Raft groups are moving between nodes: ${plural(movesLeft, "move")} left`);
   const severity = !healthy ? "problem" : warnings.length > 0 ? "warning" : "ok";

@@ -24,7 +24,7 @@ export default function nodePage(page) {
     const node = find(data);
     if (!node) return empty({ icon: "search", title: "Not found", text: `The cluster has no node ${page.name}.` });
     const groups = data.raftGroups.filter(({ replicas }) => replicas.some(({ nodeId }) => nodeId === node.id));
-    return html`${explanation(explained)} ${totals(node)}
+    return html`${explanation(explained)} ${totals(node, activity.data)}
       <div class="charts">
         ${recordsChart(activity.data)} ${bytesChart(activity.data)} ${latencyChart(activity.data)}
       </div>
@@ -40,8 +40,11 @@ export default function nodePage(page) {
   };
 }
 
-/** @param {Api.Node} node */
-function totals(node) {
+/**
+ * @param {Api.Node} node
+ * @param {Api.Activity | undefined} activity
+ */
+function totals(node, activity) {
   return stats([
     {
       label: "Partitions led",
@@ -49,7 +52,7 @@ function totals(node) {
       note: `in ${plural(node.ledRaftGroups, "Raft group")}`,
     },
     { label: "Connections", value: count(node.connections), note: "from clients" },
-    ...rateStats(node.rates),
+    ...rateStats(activity),
     {
       label: "Disk free",
       value: bytes(node.diskFreeBytes),

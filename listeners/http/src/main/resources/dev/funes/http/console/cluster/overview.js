@@ -1,4 +1,4 @@
-import { pollActivity } from "../app/activity.js";
+import { latest, pollActivity } from "../app/activity.js";
 import { get } from "../app/api.js";
 import { html, nothing } from "../lib.js";
 import { bytes, compact, count, plural } from "../ui/format.js";
@@ -19,7 +19,7 @@ export default function overview(page) {
 
   /** @param {Api.Cluster} data */
   const everything = (data) =>
-    html`${health(data)} ${totals(data)}
+    html`${health(data)} ${totals(data, activity.data)}
       <div class="charts">${recordsChart(activity.data)} ${lagChart(activity.data)} ${latencyChart(activity.data)}</div>
       ${nodesCard(data)} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
       <div class="columns">${bytesChart(activity.data)} ${errorsChart(activity.data)}</div>`;
@@ -40,8 +40,11 @@ function identity({ clusterId, replicationFactor, featureLevel }) {
   </span>`;
 }
 
-/** @param {Api.Cluster} cluster */
-function totals(cluster) {
+/**
+ * @param {Api.Cluster} cluster
+ * @param {Api.Activity | undefined} activity
+ */
+function totals(cluster, activity) {
   const nodes = cluster.nodes.filter((node) => node.duty !== "replaced");
   const down = nodes.filter((node) => !node.reachable).length;
   return stats([
@@ -53,10 +56,10 @@ function totals(cluster) {
     },
     { label: "Topics", value: count(cluster.topicCount), note: plural(cluster.partitionCount, "partition") },
     { label: "Stored", value: bytes(cluster.sizeBytes), note: "per replica" },
-    ...rateStats(cluster.rates),
+    ...rateStats(activity),
     {
       label: "Consumer lag",
-      value: compact(cluster.lagRecords),
+      value: compact(latest(activity, "lagRecords")),
       note: cluster.groupCount === null ? "records" : `records in ${plural(cluster.groupCount, "group")}`,
     },
   ]);

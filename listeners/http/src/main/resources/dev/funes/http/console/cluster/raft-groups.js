@@ -59,7 +59,7 @@ function followers({ leader: leaderId, replicas, change }, unreachable) {
     .map((replica) => {
       const [text, tone] = progress(replica, unreachable.has(replica.nodeId));
       return html`<li>
-        ${status(html`Node ${replica.nodeId} <span class=${tone === "ok" ? "muted" : ""}>${text}</span>`, tone)}
+        ${status(html`Node ${replica.nodeId}: <span class=${tone === "ok" ? "muted" : ""}>${text}</span>`, tone)}
       </li>`;
     });
   return html`<ul class="followers">

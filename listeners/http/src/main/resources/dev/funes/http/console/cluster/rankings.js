@@ -3,29 +3,63 @@ import { get } from "../app/api.js";
 import { html } from "../lib.js";
 import { noTopics } from "../topics/create.js";
 import { figure, groupState, lagColumns, rateColumns } from "../ui/cells.js";
+import { sparkline } from "../ui/chart.js";
 import { bytes } from "../ui/format.js";
 import { card } from "../ui/layout.js";
 import { groupLink, topicLink } from "../ui/links.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 
+/** @typedef {Map<string, (number | null)[]>} Trends */
+
+const TREND_MILLIS = 10_000;
 const TOP = { order: "desc", limit: 5 };
 
 /** @type {import("../app/page.js").PageFunction} */
 export function rankings(page) {
   const topics = page.poll((signal) => get("/topics", { sort: "producedRecords", ...TOP }, signal));
   const groups = page.poll((signal) => get("/groups", { sort: "lagRecords", ...TOP }, signal));
+  const rates = pollTrends(page, "topic", "producedRecords");
+  const lags = pollTrends(page, "group", "lagRecords");
   const allTopics = html`<a href="#/topics?sort=producedRecords&order=desc">All topics</a>`;
   const allGroups = html`<a href="#/groups?sort=lagRecords&order=desc">All groups</a>`;
   return () =>
     html`<div class="columns">
-      ${card({ title: "Busiest topics", actions: allTopics }, show(topics, busiest))}
-      ${card({ title: "Groups with the most lag", actions: allGroups }, show(groups, mostLagging))}
+      ${card(
+        { title: "Busiest topics", actions: allTopics },
+        show(topics, (list) => busiest(list, rates.data)),
+      )}
+      ${card(
+        { title: "Groups with the most lag", actions: allGroups },
+        show(groups, (list) => mostLagging(list, lags.data)),
+      )}
     </div>`;
 }
 
-/** @param {Api.TopicList} list */
-function busiest({ topics }) {
+/**
+ * Polls the history of one series for each of the topics or groups in which it is highest.
+ * @param {import("../app/page.js").Page} page
+ * @param {"topic" | "group"} kind
+ * @param {string} series also the sort key of the list
+ */
+function pollTrends(page, kind, series) {
+  return page.poll(async (signal) => {
+    /** @type {{name: string}[]} */
+    const top = (await get(`/${kind}s`, { sort: series, ...TOP }, signal))[`${kind}s`];
+    /** @type {Trends} */
+    const trends = new Map();
+    const load = async (/** @type {string} */ name) =>
+      trends.set(name, (await get("/activity", { [kind]: name }, signal)).series[series]);
+    await Promise.all(top.map(({ name }) => load(name)));
+    return trends;
+  }, TREND_MILLIS);
+}
+
+/**
+ * @param {Api.TopicList} list
+ * @param {Trends | undefined} trends
+ */
+function busiest({ topics }, trends) {
   if (topics.length === 0) return noTopics();
   return table({
     label: "Busiest topics",
@@ -33,14 +67,18 @@ function busiest({ topics }) {
     key: (topic) => topic.name,
     columns: [
       { title: "Topic", cell: (topic) => topicLink(topic.name) },
+      { title: "Trend", optional: true, cell: ({ name }) => sparkline(trends?.get(name) ?? [], "blue") },
       ...rateColumns,
       { title: "Size", numeric: true, cell: (topic) => figure(topic.sizeBytes, bytes) },
     ],
   });
 }
 
-/** @param {Api.GroupList} list */
-function mostLagging({ groups }) {
+/**
+ * @param {Api.GroupList} list
+ * @param {Trends | undefined} trends
+ */
+function mostLagging({ groups }, trends) {
   if (groups.length === 0) {
     return empty({
       icon: "group",
@@ -55,6 +93,7 @@ function mostLagging({ groups }) {
     columns: [
       { title: "Group", cell: (group) => groupLink(group.name) },
       { title: "State", optional: true, cell: (group) => groupState(group.state) },
+      { title: "Trend", optional: true, cell: ({ name }) => sparkline(trends?.get(name) ?? [], "amber") },
       ...lagColumns,
     ],
   });

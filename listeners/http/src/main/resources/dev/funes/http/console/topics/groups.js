@@ -36,7 +36,7 @@ export function groupsCard({ name, groups }, list) {
         { title: "Group", cell: (row) => groupLink(row.group) },
         { title: "State", optional: true, cell: (row) => groupState(row.state) },
         { title: "Members", numeric: true, optional: true, cell: (row) => figure(row.memberCount) },
-        { title: "Committed", numeric: true, optional: true, cell: (row) => figure(row.recordsPerSecond, rate) },
+        { title: "Commit rate", numeric: true, optional: true, cell: (row) => figure(row.recordsPerSecond, rate) },
         ...lagColumns,
       ],
     })}

@@ -24,7 +24,7 @@ const COLUMNS = [
   },
   { title: "Records", sort: "recordCount", numeric: true, optional: true, cell: (topic) => figure(topic.recordCount) },
   { title: "Size", sort: "sizeBytes", numeric: true, optional: true, cell: (topic) => figure(topic.sizeBytes, bytes) },
-  ...rateColumns,
+  ...rateColumns.map((column) => ({ ...column, optional: true })),
   { title: "Lag by group", sort: "lagRecords", descending: true, cell: groupLags },
 ];
 

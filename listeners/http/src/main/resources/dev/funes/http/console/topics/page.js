@@ -60,11 +60,11 @@ export default function topicPage(page) {
 /** @param {Api.Topic} topic */
 function deleteButton({ name, id, recordCount, sizeBytes, groups }) {
   const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${bytes(sizeBytes)})`;
-  const readers = groups.length > 0 ? `, including those of ${plural(groups.length, "group")}` : "";
+  const readers = groups.length > 0 ? ` The topic is read by ${plural(groups.length, "group")}.` : "";
   const confirm = () =>
     confirmAction({
       title: `Delete ${name}?`,
-      text: `This deletes the topic, ${records} and all committed offsets for it${readers}. It cannot be undone.`,
+      text: `This deletes the topic, ${records} and all committed offsets for it, and cannot be undone.${readers}`,
       submit: "Delete topic",
       typed: name,
       action: async () => {
@@ -74,5 +74,5 @@ function deleteButton({ name, id, recordCount, sizeBytes, groups }) {
         navigate("/topics");
       },
     });
-  return html`<button type="button" class="button destructive" @click=${confirm}>${icon("trash")}Delete</button>`;
+  return html`<button type="button" class="button destructive" @click=${confirm}>${icon("trash")}Delete topic</button>`;
 }

@@ -3,7 +3,7 @@ import { href, path } from "../app/location.js";
 import { html } from "../lib.js";
 import { bar, figure } from "../ui/cells.js";
 import { field, formText, openDialog } from "../ui/dialog.js";
-import { bytes, count, plural } from "../ui/format.js";
+import { bytes, count, offset, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { card, status } from "../ui/layout.js";
 import { nodeLink } from "../ui/links.js";
@@ -49,8 +49,8 @@ export function partitionsTab(page) {
           },
           { title: "Replicas", optional: true, cell: (row) => row.replicas.join(", ") },
           { title: "Raft group", numeric: true, optional: true, cell: (row) => row.raftGroup },
-          { title: "Start offset", numeric: true, optional: true, cell: (row) => figure(row.startOffset) },
-          { title: "End offset", numeric: true, optional: true, cell: (row) => figure(row.endOffset) },
+          { title: "Start offset", numeric: true, optional: true, cell: (row) => figure(row.startOffset, offset) },
+          { title: "End offset", numeric: true, optional: true, cell: (row) => figure(row.endOffset, offset) },
           { title: "Records", sort: "recordCount", numeric: true, cell: (row) => figure(row.recordCount) },
           {
             title: "Size",

@@ -39,7 +39,7 @@ export function settings(page, { configs }) {
         {
           title: "Description",
           optional: true,
-          cell: (config) => html`<div class="wrap muted">${config.description}</div>`,
+          cell: (config) => html`<div class="wrap muted">${description(config)}</div>`,
         },
         { title: "Change", numeric: true, cell: (config) => editButton(page, config) },
       ],
@@ -82,7 +82,7 @@ function edit(page, config) {
     submit: "Save",
     body: (form) =>
       html`<fieldset ?disabled=${form.has("default")}>${configField(name, config.value, form)}</fieldset>
-        <p class="muted">${config.description}</p>
+        <p class="muted">${description(config)}</p>
         ${
           config.explicit
             ? html`<label class="check"
@@ -112,4 +112,12 @@ function deletesMore({ name, value }, next) {
   if (name === "cleanup.policy") return next.includes("delete") && !value.includes("delete");
   const limit = (/** @type {string} */ text) => (Number(text) < 0 ? Infinity : Number(text));
   return name.startsWith("retention.") && limit(next) < limit(value);
+}
+
+/**
+ * The form offers "forever" or "unlimited" in place of -1.
+ * @param {Api.TopicConfig} config
+ */
+function description(config) {
+  return config.description.replace(", or -1 for no limit", "");
 }

@@ -24,13 +24,17 @@ export function summary(page) {
   const activity = pollActivity(page, { topic: page.name });
   const list = new ListState(page, { limit: 10 });
   return (topic) =>
-    html`${explanation(explained)} ${totals(topic)} ${topic.recordCount === 0 ? noRecords(topic.name) : nothing}
+    html`${explanation(explained)} ${totals(topic, activity.data)}
+      ${topic.recordCount === 0 ? noRecords(topic.name) : nothing}
       <div class="charts">${recordsChart(activity.data)} ${bytesChart(activity.data)} ${lagChart(activity.data)}</div>
       ${groupsCard(topic, list)}`;
 }
 
-/** @param {Api.Topic} topic */
-function totals(topic) {
+/**
+ * @param {Api.Topic} topic
+ * @param {Api.Activity | undefined} activity
+ */
+function totals(topic, activity) {
   const leaderless = topic.leaderlessPartitionCount;
   const [slowest] = topic.groups;
   return stats([
@@ -42,7 +46,7 @@ function totals(topic) {
     },
     { label: "Records", value: compact(topic.recordCount), note: retention(topic) },
     { label: "Stored", value: bytes(topic.sizeBytes), note: "per replica" },
-    ...rateStats(topic.rates),
+    ...rateStats(activity),
     {
       label: "Largest lag",
       value: slowest ? compact(slowest.lagRecords) : UNKNOWN,

@@ -6,8 +6,8 @@ import { status } from "./layout.js";
 /** @import { Column } from "./table.js" */
 /** @import { Tone } from "./layout.js" */
 
-/** Lag is highlighted once the oldest unread record is this old. */
-const LATE_MILLIS = 60_000;
+/** Lag is highlighted once the oldest unread record is this old, as in the explanation of a group. */
+const LATE_MILLIS = 15_000;
 
 /** @type {Record<Api.GroupState, Tone>} */
 export const GROUP_TONES = {

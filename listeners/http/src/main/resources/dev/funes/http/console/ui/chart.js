@@ -16,6 +16,8 @@ import { Plot } from "./plot.js";
  * @property {{timeMillis: number, label: string}[]} [markers] drawn as vertical lines
  */
 
+const SPARKLINE_POINTS_MAX = 40;
+
 /** @type {WeakMap<Element, Plot>} */
 const plots = new WeakMap();
 /** @type {number | undefined} The time under the pointer, in whichever chart. */
@@ -66,9 +68,14 @@ function point(millis) {
 
 /**
  * A small line without axes, for a table cell or a headline figure.
- * @param {(number | null)[]} values
+ * @param {(number | null)[]} samples
  */
-export function sparkline(values, color = "blue") {
+export function sparkline(samples, color = "blue") {
+  const width = Math.ceil(samples.length / SPARKLINE_POINTS_MAX);
+  const values = Array.from({ length: width && Math.ceil(samples.length / width) }, (_, i) => {
+    const known = samples.slice(i * width, (i + 1) * width).filter((value) => value !== null);
+    return known.length > 0 ? known.reduce((sum, value) => sum + value) / known.length : null;
+  });
   const top = Math.max(...values.map((value) => value ?? 0)) || 1;
   const steps = values.map((value, i) => {
     if (value === null) return "";

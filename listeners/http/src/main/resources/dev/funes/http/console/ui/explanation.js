@@ -1,4 +1,5 @@
 // The node's explanation of a topic, a group or a node: what is wrong, the figures behind it, and what to do.
+import { href, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { byteRate, bytes, compact, count, duration, sentence } from "./format.js";
 import { icon } from "./icons.js";
@@ -47,9 +48,11 @@ export function findingsPanel({ severity, summary, findings }, label = "Explanat
  * @param {string} summary
  */
 function finding({ severity, text, advice, figures }, summary) {
+  // The summary is the start of the first finding.
+  const rest = text.startsWith(summary) ? text.slice(summary.length).trim() : text;
   return html`<li class="finding ${severity}">
-    ${text === summary ? nothing : html`<p>${sentence(text)}</p>`}
-    ${advice ? html`<p class="muted">${sentence(advice)}</p>` : nothing}
+    ${rest ? html`<p>${withCommands(sentence(rest))}</p>` : nothing}
+    ${advice ? html`<p class="muted">${withCommands(sentence(advice))}</p>` : nothing}
     ${figures.length > 0 ? html`<dl class="figures">${figures.map(figure)}</dl>` : nothing}
   </li>`;
 }
@@ -60,4 +63,18 @@ function figure({ name, value, unit }) {
     <dt>${name}</dt>
     <dd>${(UNITS[unit ?? ""] ?? count)(value)}</dd>
   </div>`;
+}
+
+/**
+ * Shows the quoted commands in a text as code. "funes explain" links to the page that has the same explanation.
+ * @param {string} text
+ */
+function withCommands(text) {
+  return text.split(/'(funes [^']*)'(?=[ .,;]|$)/).map((part, index) => {
+    if (index % 2 === 0) return part;
+    const [, kind, name] = /^funes explain (group|topic|node) ([\w.-]+)$/.exec(part) ?? [];
+    return name
+      ? html`<a href=${href(path`/${`${kind}s`}/${name}`)}><code>${part}</code></a>`
+      : html`<code>${part}</code>`;
+  });
 }

@@ -15,6 +15,11 @@ export function count(value) {
   return value == null ? UNKNOWN : INTEGER.format(value);
 }
 
+/** @param {Figure} value without separators, so that it can be copied into a command */
+export function offset(value) {
+  return String(value ?? UNKNOWN);
+}
+
 /** @param {Figure} value 1234567 becomes "1.23M", and 0.25 becomes "0.3" */
 export function compact(value) {
   if (value == null) return UNKNOWN;

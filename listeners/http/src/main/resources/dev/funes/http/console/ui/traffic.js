@@ -1,15 +1,20 @@
 // The charts and headline figures that the cluster, a node and a topic have in common.
+import { latest } from "../app/activity.js";
 import { timeChart } from "./chart.js";
 import { byteRate, compact, duration, rate } from "./format.js";
 
 /** @typedef {Api.Activity | undefined} Activity */
 
-/** @param {Api.Rates | null} rates */
-export function rateStats(rates) {
-  return [
-    { label: "Records produced", value: rate(rates?.producedRecords), note: byteRate(rates?.producedBytes) },
-    { label: "Records fetched", value: rate(rates?.fetchedRecords), note: byteRate(rates?.fetchedBytes) },
-  ];
+/**
+ * Reads the same samples as the charts, so that both show the same figures.
+ * @param {Activity} activity
+ */
+export function rateStats(activity) {
+  return ["produced", "fetched"].map((verb) => ({
+    label: `Records ${verb}`,
+    value: rate(latest(activity, `${verb}Records`)),
+    note: byteRate(latest(activity, `${verb}Bytes`)),
+  }));
 }
 
 /** @param {Activity} activity */
