@@ -27,9 +27,17 @@ async function startSecureNode(cluster) {
     },
   });
   const server = ["--timeout", "60s", "--server", (await cluster.api("GET", "/cluster")).nodes[0].address];
+  const admin = [
+    "--tls-ca",
+    "security/ca.pem",
+    "--tls-cert",
+    "security-admin/user-admin.pem",
+    "--tls-key",
+    "security-admin/user-admin.key",
+  ];
   await Promise.all([
-    funes("user", "create", "alice", "--password-file", "password", ...server),
-    funes("acl", "add", "alice", "--producer", "--topic", "visible", ...server),
+    funes("user", "create", "alice", "--password-file", "password", ...server, ...admin),
+    funes("acl", "add", "alice", "--producer", "--topic", "visible", ...server, ...admin),
     cluster.api("POST", "/topics", { name: "visible" }),
     cluster.api("POST", "/topics", { name: "secret" }),
   ]);
