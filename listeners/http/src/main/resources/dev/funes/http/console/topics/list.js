@@ -69,10 +69,11 @@ function groupLags({ name, groups }) {
 /** @param {Api.TopicGroup} reader */
 function chip({ group, state, lagRecords, lagMillis }) {
   const tone = lagTone(lagMillis);
+  const lag = lagRecords === null ? "an unknown lag" : `a lag of ${plural(lagRecords, "record")}`;
   return html`<a
     class="chip ${tone ?? "neutral"}"
     href=${groupHref(group)}
-    title="${group} is ${state}, with a lag of ${plural(lagRecords, "record")}"
+    title="${group} is ${state}, with ${lag}"
   >
     <span class="name">${group}</span> <b>${compact(lagRecords)}</b>
     ${tone ? html`<span class="optional">${duration(lagMillis)}</span>` : nothing}
