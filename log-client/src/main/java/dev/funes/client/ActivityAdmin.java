@@ -1,13 +1,62 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.ActivityServiceGrpc;
+import dev.funes.proto.v1.GetActivityHistoryRequest;
+import dev.funes.proto.v1.GetActivityRequest;
+
 /**
- * Reads the rates and the lag of the cluster. Obtain it from {@link Admin#activity}. Thread-safe.
+ * Reads the rates and the lag of the cluster. Every node samples them every two seconds and keeps
+ * 15 minutes in memory. Obtain it from {@link Admin#activity}. Thread-safe.
+ *
+ * <p>The history methods return the samples after {@code afterMillis}; pass 0 for all. They need
+ * DESCRIBE on the topic or the group, and otherwise on the cluster.
  */
 public final class ActivityAdmin {
-  @SuppressWarnings("UnusedVariable")
   private final UnaryCalls calls;
 
   ActivityAdmin(UnaryCalls calls) {
     this.calls = calls;
+  }
+
+  /** Returns the latest sample, limited to what the principal may describe. */
+  public Activity latest() {
+    return new Activity(
+        calls.call(
+            ActivityServiceGrpc.getGetActivityMethod(), GetActivityRequest.getDefaultInstance()));
+  }
+
+  /** Returns the history of the whole cluster. */
+  public ActivityHistory clusterHistory(long afterMillis) {
+    return history(GetActivityHistoryRequest.newBuilder(), afterMillis);
+  }
+
+  /**
+   * Returns the history of a node.
+   *
+   * @throws FunesException INVALID_ARGUMENT if the node is not in the cluster
+   */
+  public ActivityHistory nodeHistory(int nodeId, long afterMillis) {
+    return history(GetActivityHistoryRequest.newBuilder().setNodeId(nodeId), afterMillis);
+  }
+
+  /**
+   * Returns the history of a topic.
+   *
+   * @throws FunesException UNKNOWN_TOPIC
+   */
+  public ActivityHistory topicHistory(String topic, long afterMillis) {
+    return history(GetActivityHistoryRequest.newBuilder().setTopic(topic), afterMillis);
+  }
+
+  /** Returns the history of a consumer group. All values are unknown if it does not exist. */
+  public ActivityHistory groupHistory(String group, long afterMillis) {
+    return history(GetActivityHistoryRequest.newBuilder().setGroup(group), afterMillis);
+  }
+
+  private ActivityHistory history(GetActivityHistoryRequest.Builder request, long afterMillis) {
+    return new ActivityHistory(
+        calls.call(
+            ActivityServiceGrpc.getGetActivityHistoryMethod(),
+            request.setAfterMillis(afterMillis).build()));
   }
 }

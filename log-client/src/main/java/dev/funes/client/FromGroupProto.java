@@ -42,7 +42,7 @@ final class FromGroupProto {
     return new ClassicProtocol(classic.getProtocolType(), classic.getProtocol());
   }
 
-  private static GroupState state(dev.funes.proto.v1.GroupState state) {
+  static GroupState state(dev.funes.proto.v1.GroupState state) {
     return switch (state) {
       case GROUP_STATE_EMPTY -> GroupState.EMPTY;
       // A state of a newer node says no more than that there are members.
