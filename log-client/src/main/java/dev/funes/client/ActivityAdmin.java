@@ -3,6 +3,7 @@ package dev.funes.client;
 import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
 import dev.funes.proto.v1.GetActivityRequest;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads the rates and the lag of the cluster. Every node samples them every two seconds and keeps
@@ -13,13 +14,19 @@ import dev.funes.proto.v1.GetActivityRequest;
  */
 public final class ActivityAdmin {
   private final UnaryCalls calls;
+  private final Connections connections;
+  private final AtomicBoolean used = new AtomicBoolean();
 
-  ActivityAdmin(UnaryCalls calls) {
+  ActivityAdmin(UnaryCalls calls, Connections connections) {
+    this.connections = connections;
     this.calls = calls;
   }
 
   /** Returns the latest sample, limited to what the principal may describe. */
   public Activity latest() {
+    if (!used.getAndSet(true)) {
+      connections.learnSoon(); // A monitor must survive the loss of the one node that it was given.
+    }
     return new Activity(
         calls.call(
             ActivityServiceGrpc.getGetActivityMethod(), GetActivityRequest.getDefaultInstance()));

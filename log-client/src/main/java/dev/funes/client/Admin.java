@@ -38,7 +38,7 @@ public final class Admin implements AutoCloseable {
     this.cluster = new ClusterCalls(calls);
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
-    this.activity = new ActivityAdmin(calls);
+    this.activity = new ActivityAdmin(calls, connections);
     this.diagnostics = new DiagnosticsAdmin(calls);
     this.ownsConnections = ownsConnections;
   }

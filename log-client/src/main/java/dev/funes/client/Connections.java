@@ -135,6 +135,11 @@ final class Connections implements AutoCloseable {
     return node == null || waitNanos(node, nanoClock.getAsLong()) == 0;
   }
 
+  /** Makes the next call of {@link #isTimeToLearn} return true. */
+  synchronized void learnSoon() {
+    learnedNanos = nanoClock.getAsLong() - LEARN_NANOS;
+  }
+
   /** True twice a minute: whoever hears it asks a node which nodes there are. */
   synchronized boolean isTimeToLearn() {
     long now = nanoClock.getAsLong();

@@ -28,7 +28,7 @@ final class NodeTotals {
   private final int nodeId;
   private final Map<Long, TrafficTotals> topics = new HashMap<>();
   private SampleNodeResponse last = SampleNodeResponse.getDefaultInstance();
-  private int silentRounds = SILENT_ROUNDS_MAX;
+  private int silentRounds;
   private boolean unsupported;
 
   NodeTotals(int nodeId) {
@@ -83,7 +83,7 @@ final class NodeTotals {
       return NodeRates.unknown(NodeActivity.newBuilder().setNodeId(nodeId).build(), false);
     }
     silentRounds++;
-    return NodeRates.unknown(reachable().build(), true);
+    return NodeRates.unknown(reachable().setReachable(last.getRunId() != 0).build(), true);
   }
 
   /**

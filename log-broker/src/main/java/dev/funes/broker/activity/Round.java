@@ -98,7 +98,7 @@ record Round(
     List<TopicLag> lags = new ArrayList<>();
     for (LagSample lag : group.getTopicsList()) {
       Topic topic = view.topic(lag.getTopicId());
-      if (topic != null && visible.topics().test(topic.name())) {
+      if (topic != null && visible.includes(topic)) {
         lags.add(lag(topic.name(), lag));
       }
     }

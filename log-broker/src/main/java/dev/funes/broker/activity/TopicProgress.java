@@ -19,6 +19,8 @@ final class TopicProgress {
   /** How long the last known timestamp stands in for those that have not been looked up. */
   private static final int TIMESTAMP_ROUNDS = 5;
 
+  private static final int RETRY_ROUNDS_MAX = 32;
+
   /** The group's position in one partition. */
   static final class Position {
     final PartitionId id;
@@ -28,6 +30,8 @@ final class TopicProgress {
     private int sinceRound;
     private long timedOffset = -1;
     private long timestampMillis = -1;
+    private int retryRounds;
+    private int roundsToSkip;
 
     private Position(PartitionId id, long committed) {
       this.id = id;
@@ -42,6 +46,13 @@ final class TopicProgress {
     void timed(long offset, long millis) {
       timedOffset = offset;
       timestampMillis = millis;
+      retryRounds = 0;
+    }
+
+    /** Backs off, so that a corrupt batch is not read in every round. */
+    void lookupFailed() {
+      roundsToSkip = retryRounds;
+      retryRounds = Math.min(RETRY_ROUNDS_MAX, 2 * retryRounds + 2);
     }
 
     private boolean needsTimestamp() {
@@ -106,10 +117,11 @@ final class TopicProgress {
         position.sinceRound = round;
       }
       position.firstUnread = firstUnread;
+      position.roundsToSkip = Math.max(0, position.roundsToSkip - 1);
       position.lag = Math.max(0, bounds.end() - firstUnread);
     }
     return positions.stream()
-        .filter(Position::needsTimestamp)
+        .filter(each -> each.needsTimestamp() && each.roundsToSkip == 0)
         .sorted(
             Comparator.<Position>comparingInt(each -> each.sinceRound)
                 .thenComparingLong(each -> -each.lag))

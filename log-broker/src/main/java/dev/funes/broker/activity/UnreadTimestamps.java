@@ -78,9 +78,11 @@ final class UnreadTimestamps {
     }
     List<OffsetResult> results = inFlight.isCompletedExceptionally() ? List.of() : inFlight.join();
     for (int i = 0; i < results.size(); i++) {
+      Lookup lookup = lookups.get(i);
       if (results.get(i) instanceof OffsetResult.Found found) {
-        Lookup lookup = lookups.get(i);
         lookup.position.timed(lookup.offset, found.timestampMillis().orElse(-1));
+      } else {
+        lookup.position.lookupFailed();
       }
     }
     inFlight = null;

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a principal may describe: the cluster, and topics and groups by name. */
 record Visibility(boolean cluster, Predicate<String> topics, Predicate<String> groups) {
-  static final Visibility ALL = new Visibility(true, _ -> true, _ -> true);
-
   static Visibility of(Authorizer authorizer, RequestContext context) {
     return new Visibility(
         authorizer.allows(context, Operation.DESCRIBE, Resource.CLUSTER),

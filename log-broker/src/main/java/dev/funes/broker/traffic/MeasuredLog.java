@@ -3,6 +3,7 @@ package dev.funes.broker.traffic;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
@@ -72,7 +73,17 @@ final class MeasuredLog implements LogApi {
 
   @Override
   public CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context) {
-    return log.allocateProducerId(context);
+    // A producer that may write to no topic is denied here, before its first append.
+    return log.allocateProducerId(context)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null
+                  && !context.fromNode()
+                  && Errors.unwrap(failure) instanceof BrokerException e
+                  && e.error().code() == ErrorCode.PERMISSION_DENIED) {
+                listener(context).failed(Direction.PRODUCE, "", ErrorCode.PERMISSION_DENIED);
+              }
+            });
   }
 
   private ListenerTraffic listener(RequestContext context) {

@@ -54,6 +54,7 @@ class PrincipalQuotasTest {
 
     assertThat(first.delayMillis()).isEqualTo(2_000);
     assertThat(second.delayMillis()).isEqualTo(6_000);
+    assertThat(load.produceThrottledNanos()).isEqualTo(Duration.ofSeconds(8).toNanos());
     assertThat(connect().produceThrottle(ALICE).delayMillis()).isEqualTo(6_000);
   }
 

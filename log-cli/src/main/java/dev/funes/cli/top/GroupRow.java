@@ -16,6 +16,11 @@ record GroupRow(GroupActivity group, double lagRecords, double lagMillis, double
         topics.stream().mapToDouble(lag -> orNaN(lag.recordsPerSecond())).sum());
   }
 
+  /** A group has no lag until it has committed an offset. */
+  boolean hasOffsets() {
+    return !group.topics().isEmpty();
+  }
+
   static double orNaN(@Nullable Number value) {
     return value == null ? Double.NaN : value.doubleValue();
   }

@@ -24,7 +24,8 @@ final class Tables {
     Grid<NodeActivity> grid = new Grid<>("NODE", node -> String.valueOf(node.nodeId()));
     grid.add("STATE", 0, 10, Tables::state);
     grid.add("CONNS", 5, 4, node -> node.isReachable() ? Amounts.count(node.connections()) : "-");
-    grid.add("LEADS", 5, 1, node -> node.isReachable() ? Amounts.count(node.ledPartitions()) : "-");
+    grid.add(
+        "LED PARTS", 5, 1, node -> node.isReachable() ? Amounts.count(node.ledPartitions()) : "-");
     addRates(grid, NodeActivity::rates);
     grid.add("P99", 7, 5, node -> duration(GroupRow.orNaN(node.produceP99Millis())));
     addTrend(
@@ -46,8 +47,8 @@ final class Tables {
     Grid<GroupRow> grid = new Grid<>("GROUP", row -> row.group().group());
     grid.add("STATE", 0, 7, row -> row.group().state().name().toLowerCase(Locale.ROOT));
     grid.add("MEMBERS", 7, 2, row -> Amounts.count(row.group().memberCount()));
-    grid.add("LAG", 7, 9, row -> number(row.lagRecords()));
-    grid.add("LAG TIME", 8, 8, row -> duration(row.lagMillis()));
+    grid.add("LAG", 7, 9, row -> row.hasOffsets() ? number(row.lagRecords()) : "-");
+    grid.add("LAG TIME", 8, 8, row -> row.hasOffsets() ? duration(row.lagMillis()) : "-");
     grid.add("COMMITTED/S", 7, 3, row -> number(row.recordsPerSecond()));
     addTrend(grid, "LAG, LAST 40 S", row -> new Trend(Trend.Kind.GROUP, row.group().group()));
     return grid;
