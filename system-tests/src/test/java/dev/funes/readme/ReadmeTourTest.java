@@ -26,7 +26,7 @@ class ReadmeTourTest {
 
   /**
    * {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. The
-   * Kafka ports go in between.
+   * Kafka and HTTP ports go in between.
    */
   private static final int DEV_PORT_RANGE = 13;
 
@@ -47,15 +47,16 @@ class ReadmeTourTest {
     Map<String, String> environment =
         Map.of("FUNES_SERVER", "127.0.0.1:" + port, "TMPDIR", directory.toString());
     try (ShellSession shell = new ShellSession(REPOSITORY, directory, environment)) {
-      Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(README)));
+      Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(README)), port);
 
-      tour.startCluster(port);
+      tour.startCluster();
       tour.keysSelectPartitions();
       List<Long> ends = tour.aGroupReadsEachOrderOnce();
       tour.aResetIsUndone(ends);
       tour.replayFiltersAndCopies();
       tour.runningMembersShareAReplay();
       tour.runNext("funes request");
+      tour.runNext("curl");
 
       assertThat(tour.steps()).as("steps that were not run").isEmpty();
     }
@@ -76,9 +77,11 @@ class ReadmeTourTest {
         .toList();
   }
 
-  private record Tour(ShellSession shell, Deque<TourStep> steps) {
-    /** The only step that is not run as written: the build is done, and the port must be free. */
-    void startCluster(int port) throws Exception {
+  private record Tour(ShellSession shell, Deque<TourStep> steps, int port) {
+ int httpPort() { return port + 6; }
+
+    /** Not run as written: the build is done, and the ports must be free. */
+    void startCluster() throws Exception {
       List<String> commands = steps.remove().commands();
       assertThat(commands).hasSize(2);
       assertThat(commands.getFirst()).startsWith("mvn ");
@@ -88,7 +91,7 @@ class ReadmeTourTest {
               + " --port "
               + port
               + " --kafka-port "
-              + (port + 3)
+              + (port + 3) + " --http-port " + httpPort()
               + " --data \"$TMPDIR/data\" &");
       runNext("export PATH");
       shell.run("funes cluster status --wait-healthy --timeout 2m");
@@ -157,7 +160,7 @@ class ReadmeTourTest {
       assertThat(step.commands()).anyMatch(command -> command.contains(fragment));
       List<String> output = new ArrayList<>();
       for (String command : step.commands()) {
-        List<String> lines = shell.run(command);
+        List<String> lines = shell.run(command.replace("localhost:7090", "localhost:" + httpPort()));
         // The README leaves out the confirmations that these two print.
         if (!command.matches(".*funes (topic create|produce) .*")) {
           lines.forEach(line -> output.add(line.strip()));
