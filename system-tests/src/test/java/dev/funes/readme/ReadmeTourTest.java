@@ -78,7 +78,9 @@ class ReadmeTourTest {
   }
 
   private record Tour(ShellSession shell, Deque<TourStep> steps, int port) {
- int httpPort() { return port + 6; }
+    int httpPort() {
+      return port + 6;
+    }
 
     /** Not run as written: the build is done, and the ports must be free. */
     void startCluster() throws Exception {
@@ -91,7 +93,9 @@ class ReadmeTourTest {
               + " --port "
               + port
               + " --kafka-port "
-              + (port + 3) + " --http-port " + httpPort()
+              + (port + 3)
+              + " --http-port "
+              + httpPort()
               + " --data \"$TMPDIR/data\" &");
       runNext("export PATH");
       shell.run("funes cluster status --wait-healthy --timeout 2m");
@@ -160,7 +164,8 @@ class ReadmeTourTest {
       assertThat(step.commands()).anyMatch(command -> command.contains(fragment));
       List<String> output = new ArrayList<>();
       for (String command : step.commands()) {
-        List<String> lines = shell.run(command.replace("localhost:7090", "localhost:" + httpPort()));
+        List<String> lines =
+            shell.run(command.replace("localhost:7090", "localhost:" + httpPort()));
         // The README leaves out the confirmations that these two print.
         if (!command.matches(".*funes (topic create|produce) .*")) {
           lines.forEach(line -> output.add(line.strip()));

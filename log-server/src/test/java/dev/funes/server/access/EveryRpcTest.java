@@ -1,6 +1,7 @@
 package dev.funes.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.TopicPartition;
@@ -10,6 +11,7 @@ import dev.funes.server.testing.FunesCluster;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +39,7 @@ final class EveryRpcTest {
   private static final String READ_TOPIC = "READ topic $topic";
 
   /** The RPCs that need no permission. They return only what the principal may describe. */
-  private static final Set<String> FILTERED = Set.of("ListTopics", "ListGroups");
+  private static final Set<String> FILTERED = Set.of("ListTopics", "ListGroups", "GetActivity");
 
   private static final Map<String, Declared> PERMISSIONS =
       Stream.of(
@@ -81,6 +83,9 @@ final class EveryRpcTest {
               rpc("PauseGroup", GROUP + " paused: true", READ_GROUP),
               rpc("KickMember", GROUP + " member_id: 'm'", READ_GROUP),
               rpc("DescribeCluster", "", "DESCRIBE cluster *"),
+              rpc("GetActivityHistory", "topic: '$topic'", "DESCRIBE topic $topic"),
+              rpc("Explain", GROUP, "DESCRIBE group $group"),
+              rpc("CheckNodes", "", "DESCRIBE cluster *"),
               rpc("AddNode", "", "ALTER cluster *"),
               rpc("RemoveNode", "node_id: 9", "ALTER cluster *"),
               rpc("DrainNode", "node_id: 9", "ALTER cluster *"),
@@ -160,9 +165,13 @@ final class EveryRpcTest {
         .hasSameSizeAs(FILTERED)
         .allSatisfy(
             method -> {
-              assertThat(call("reader", method, "")).isNotEmpty().doesNotContain(DENIED);
-              assertThat(call("stranger", method, "")).isEmpty();
-              assertThat(call("banned", method, "")).isEmpty();
+              // GetActivity returns the latest sample, and its time to every principal.
+              await()
+                  .atMost(Duration.ofMinutes(1))
+                  .until(() -> call("reader", method, "").matches("(?s).*(payments|billing).*"));
+              assertThat(call("reader", method, "")).doesNotContain(DENIED);
+              assertThat(call("stranger", method, "")).matches("(time_millis: \\d+\\s*)?");
+              assertThat(call("banned", method, "")).matches("(time_millis: \\d+\\s*)?");
             });
   }
 
