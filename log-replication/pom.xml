@@ -26,10 +26,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.funes</groupId>
       <artifactId>log-core</artifactId>
     </dependency>
