@@ -53,6 +53,11 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Produced'}
+        '409':
+          description: Only the records of some partitions were written.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/PartialWrite'}
         default: {$ref: '#/components/responses/Problem'}
     get:
       operationId: readRecords
@@ -273,3 +278,24 @@ components:
               partition: {type: integer}
               offset: {type: integer, format: int64}
               timestamp: {type: integer, format: int64, description: 'In a topic that uses `LogAppendTime`, the stored timestamp may differ.'}
+    PartialWrite:
+      type: object
+      description: A problem document with the code `PARTIALLY_WRITTEN`.
+      required: [type, title, status, detail, code, records]
+      properties:
+        type: {type: string}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string}
+        code: {type: string}
+        records:
+          type: array
+          description: In the order of the request.
+          items:
+            type: object
+            required: [partition, outcome, offset, code]
+            properties:
+              partition: {type: integer}
+              outcome: {type: string, enum: [written, rejected, unknown]}
+              offset: {type: [integer, 'null'], format: int64}
+              code: {type: [string, 'null'], description: The error of a record that is not known to be written.}

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.http.ApiContract;
 import dev.funes.http.web.Response;
 import java.io.IOException;
 import java.util.Collections;
@@ -27,7 +28,8 @@ class ProduceRouteTest {
   @Test
   void aPartialWriteReportsEachRecord() throws IOException {
     Response.Full response = response(WRITTEN, REJECTED, UNKNOWN);
-    JsonNode problem = new ObjectMapper().readTree(response.body());
+    JsonNode problem =
+        ApiContract.checkSchema("PartialWrite", new ObjectMapper().readTree(response.body()));
 
     assertThat(response.status()).isEqualTo(409);
     assertThat(problem.get("detail").asText()).startsWith("2 of 4 records were written");

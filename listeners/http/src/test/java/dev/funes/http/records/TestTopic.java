@@ -3,6 +3,7 @@ package dev.funes.http.records;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.http.ApiContract;
 import dev.funes.http.TestHttp;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -31,18 +32,21 @@ record TestTopic(TestHttp http, String name) {
   }
 
   TestHttp.Reply produce(String query, String value) {
-    return http.send("POST", path() + "/records?" + query, null, NewRecord.utf8(value));
+    return checked(
+        "POST", http.send("POST", path() + "/records?" + query, null, NewRecord.utf8(value)));
   }
 
   /** Each record is a JSON object, with single quotes for double quotes. */
   TestHttp.Reply produceBatch(List<String> records) {
     String body = "{'records':[" + String.join(",", records) + "]}";
-    return http.send(
-        "POST", path() + "/records", Bodies.BATCH, NewRecord.utf8(body.replace('\'', '"')));
+    return checked(
+        "POST",
+        http.send(
+            "POST", path() + "/records", Bodies.BATCH, NewRecord.utf8(body.replace('\'', '"'))));
   }
 
   TestHttp.Reply read(String query) {
-    return available(() -> http.get(path() + "/records?" + query));
+    return checked("GET", available(() -> http.get(path() + "/records?" + query)));
   }
 
   /** Follows the cursor to the end of the range. */
@@ -65,6 +69,10 @@ record TestTopic(TestHttp http, String name) {
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)
         .until(() -> new TestTail(http.lines(path() + "/records/tail?" + query)), TestTail::isOpen);
+  }
+
+  private TestHttp.Reply checked(String method, TestHttp.Reply reply) {
+    return ApiContract.check(method, path() + "/records", reply);
   }
 
   /** Repeats a request while the status says that it had no effect and may succeed later. */
