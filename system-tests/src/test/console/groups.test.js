@@ -45,7 +45,7 @@ pageTest("a group whose name is HTML is listed, shown and deleted", async ({ pag
   await page.getByText("30 records, oldest first").waitFor();
   await page.goBack();
 
-  await button(page, "Delete").click();
+  await button(page, "Delete group").click();
   await page.getByRole("dialog").getByRole("textbox").fill(name);
   await page.keyboard.press("Enter");
   await page.getByRole("heading", { name: "Groups" }).waitFor();

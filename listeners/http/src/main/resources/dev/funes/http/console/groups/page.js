@@ -64,7 +64,7 @@ function actions(page, group) {
     </button>
     ${group.kind === "classic" ? nothing : pause}
     <button type="button" class="button destructive" @click=${() => deleteGroup(group)}>
-      ${icon("trash")} Delete
+      ${icon("trash")} Delete group
     </button>`;
 }
 

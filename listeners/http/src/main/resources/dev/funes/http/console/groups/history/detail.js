@@ -44,7 +44,7 @@ export async function loadOffsets(group, point, signal) {
 export function pointFacts(point) {
   /** @type {[string, unknown][]} */
   const items = [
-    ["Time", html`${dateTime(point.timeMillis, true)} <span class="muted">${ago(point.timeMillis)}</span>`],
+    ["Time", html`${dateTime(point.timeMillis, true)} <span class="aside">${ago(point.timeMillis)}</span>`],
   ];
   if (point.kind !== "bookmark") {
     const { memberId, undoneId, undoneById } = point.entry;

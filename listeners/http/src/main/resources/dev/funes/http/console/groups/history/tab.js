@@ -113,7 +113,7 @@ export function historyTab(page, current) {
         <h2>${titleOf(point)}</h2>
         <div class="row">
           ${isBookmark ? html`<button type="button" class="button small destructive" @click=${remove}>Delete bookmark</button>` : nothing}
-          <button type="button" class="button small primary" @click=${reset}>Reset to this point</button>
+          <button type="button" class="button small" @click=${reset}>Reset to this point</button>
         </div>
       </header>
       <div class="padded stack">${pointFacts(point)} ${rows}</div>

@@ -110,10 +110,12 @@ export class Timeline {
 
   #times() {
     if (typeof this.#range !== "number") return this.#range;
-    const now = Math.max(Date.now(), this.#points.at(-1)?.timeMillis ?? 0);
+    const newest = this.#points.at(-1)?.timeMillis ?? 0;
+    const now = Math.max(Date.now(), newest);
     if (this.#range !== Infinity) return { from: now - this.#range, until: now };
-    const span = Math.max(10 * SPAN_MILLIS_MIN, now - this.#points[0].timeMillis);
-    return { from: now - 1.02 * span, until: now };
+    // The axis of an idle group ends soon after its newest point, or its history would shrink to a few pixels.
+    const span = Math.max(10 * SPAN_MILLIS_MIN, newest - this.#points[0].timeMillis);
+    return { from: newest - 1.02 * span, until: Math.min(now, newest + 0.1 * span) };
   }
 
   /** @param {number | {from: number, until: number}} range */
@@ -129,7 +131,8 @@ export class Timeline {
    */
   #zoom(center, span) {
     const half = Math.max(span, SPAN_MILLIS_MIN) / 2;
-    const coversAll = center - half < this.#points[0].timeMillis && center + half > Date.now();
+    const coversAll =
+      center - half < this.#points[0].timeMillis && center + half > (this.#points.at(-1)?.timeMillis ?? 0);
     this.#setRange(coversAll ? Infinity : { from: center - half, until: center + half });
   }
 
