@@ -46,6 +46,7 @@ pageTest(
     await cluster.kill(3);
     await page.getByText("Cannot reach this node.").waitFor();
     assert.ok(await nodeRow(page, 3).isVisible(), "the last data stays");
+    await health(page).getByText("unknown").waitFor();
 
     await open("/");
     await nodeRow(page, 3).getByText("Unreachable").waitFor();

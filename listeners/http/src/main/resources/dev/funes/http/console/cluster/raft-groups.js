@@ -56,6 +56,7 @@ function leader({ leader: id, preferredLeader }) {
 function followers({ leader: leaderId, replicas, change }, unreachable) {
   const items = replicas
     .filter(({ nodeId }) => nodeId !== leaderId)
+    .sort((a, b) => a.nodeId - b.nodeId)
     .map((replica) => {
       const [text, tone] = progress(replica, unreachable.has(replica.nodeId));
       return html`<li>

@@ -78,7 +78,9 @@ function busiest({ topics }, trends) {
  * @param {Api.GroupList} list
  * @param {Trends | undefined} trends
  */
-function mostLagging({ groups }, trends) {
+function mostLagging({ groups, stale }, trends) {
+  if (groups.length === 0 && stale)
+    return empty({ icon: "problem", title: "Not available now", text: "A group coordinator does not respond." });
   if (groups.length === 0) {
     return empty({
       icon: "group",

@@ -70,11 +70,7 @@ function groupLags({ name, groups }) {
 function chip({ group, state, lagRecords, lagMillis }) {
   const tone = lagTone(lagMillis);
   const lag = lagRecords === null ? "an unknown lag" : `a lag of ${plural(lagRecords, "record")}`;
-  return html`<a
-    class="chip ${tone ?? "neutral"}"
-    href=${groupHref(group)}
-    title="${group} is ${state}, with ${lag}"
-  >
+  return html`<a class="chip ${tone ?? "neutral"}" href=${groupHref(group)} title="${group} is ${state}, with ${lag}">
     <span class="name">${group}</span> <b>${compact(lagRecords)}</b>
     ${tone ? html`<span class="optional">${duration(lagMillis)}</span>` : nothing}
   </a>`;

@@ -101,7 +101,7 @@ export class Plot {
       {
         ...size,
         ms: 1,
-        padding: [8, 16, 0, 0],
+        padding: [8, 24, 0, 0],
         legend: { show: false },
         cursor: { y: false, drag: { x: false, y: false }, points: { show: false }, sync: { key: "time" } },
         scales: {
