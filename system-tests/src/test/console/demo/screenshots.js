@@ -9,7 +9,7 @@ const WINDOWS = {
   light: { viewport: { width: 1360, height: 860 }, colorScheme: "light" },
   dark: { viewport: { width: 1360, height: 860 }, colorScheme: "dark" },
   narrow: { viewport: { width: 390, height: 800 }, colorScheme: "light" },
-  readme: { viewport: { width: 1280, height: 900 }, colorScheme: "light", deviceScaleFactor: 1.25 },
+  readme: { viewport: { width: 1280, height: 938 }, colorScheme: "light", deviceScaleFactor: 1.125 },
 };
 
 /** Each page has its route, and optionally the name of a button to press. */
@@ -47,11 +47,11 @@ for (const [window, options] of Object.entries(WINDOWS)) {
     if (window === "readme" && name !== "overview") continue;
     if (words.length > 0 && !words.some((word) => file.includes(word))) continue;
     await page.goto("about:blank");
-    await page.goto(`${url}/#${route}`, { waitUntil: "networkidle" });
-    if (button) {
-      await page.getByRole("button", { name: button, exact: true }).click();
-      await page.waitForTimeout(500);
-    }
+    await page.goto(`${url}/#${route}`);
+    await page.locator("h1").waitFor();
+    if (button) await page.getByRole("button", { name: button, exact: true }).click();
+    await page.waitForFunction(() => !document.querySelector('.loading, .sparkline path[d=""]'));
+    await page.waitForTimeout(1000);
     await page.screenshot({ path: OUTPUT + file, fullPage: !button && window !== "readme" });
     console.log(OUTPUT + file);
   }

@@ -1,7 +1,10 @@
 // The topics, producers and consumers of an imaginary shop.
+import assert from "node:assert/strict";
 import { randomInt, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { eventually } from "../harness/wait.js";
 
+const JOIN_MILLIS = 300_000;
 const DAY_MILLIS = 86_400_000;
 
 const pick = (...values) => values[randomInt(values.length)];
@@ -61,8 +64,8 @@ const CONSUMERS = {
 
 /** Groups without members, which commit the end offsets of their topics once in this many seconds. */
 const BATCH_JOBS = [
-  { group: "warehouse-export", topics: ["orders", "page-views"], seconds: 200 },
-  { group: "fraud-check", topics: ["payments"], seconds: 12 },
+  { group: "warehouse-export", topics: ["orders", "page-views"], seconds: 100 },
+  { group: "fraud-check", topics: ["payments"], seconds: 8 },
 ];
 
 /** Creates the topics, and keeps producing and consuming until the process ends. */
@@ -73,6 +76,10 @@ export async function runTraffic(cluster) {
   for (const [group, topics] of Object.entries(CONSUMERS)) {
     cluster.startCommand("consume", "--timeout", "2m", "--group", group, ...topics);
   }
+  await eventually(async () => {
+    const { total } = await cluster.api("GET", "/groups?state=stable");
+    assert.equal(total, Object.keys(CONSUMERS).length, "the consumers have not joined");
+  }, JOIN_MILLIS);
   for (let second = 0; ; second++) {
     const jobs = BATCH_JOBS.filter(({ seconds }) => second % seconds === 0).map((job) => commitEnds(cluster, job));
     const batches = Object.entries(TOPICS).map(([name, topic], i) =>
