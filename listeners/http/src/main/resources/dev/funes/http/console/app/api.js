@@ -55,6 +55,10 @@ export function get(target, query = {}, signal) {
  * @returns {Promise<any>} the JSON of the response, or null if it has none
  */
 export async function request(method, target, { query, json, body, contentType, signal } = {}) {
+  // A browser would resolve these segments, and request another path.
+  if (target.split("/").some((segment) => segment === "." || segment === "..")) {
+    throw new ApiError(400, { detail: 'the console cannot use the names "." and ".."' });
+  }
   const headers = new Headers({ Accept: "application/json" });
   if (json !== undefined || contentType) headers.set("Content-Type", contentType ?? "application/json");
   const content = json === undefined ? (body ?? null) : JSON.stringify(json);

@@ -6,9 +6,6 @@ import { rate } from "../ui/format.js";
 
 /** @import { Column } from "../ui/table.js" */
 
-/** @param {string} state */
-export const stateLabel = (state) => state.charAt(0).toUpperCase() + state.slice(1);
-
 /** @param {string} group */
 export const groupPath = (group) => path`/groups/${group}`;
 
@@ -36,15 +33,4 @@ export function progressColumns(rows) {
     behind,
     { title: "Commit rate", numeric: true, optional: true, cell: (row) => figure(row.recordsPerSecond, rate) },
   ];
-}
-
-/**
- * The options of a select element.
- * @param {[string, string][]} choices values and labels
- * @param {string} selected
- */
-export function options(choices, selected) {
-  return choices.map(
-    ([value, label]) => html`<option value=${value} .selected=${value === selected}>${label}</option>`,
-  );
 }

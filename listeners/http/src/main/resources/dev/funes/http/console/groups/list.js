@@ -1,15 +1,16 @@
 // The list of consumer groups.
 import { get } from "../app/api.js";
 import { html, nothing } from "../lib.js";
-import { figure, GROUP_TONES, groupState } from "../ui/cells.js";
+import { figure, GROUP_TONES, groupState, stateLabel } from "../ui/cells.js";
 import { command } from "../ui/copy.js";
+import { options } from "../ui/dialog.js";
 import { count, plural } from "../ui/format.js";
 import { pageHeader } from "../ui/layout.js";
 import { groupLink, topicLink } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
 import { empty, notice, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
-import { progressColumns, options, stateLabel } from "./common.js";
+import { progressColumns } from "./common.js";
 
 /** @import { Poll } from "../app/poll.js" */
 

@@ -2,14 +2,14 @@
 import { get, request } from "../app/api.js";
 import { navigate } from "../app/location.js";
 import { html, nothing } from "../lib.js";
-import { GROUP_TONES } from "../ui/cells.js";
+import { GROUP_TONES, stateLabel } from "../ui/cells.js";
 import { confirmAction } from "../ui/dialog.js";
 import { icon } from "../ui/icons.js";
 import { badge, pageHeader, tabs } from "../ui/layout.js";
 import { groupHref } from "../ui/links.js";
 import { show } from "../ui/states.js";
 import { toast, toastError } from "../ui/toast.js";
-import { groupPath, stateLabel } from "./common.js";
+import { groupPath } from "./common.js";
 import { historyTab } from "./history/tab.js";
 import { overviewTab } from "./overview.js";
 import { partitionsTab } from "./partitions.js";
@@ -63,7 +63,7 @@ function actions(page, group) {
       ${icon("clock")} Reset offsets
     </button>
     ${group.kind === "classic" ? nothing : pause}
-    <button type="button" class="button destructive" @click=${() => deleteGroup(group)}>
+    <button type="button" class="button destructive" @click=${() => deleteGroup(page, group)}>
       ${icon("trash")} Delete group
     </button>`;
 }
@@ -78,8 +78,11 @@ async function setPaused(page, paused) {
   await page.refresh();
 }
 
-/** @param {Api.Group} group */
-async function deleteGroup({ name, members }) {
+/**
+ * @param {Page} page
+ * @param {Api.Group} group
+ */
+async function deleteGroup(page, { name, members }) {
   const stopFirst = members.length > 0 ? " Its members must be stopped first." : "";
   const deleted = await confirmAction({
     title: "Delete the group",
@@ -90,5 +93,5 @@ async function deleteGroup({ name, members }) {
   });
   if (!deleted) return;
   toast(`Deleted the group ${name}.`);
-  navigate("/groups");
+  if (!page.signal.aborted) navigate("/groups");
 }

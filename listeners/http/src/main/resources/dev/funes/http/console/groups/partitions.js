@@ -2,12 +2,13 @@
 import { get } from "../app/api.js";
 import { href, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
+import { options } from "../ui/dialog.js";
 import { ago, dateTime, UNKNOWN } from "../ui/format.js";
 import { badge, card } from "../ui/layout.js";
 import { ListState } from "../ui/list.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
-import { groupPath, progressColumns, offsetText, options, partitionName } from "./common.js";
+import { groupPath, progressColumns, offsetText, partitionName } from "./common.js";
 
 /** @import { Page } from "../app/page.js" */
 /** @import { Poll } from "../app/poll.js" */

@@ -76,7 +76,7 @@ export class RecordDetail {
         ${format}
       </button>`;
     const fileName = `${record.topic}-${record.partition}-${record.offset}`;
-    const cut = `Showing the first ${bytes(shownBytes)} of ${bytes(record.valueBytes)}. Download the value to see all of it.`;
+    const truncation = `Showing the first ${bytes(shownBytes)} of ${bytes(record.valueBytes)}. Download the value to see all of it.`;
     return html`<div class="row">
         <h3>Value</h3>
         <span class="muted record-size">${bytes(record.valueBytes)}</span>
@@ -93,7 +93,7 @@ export class RecordDetail {
       </div>
       <pre class="record-value" tabindex="0">${formatted(value, current, isPrefix)}</pre>
       ${this.#error ? notice("problem", this.#error) : nothing}
-      ${isPrefix ? html`<p class="muted">${cut}</p>` : nothing}`;
+      ${isPrefix ? html`<p class="muted">${truncation}</p>` : nothing}`;
   }
 
   #facts() {

@@ -43,13 +43,15 @@ export default function recordsTab(page) {
 
   /** @param {Api.Record} [original] */
   async function produce(original) {
+    // The user may have left while the original was loading.
+    if (page.signal.aborted) return;
     const produced = await openProduceDialog(topic, original);
     if (!produced) return;
     const { partition, offset } = produced;
     const run = () => (location.hash = href(recordsPath(topic), { partition, from: offset, expand: true }));
     const { source, selection } = current;
     const showsNewest = source instanceof Tail ? !source.paused : source.newestFirst;
-    const appears = showsNewest && !selection.filter && !selection.partition;
+    const appears = !page.signal.aborted && showsNewest && !selection.filter && !selection.partition;
     toast(`Produced to partition ${partition} at offset ${offset}.`, appears ? {} : { action: { label: "Show", run } });
     if (appears && source instanceof RecordPages) restart();
   }

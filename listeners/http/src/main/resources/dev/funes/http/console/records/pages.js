@@ -84,7 +84,7 @@ export class RecordPages {
     return this.#scanOf(this.index).scanned;
   }
 
-  /** Whether this page has room, and records remain to be scanned. */
+  /** Whether this page is not full, and records remain to be scanned. */
   get unfinished() {
     return this.#scanOf(this.index).more && this.records.length < PAGE_RECORDS;
   }

@@ -107,7 +107,7 @@ function open() {
       redraw();
     } else if (event.key === "Enter" && !event.isComposing) {
       event.preventDefault();
-      // Waits, so that quick typing does not select a result of an earlier text.
+      // Waits, so that fast typing does not select a result of an earlier text.
       void searching.then(() => go(targets[selected]));
     }
   }

@@ -1,6 +1,6 @@
 // Shows and edits topic configs in units for people. The API uses Kafka's names, milliseconds and bytes.
-import { html, nothing } from "../lib.js";
-import { field, formText } from "../ui/dialog.js";
+import { html } from "../lib.js";
+import { field, formText, options } from "../ui/dialog.js";
 
 /** @typedef {[name: string, size: number][]} Units from the largest to the smallest */
 
@@ -77,7 +77,7 @@ export function configField(name, initial, form) {
     return field(
       label,
       html`<select name=${name}>
-        ${options([...new Set([...choices, initial ?? ""])], initial)}
+        ${valueOptions([...new Set([...choices, initial ?? ""])], initial)}
       </select>`,
     );
   }
@@ -90,7 +90,7 @@ export function configField(name, initial, form) {
   return html`<div class="amount">
     ${field(label, html`<input name=${name} type="number" min="0" step="any" required value=${amount} ?disabled=${unlimited} />`)}
     <select name="${name}/unit" aria-label="Unit of ${label.toLowerCase()}">
-      ${options([...(noLimit ? [noLimit] : []), ...units.map(([text]) => text)], unit)}
+      ${valueOptions([...(noLimit ? [noLimit] : []), ...units.map(([text]) => text)], unit)}
     </select>
   </div>`;
 }
@@ -99,9 +99,10 @@ export function configField(name, initial, form) {
  * @param {string[]} values
  * @param {string | null | undefined} selected
  */
-function options(values, selected) {
-  return values.map(
-    (value) => html`<option value=${value} selected=${value === selected ? "" : nothing}>${value}</option>`,
+function valueOptions(values, selected) {
+  return options(
+    values.map((value) => [value, value]),
+    selected ?? "",
   );
 }
 

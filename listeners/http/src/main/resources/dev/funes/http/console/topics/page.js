@@ -40,7 +40,7 @@ export default function topicPage(page) {
     const header = pageHeader({
       title: page.name,
       parent: { label: "Topics", href: "#/topics" },
-      actions: data ? deleteButton(data) : nothing,
+      actions: data ? deleteButton(page, data) : nothing,
     });
     const items = [
       { path: "", label: "Overview", start: summaryTab },
@@ -57,8 +57,11 @@ export default function topicPage(page) {
   };
 }
 
-/** @param {Api.Topic} topic */
-function deleteButton({ name, id, recordCount, sizeBytes, groups }) {
+/**
+ * @param {import("../app/page.js").Page} page
+ * @param {Api.Topic} topic
+ */
+function deleteButton(page, { name, id, recordCount, sizeBytes, groups }) {
   const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${bytes(sizeBytes)})`;
   const readers = groups.length > 0 ? ` The topic is read by ${plural(groups.length, "group")}.` : "";
   const confirm = () =>
@@ -71,7 +74,7 @@ function deleteButton({ name, id, recordCount, sizeBytes, groups }) {
         // The id protects a topic that was re-created under the same name while the dialog was open.
         await request("DELETE", path`/topics/${name}`, { query: { id } });
         toast(`Deleted the topic ${name}.`);
-        navigate("/topics");
+        if (!page.signal.aborted) navigate("/topics");
       },
     });
   return html`<button type="button" class="button destructive" @click=${confirm}>${icon("trash")}Delete topic</button>`;

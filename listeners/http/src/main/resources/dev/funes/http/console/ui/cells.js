@@ -18,9 +18,12 @@ export const GROUP_TONES = {
   paused: "warning",
 };
 
+/** @param {string} state */
+export const stateLabel = (state) => state.charAt(0).toUpperCase() + state.slice(1);
+
 /** @param {Api.GroupState} state */
 export function groupState(state) {
-  return status(state.charAt(0).toUpperCase() + state.slice(1), GROUP_TONES[state] ?? "neutral");
+  return status(stateLabel(state), GROUP_TONES[state] ?? "neutral");
 }
 
 /**

@@ -4,6 +4,7 @@ import { html, nothing } from "../lib.js";
 import { sentence } from "./format.js";
 import { icon } from "./icons.js";
 import { notice } from "./states.js";
+import { toastError } from "./toast.js";
 
 /**
  * @typedef {object} Dialog
@@ -19,7 +20,7 @@ import { notice } from "./states.js";
 /**
  * Opens a modal form. The element with `autofocus`, or else the first field, gets the focus.
  * @param {Dialog} options
- * @returns {Promise<boolean>} whether it was submitted, once it has closed
+ * @returns {Promise<boolean>} whether it was submitted, once it has closed and no submission is in flight
  */
 export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, wide }) {
   const dialog = document.createElement("dialog");
@@ -27,21 +28,29 @@ export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, w
   dialog.setAttribute("aria-label", title);
   let busy = false;
   let error = "";
+  let succeeded = false;
+  let submission = Promise.resolve();
   const values = () => new FormData(dialog.querySelector("form") ?? undefined);
   const allowed = () => !busy && (canSubmit?.(values()) ?? true);
   const close = () => dialog.close();
 
   /** @param {Event} event */
-  async function submitted(event) {
+  function submitted(event) {
     event.preventDefault();
-    if (!allowed()) return;
+    if (allowed()) submission = send();
+  }
+
+  async function send() {
     busy = true;
     error = "";
     redraw();
     try {
-      if ((await onSubmit?.(values())) !== false) dialog.close("submitted");
+      succeeded = (await onSubmit?.(values())) !== false;
+      if (succeeded) close();
     } catch (thrown) {
       error = sentence(asApiError(thrown).message);
+      // Closing the dialog does not cancel the request, so its failure still has to be shown.
+      if (!dialog.open) toastError(thrown);
     }
     busy = false;
     redraw();
@@ -73,7 +82,9 @@ export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, w
 
   // The first rendering has no form to read the initial values from.
   redraw();
-  return showModal(dialog, view).then(() => dialog.returnValue === "submitted");
+  return showModal(dialog, view)
+    .then(() => submission)
+    .then(() => succeeded);
 }
 
 /**
@@ -123,6 +134,17 @@ export function field(label, control, hint) {
     <label><span class="field-label">${label}</span>${control}</label>
     ${hint ? html`<p class="field-hint">${hint}</p>` : nothing}
   </div>`;
+}
+
+/**
+ * The options of a select element.
+ * @param {[string, string][]} choices values and labels
+ * @param {string} selected
+ */
+export function options(choices, selected) {
+  return choices.map(
+    ([value, label]) => html`<option value=${value} .selected=${value === selected}>${label}</option>`,
+  );
 }
 
 /**

@@ -43,7 +43,7 @@ export function failure(error, retry) {
   const text = sentence(error.message);
   if (error.status === 403) return empty({ icon: "lock", title: "No permission", text });
   if (error.status === 404) return empty({ icon: "search", title: "Not found", text });
-  const content = retry && html`<button type="button" class="button" @click=${retry}>Try again</button>`;
+  const content = retry && html`<button type="button" class="button" @click=${retry}>Retry</button>`;
   return empty({
     icon: "problem",
     title: error.transient ? "Not available now" : "The request was rejected",

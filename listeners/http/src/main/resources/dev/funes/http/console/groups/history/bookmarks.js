@@ -26,8 +26,6 @@ export async function createBookmark(group) {
     canSubmit: (form) => formText(form, "name") !== "",
     onSubmit: (form) => {
       name = formText(form, "name");
-      // A browser would remove these from the path.
-      if (name === "." || name === "..") throw new Error('the name cannot be "." or ".."');
       return request("PUT", bookmarkPath(group, name), { query: { replace: form.has("replace") } });
     },
   });

@@ -130,7 +130,7 @@ export class Drawing {
     return svg`<path class="timeline-commits" d=${dropRepeats(ticks).join("")} />`;
   }
 
-  /** Pins alternate between two lanes where they are close, and get a label where there is room for it. */
+  /** Pins alternate between two lanes where they are close, and get a label where it fits. */
   #pins() {
     const nextX = LANES_Y.map(() => Infinity);
     const pins = this.points

@@ -23,7 +23,7 @@ export async function loadEntries(loadPage, known) {
   const { undoableId } = page;
   const entries = [...page.entries];
   while (page.nextBefore !== null && entries.length < ENTRIES_MAX) {
-    // The time tells apart the entries of a group that was deleted and created again.
+    // The time distinguishes the entries of a group that was deleted and created again.
     const oldest = entries.at(-1);
     const overlap = known.findIndex(({ id, timeMillis }) => id === oldest?.id && timeMillis === oldest.timeMillis);
     if (overlap >= 0) return { entries: bounded([...entries, ...known.slice(overlap + 1)]), undoableId };
@@ -100,7 +100,7 @@ export function timeTicks(from, until, countMax) {
 }
 
 /**
- * Returns up to five round whole numbers from `low` to `high`.
+ * Returns up to five round integers from `low` to `high`.
  * @param {number} low
  * @param {number} high
  */

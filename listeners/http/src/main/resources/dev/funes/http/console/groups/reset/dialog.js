@@ -2,10 +2,10 @@
 import { asApiError, get, request } from "../../app/api.js";
 import { redraw } from "../../app/redraw.js";
 import { html, keyed, nothing } from "../../lib.js";
-import { field, formText, openDialog } from "../../ui/dialog.js";
+import { field, formText, openDialog, options } from "../../ui/dialog.js";
 import { dateTime, plural, sentence } from "../../ui/format.js";
 import { notice } from "../../ui/states.js";
-import { groupPath, options } from "../common.js";
+import { groupPath } from "../common.js";
 import { changes, DryRun, effect } from "./dry-run.js";
 import { resetRequest } from "./request.js";
 import { offerUndo } from "./undo.js";
@@ -42,6 +42,7 @@ export async function openResetDialog(page, group, preset = { to: "time", value:
     () => [], // The other targets still work, and their dry run reports the failure.
   );
   if (preset.to === "bookmark") await bookmarksLoaded;
+  if (page.signal.aborted) return;
   void bookmarksLoaded.then(redraw);
 
   /** @param {FormData} form */
@@ -107,7 +108,11 @@ export async function openResetDialog(page, group, preset = { to: "time", value:
 
   async function apply() {
     /** @type {Api.ResetResult} */
-    const result = await request("POST", `${base}/reset`, { json: dryRun?.reset });
+    const result = await request("POST", `${base}/reset`, { json: dryRun?.reset }).catch((error) => {
+      // The reset may have been applied. A second attempt needs a new dry run, or it could shift twice unnoticed.
+      setDryRun(undefined);
+      throw error;
+    });
     const partitions = plural(result.partitions.filter(changes).length, "partition");
     if (result.historyId !== null)
       offerUndo(page, result.historyId, `Reset ${partitions} of ${group.name}. ${effect(result)}`);

@@ -42,7 +42,8 @@ export class DryRun {
   view() {
     if (this.result) return (this.#table ??= resultView(this.result));
     if (!this.#error) return loading();
-    return notice("problem", sentence(this.#error.message));
+    // The message for a lost POST warns of a possible change, which a dry run does not make.
+    return notice("problem", this.#error.status === 0 ? "The node does not respond." : sentence(this.#error.message));
   }
 
   async #run() {

@@ -7,7 +7,7 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|\\?$)|[{}[\],:]|[^\s"{}[\],:]+/g;
 /**
  * Returns the indented tokens of a JSON text, or null if it is not JSON.
  * @param {string} text
- * @param {boolean} [isPrefix] true if the text was cut off, in which case it only has to begin like JSON
+ * @param {boolean} [isPrefix] true if the text was truncated, in which case it only has to begin like JSON
  * @returns {import("./token.js").Token[] | null}
  */
 export function formatJson(text, isPrefix = false) {

@@ -11,7 +11,7 @@ const PART =
  * Returns the indented tokens of an XML text, or null if it is not XML. The content of an element that contains
  * text stays as it is, because its white space may matter.
  * @param {string} text
- * @param {boolean} [isPrefix] true if the text was cut off, in which case elements may be left open
+ * @param {boolean} [isPrefix] true if the text was truncated, in which case elements may be left open
  * @returns {Token[] | null}
  */
 export function formatXml(text, isPrefix = false) {
