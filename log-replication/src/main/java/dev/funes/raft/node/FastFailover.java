@@ -145,7 +145,7 @@ final class FastFailover {
   }
 
   /** Of the Raft log here; null when it has none, or the raft group stops just now. */
-  @Nullable TermIndex lastEntry() {
+  private @Nullable TermIndex lastEntry() {
     try {
       return division.getRaftLog().getLastEntryTermIndex();
     } catch (IllegalStateException e) {

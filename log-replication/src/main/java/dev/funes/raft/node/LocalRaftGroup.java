@@ -41,7 +41,6 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -316,11 +315,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   @Override
   public RaftGroupStatus status() {
     DivisionInfo info = info();
-    TermIndex last = failover.lastEntry();
+    // A blocked append holds the lock of the Raft log, and request threads must not wait for it.
+    long last = CachedEntries.lastIndex(division.getRaftLog());
     return new RaftGroupStatus(
         id,
         info.getCurrentTerm(),
-        last == null ? division.getRaftLog().getSnapshotIndex() : last.getIndex(),
+        last < 0 ? division.getRaftLog().getSnapshotIndex() : last,
         division.getRaftLog().getLastCommittedIndex(),
         info.getLastAppliedIndex(),
         leader(),

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,23 @@ class RaftNodeTest {
       assertThat(status.appliedIndex()).isEqualTo(status.lastIndex()).isEqualTo(2);
       assertThat(status.committedIndex()).isEqualTo(2);
       assertThat(status.followers()).isEmpty();
+    }
+  }
+
+  /** Request threads read the status, and an append holds this lock while the disk hangs. */
+  @Test
+  void statusDoesNotWaitForTheLockOfTheRaftLog() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, 1)) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      cluster.commit(GROUP, leader, "a");
+      RaftNode node = cluster.node(leader);
+      RaftLogBase log = (RaftLogBase) node.local(GROUP).division().getRaftLog();
+
+      try (AutoCloseableLock _ = log.writeLock()) {
+        RaftGroupStatus status =
+            CompletableFuture.supplyAsync(() -> node.status(GROUP)).get(30, TimeUnit.SECONDS);
+        assertThat(status.lastIndex()).isEqualTo(log.getLastEntryTermIndex().getIndex());
+      }
     }
   }
 
