@@ -173,8 +173,8 @@ tests:
   - name: FunesCorruptionNotRepaired
     interval: 1m
     input_series:
-      - {series: 'funes_scrub_damaged_segments{job="funes", instance="a"}', values: 1x30}
-      - {series: 'funes_scrub_damaged_segments{job="funes", instance="b"}', values: 1x5 0x24}
+      - {series: 'funes_scrub_corrupt_segments{job="funes", instance="a"}', values: 1x30}
+      - {series: 'funes_scrub_corrupt_segments{job="funes", instance="b"}', values: 1x5 0x24}
     alert_rule_test:
       - {alertname: FunesCorruptionNotRepaired, eval_time: 0m, exp_alerts: []}
       - alertname: FunesCorruptionNotRepaired

@@ -80,7 +80,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} found corrupt batches. Check its disk."
       - alert: FunesCorruptionNotRepaired
-        expr: funes_scrub_damaged_segments > 0
+        expr: funes_scrub_corrupt_segments > 0
         for: 15m
         labels: {severity: critical}
         annotations:

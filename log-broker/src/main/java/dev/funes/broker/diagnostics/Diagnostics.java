@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Implements {@link DiagnosticsApi}: gathers the facts and passes them to the rules. */
+/** Implements {@link DiagnosticsApi}: collects the facts and passes them to the rules. */
 public final class Diagnostics implements DiagnosticsApi {
   private final MonitoredNode node;
   private final Broker broker;

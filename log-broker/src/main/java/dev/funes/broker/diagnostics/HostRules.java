@@ -10,7 +10,7 @@ import dev.funes.units.Amounts;
 import java.util.List;
 import java.util.Set;
 
-/** Judges the disk, the clock and the limits of a host. Each method adds one finding. */
+/** Evaluates the disk, the clock and the limits of a host. Each method adds one finding. */
 final class HostRules {
   static final String FSYNC_ADVICE =
       "Use a local SSD that other programs do not keep busy, at least for the Raft logs (raft-data).";

@@ -26,7 +26,7 @@ final class JvmMeters implements AutoCloseable {
   /** Micrometer's own names for these break the naming rules of Prometheus. */
   private static void registerProcessor(MeterRegistry registry) {
     Gauge.builder("process.cpu.cores", Runtime.getRuntime()::availableProcessors)
-        .description("Processors available to the process")
+        .description("CPU cores available to the process")
         .register(registry);
     FunctionCounter.builder("process.cpu.seconds", ProcessHandle.current(), JvmMeters::cpuSeconds)
         .description("CPU time used by the process")

@@ -92,7 +92,7 @@ public final class NodeMeters {
         .counter("scrub.corrupt.batches", "Corrupt batches found", ScrubStatus::corruptBatches)
         .counter("scrub.repaired.batches", "Corrupt batches repaired", ScrubStatus::repairedBatches)
         .gauge(
-            "scrub.damaged.segments",
+            "scrub.corrupt.segments",
             "Segments with corruption that is not repaired",
             ScrubStatus::damagedSegments);
   }

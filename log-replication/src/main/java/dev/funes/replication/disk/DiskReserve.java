@@ -127,12 +127,12 @@ public final class DiskReserve {
     return reserveBytes + reserveBytes / RESUME_PART;
   }
 
-  /** How this node stands, as of the last look. */
+  /** How this node stands, as of the last poll. */
   public State own() {
     return own.state;
   }
 
-  /** The size of the file system, as of the last look. */
+  /** The size of the file system, as of the last poll. */
   public long totalBytes() {
     return totalBytes;
   }

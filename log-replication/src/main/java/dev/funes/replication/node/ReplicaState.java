@@ -36,7 +36,7 @@ public record ReplicaState(
 
   /** The highest index that this replica knows to be committed, even if it lacks the entry. */
   public long knownCommittedIndex() {
-    ReplicaProgress.Leader told = progress.leader();
-    return Math.max(progress.committedIndex(), told == null ? -1 : told.committedIndex());
+    ReplicaProgress.Leader reported = progress.leader();
+    return Math.max(progress.committedIndex(), reported == null ? -1 : reported.committedIndex());
   }
 }

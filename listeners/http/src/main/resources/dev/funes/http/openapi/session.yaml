@@ -3,7 +3,7 @@ paths:
     get:
       operationId: getSession
       tags: [session]
-      summary: Tells whether a login is needed, and who is logged in
+      summary: Returns whether a login is needed, and who is logged in
       security: []
       responses:
         "200":
