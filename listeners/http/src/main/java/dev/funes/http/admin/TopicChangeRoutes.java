@@ -2,6 +2,9 @@ package dev.funes.http.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Request;
@@ -66,16 +69,30 @@ record TopicChangeRoutes(Broker broker) {
         grownCount = count;
       }
     }
-    if (body.configs() != null && !body.configs().isEmpty()) {
-      topic = alterConfigs(request, body.configs());
+    Map<String, JsonNode> configs = body.configs() == null ? Map.of() : body.configs();
+    if (!configs.isEmpty()) {
+      topic = alterConfigs(request, configs);
     }
     if (grownCount > 0) {
-      topic = addPartitions(request, grownCount, false);
+      try {
+        topic = addPartitions(request, grownCount, false);
+      } catch (BrokerException e) {
+        throw configs.isEmpty() ? e : afterConfigs(e.error());
+      }
     }
     if (topic == null) {
       throw Problem.invalid("body", "partitionCount or at least one of configs is required");
     }
     return Response.json(reader.changed(topic));
+  }
+
+  /** Reports a failure to add partitions without implying that nothing has changed. */
+  static Problem afterConfigs(BrokerError error) {
+    if (error.code() == ErrorCode.UNKNOWN_OUTCOME) {
+      return Problem.of(error);
+    }
+    String detail = "the configs were changed, but no partitions were added: " + error.message();
+    return new Problem(409, "PARTIALLY_WRITTEN", detail, "partitionCount", 0);
   }
 
   private Topic alterConfigs(Request request, Map<String, JsonNode> configs) {

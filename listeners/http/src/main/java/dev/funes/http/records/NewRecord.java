@@ -1,6 +1,7 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Request;
 import dev.funes.record.Header;
@@ -24,6 +25,9 @@ record NewRecord(
   /** The most records in one request. */
   static final int COUNT_MAX = 10_000;
 
+  /** A batch copies the headers of the query for each record, before it checks the total size. */
+  private static final int QUERY_HEADERS_MAX = 100;
+
   private static final String CONTENT_TYPE = "content-type";
 
   /** Reads what the query says about the records of a request. The result has no value. */
@@ -37,7 +41,7 @@ record NewRecord(
         request.query("timestamp").map(text -> timestamp(text, nowMillis)).orElse(nowMillis),
         request.query("key").map(NewRecord::utf8).orElse(null),
         null,
-        request.queryAll("header").stream().map(NewRecord::header).toList());
+        headers(request.queryAll("header")));
   }
 
   static void requireCount(int count) {
@@ -80,6 +84,15 @@ record NewRecord(
                     "timestamp",
                     "timestamp must be milliseconds since the epoch or an ISO 8601 time from 1970 on, was '%s'"
                         .formatted(text)));
+  }
+
+  private static List<Header> headers(List<String> texts) {
+    if (texts.size() > QUERY_HEADERS_MAX) {
+      String message = "header may be given at most " + QUERY_HEADERS_MAX + " times";
+      throw Problem.of(
+          Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "header", message, QUERY_HEADERS_MAX));
+    }
+    return texts.stream().map(NewRecord::header).toList();
   }
 
   private static Header header(String text) {

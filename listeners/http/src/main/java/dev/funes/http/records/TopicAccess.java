@@ -8,6 +8,8 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicName;
+import dev.funes.http.web.Problem;
 import dev.funes.http.web.Request;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.FetchOffsetsRequest;
@@ -99,6 +101,10 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
 
   /** A topic that was just created on another node is visible here after it has been described. */
   private static Topic latest(Broker broker, Request request, String name) {
+    String problem = TopicName.problem(name);
+    if (problem != null) {
+      throw Problem.invalid("topic", problem);
+    }
     DescribeTopicRequest describe = DescribeTopicRequest.newBuilder().setName(name).build();
     request.call(() -> broker.topics().describe(request.context(), describe));
     Topic topic = broker.view().topic(name);

@@ -28,7 +28,7 @@ paths:
         - name: header
           in: query
           description: A header as `name=value`. May be repeated.
-          schema: {type: array, items: {type: string}}
+          schema: {type: array, maxItems: 100, items: {type: string}}
         - name: timestamp
           in: query
           description: Milliseconds since the epoch, or an ISO 8601 time. The default is the node's time.

@@ -50,7 +50,8 @@ paths:
       tags: [topics]
       summary: Changes configs or adds partitions
       description: >-
-        Both parts are validated before either is applied. Adding partitions changes the partition of most keys.
+        Both parts are validated before either is applied. If only the configs could be changed, the error is 409
+        PARTIALLY_WRITTEN, and the request may be repeated. Adding partitions changes the partition of most keys.
       requestBody:
         required: true
         content:

@@ -125,14 +125,12 @@ class AdminAccessTest {
   @Test
   void theClustersTotalsOmitHiddenTopics() {
     Api operator = as("operator");
+    // A response omits the sample if reading it takes too long.
+    JsonNode cluster =
+        eventually()
+            .until(() -> operator.get("/cluster"), got -> got.hasNonNull("sampleTimeMillis"));
 
-    assertThat(
-            row(
-                operator.get("/cluster"),
-                "topicCount",
-                "partitionCount",
-                "sizeBytes",
-                "lagRecords"))
+    assertThat(row(cluster, "topicCount", "partitionCount", "sizeBytes", "lagRecords"))
         .isEqualTo("0 0 0 0");
     assertThat(rows(operator.get("/groups").get("groups"), "lagRecords", "topics"))
         .containsOnly("null []");

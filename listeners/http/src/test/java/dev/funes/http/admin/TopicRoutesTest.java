@@ -6,6 +6,7 @@ import static dev.funes.http.admin.Api.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.broker.Errors;
 import dev.funes.http.TestHttp;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
@@ -74,6 +75,17 @@ class TopicRoutesTest {
     JsonNode topic = api.get("/topics/whole");
     assertThat(row(topic, "partitionCount")).isEqualTo("2");
     assertThat(configs(topic)).noneMatch(config -> config.endsWith("true"));
+  }
+
+  @Test
+  void aChangeThatFailsAfterItsFirstPartSaysSo() {
+    assertThat(TopicChangeRoutes.afterConfigs(Errors.unavailable("no leader")).document())
+        .containsEntry("status", 409)
+        .containsEntry("code", "PARTIALLY_WRITTEN")
+        .containsEntry(
+            "detail", "the configs were changed, but no partitions were added: no leader");
+    assertThat(TopicChangeRoutes.afterConfigs(Errors.unknownOutcome("lost")).status())
+        .isEqualTo(504);
   }
 
   @Test

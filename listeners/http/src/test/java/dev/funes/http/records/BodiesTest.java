@@ -8,6 +8,7 @@ import dev.funes.http.web.Request;
 import dev.funes.record.Header;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,19 @@ class BodiesTest {
     rejectsSecond("{\"headers\":[{}]}", "records[1].headers[0].name is required");
     rejectsSecond("{\"timestamp\":-2}", "records[1].timestamp");
     rejectsSecond("{\"partition\":-1}", "records[1].partition");
+  }
+
+  @Test
+  void theHeadersThatAQueryAddsToEveryRecordAreLimited() {
+    assertThat(withQueryHeaders(100).headers()).hasSize(100);
+    assertThatThrownBy(() -> withQueryHeaders(101))
+        .isInstanceOf(Problem.class)
+        .hasMessage("header may be given at most 100 times");
+  }
+
+  private static NewRecord withQueryHeaders(int count) {
+    Map<String, List<String>> query = Map.of("header", Collections.nCopies(count, "a="));
+    return NewRecord.ofQuery(new Request(null, Map.of(), query, List.of(), new byte[0]), 0);
   }
 
   private static void rejectsSecond(String record, String message) {

@@ -83,7 +83,7 @@ class RecordFailoverTest {
     }
   }
 
-  /** Every attempt has a new value, so a duplicate can only come from a retry by the node. */
+  /** A value is sent again only after 503, so any duplicate is the fault of a node. */
   private void produceToEachPartition(TestTopic topic) {
     for (int partition = 0; partition < PARTITIONS; partition++) {
       String query = "partition=" + partition;
@@ -97,7 +97,7 @@ class RecordFailoverTest {
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
-        .until(request::get, reply -> reply.status() != 503 && reply.status() != 504)
+        .until(request::get, reply -> reply.status() != 504)
         .ok();
   }
 

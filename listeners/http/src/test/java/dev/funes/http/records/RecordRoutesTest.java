@@ -191,6 +191,8 @@ class RecordRoutesTest {
       assertThat(problem.get("field").asText()).isEqualTo(query.substring(0, query.indexOf('=')));
     }
     problem(topic.read("partition=0-999999999"), 404, "UNKNOWN_PARTITION");
+    JsonNode badName = problem(new TestTopic(http, "bad%20name").read(""), 400, "INVALID_ARGUMENT");
+    assertThat(badName.get("field").asText()).isEqualTo("topic");
   }
 
   @Test

@@ -32,17 +32,13 @@ record TestTopic(TestHttp http, String name) {
   }
 
   TestHttp.Reply produce(String query, String value) {
-    return checked(
-        "POST", http.send("POST", path() + "/records?" + query, null, NewRecord.utf8(value)));
+    return post("?" + query, null, value);
   }
 
   /** Each record is a JSON object, with single quotes for double quotes. */
   TestHttp.Reply produceBatch(List<String> records) {
     String body = "{'records':[" + String.join(",", records) + "]}";
-    return checked(
-        "POST",
-        http.send(
-            "POST", path() + "/records", Bodies.BATCH, NewRecord.utf8(body.replace('\'', '"'))));
+    return post("", Bodies.BATCH, body.replace('\'', '"'));
   }
 
   TestHttp.Reply read(String query) {
@@ -69,6 +65,13 @@ record TestTopic(TestHttp http, String name) {
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)
         .until(() -> new TestTail(http.lines(path() + "/records/tail?" + query)), TestTail::isOpen);
+  }
+
+  private TestHttp.Reply post(String query, String type, String body) {
+    return checked(
+        "POST",
+        available(
+            () -> http.send("POST", path() + "/records" + query, type, NewRecord.utf8(body))));
   }
 
   private TestHttp.Reply checked(String method, TestHttp.Reply reply) {
