@@ -73,7 +73,8 @@ pageTest(
       await page.goto(`${origin}/#/topics/secret`);
       await page.getByText("No permission").waitFor();
       await page.context().clearCookies();
-      await page.getByRole("link", { name: "Topics" }).first().click();
+      // Not by the link, which disappears if a poll notices the end of the session first.
+      await page.goto(`${origin}/#/topics`);
       await page.getByText("Your session has ended").waitFor();
       await logIn(page, PASSWORD);
       await page.getByRole("link", { name: "visible" }).waitFor();

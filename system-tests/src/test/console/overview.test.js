@@ -44,7 +44,8 @@ pageTest(
     await open("/", 3);
     await nodeRow(page, 3).waitFor();
     await cluster.kill(3);
-    await page.getByText("Cannot reach this node.").waitFor();
+    // A card that had not loaded yet shows the same text.
+    await page.locator(".connection-lost").getByText("Cannot reach this node.").waitFor();
     assert.ok(await nodeRow(page, 3).isVisible(), "the last data stays");
     await health(page).getByText("unknown").waitFor();
 

@@ -28,7 +28,8 @@ pageTest(
     assert.equal(await focused(page), "ui-keys-b");
 
     await page.keyboard.press("Control+k");
-    await page.keyboard.type("keys-");
+    // One input event, because the response to a later keystroke would reset the selection.
+    await page.keyboard.insertText("keys-");
     await eventually(async () => assert.equal(await page.getByRole("option").count(), 2));
     await page.getByRole("option", { name: "ui-keys-a", selected: true }).waitFor();
     await page.keyboard.press("ArrowDown");

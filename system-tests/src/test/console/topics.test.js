@@ -95,7 +95,8 @@ pageTest("the command that an empty topic offers produces a record", async ({ pa
   await open("/topics/ui-empty");
   await page.locator(".empty", { hasText: "has no records" }).getByLabel("Copy the command").click();
   await page.getByText("Copied.").waitFor();
-  await promisify(execFile)("sh", ["-c", await page.evaluate(() => navigator.clipboard.readText())]);
+  const command = await page.evaluate(() => navigator.clipboard.readText());
+  await promisify(execFile)("sh", ["-c", command], { env: { ...process.env, no_proxy: "127.0.0.1" } });
   const { records } = await cluster.api("GET", "/topics/ui-empty/records");
   assert.deepEqual(
     records.map(({ value }) => value),

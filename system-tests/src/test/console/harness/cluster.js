@@ -84,6 +84,18 @@ export class Cluster {
     await Promise.all(killed.map(({ id }) => this.startNode(id)));
   }
 
+  /**
+   * Waits until every Raft group has its preferred leader. Leadership moves there some seconds after a node starts,
+   * and a change in flight at that moment can end with an unknown outcome.
+   */
+  async awaitPreferredLeaders() {
+    await eventually(async () => {
+      const { raftGroups } = await this.api("GET", "/cluster");
+      const moving = raftGroups.filter(({ leader, preferredLeader }) => leader === null || leader !== preferredLeader);
+      assert.deepEqual(moving, []);
+    }, START_MILLIS);
+  }
+
   /** Starts a client command such as `consume`, and returns a function that ends it. */
   startCommand(...words) {
     const child = this.#spawn([...words, "--server", `127.0.0.1:${this.#nodes[0].port}`], "ignore");

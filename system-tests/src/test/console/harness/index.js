@@ -23,8 +23,15 @@ export function pageTest(name, body, options = {}) {
     sharedCluster ??= new Cluster("console").start(3);
     sharedBrowser ??= launchBrowser();
     const [cluster, browser] = await Promise.all([sharedCluster, sharedBrowser]);
+    await cluster.awaitPreferredLeaders();
     const { page, faults } = await openPage(browser, options);
-    const open = (route, node = 1) => page.goto(`${cluster.url(node)}/#${route}`);
+    const open = async (route, node = 1) => {
+      // The page of another node would keep polling during the navigation, which counts as a fault.
+      if (page.url().startsWith("http") && new URL(page.url()).origin !== cluster.url(node)) {
+        await page.goto("about:blank");
+      }
+      await page.goto(`${cluster.url(node)}/#${route}`);
+    };
     try {
       await body({ page, cluster, open });
       assert.deepEqual(faults, []);

@@ -91,34 +91,33 @@ final class ActivityTest {
             "classic",
             "auto.offset.reset",
             "earliest",
-            "enable.auto.commit",
-            false);
+            "auto.commit.interval.ms",
+            100);
     try (var consumer =
             new KafkaConsumer<>(
                 settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         Admin admin = Admin.open(config(CLUSTER.addresses()))) {
       consumer.subscribe(List.of("orders"));
       AtomicInteger read = new AtomicInteger();
-      await()
-          .atMost(PATIENCE)
-          .pollInSameThread()
-          .until(() -> read.addAndGet(consumer.poll(Duration.ofMillis(100)).count()) >= RECORDS);
-      consumer.commitSync();
-
-      // A client may discard a response and fetch it again.
-      double fetched = sum("funes_fetched_records_total{listener=\"kafka\",topic=\"orders\"}");
-      assertThat(fetched).isGreaterThanOrEqualTo(RECORDS);
-      assertThat(sum("funes_fetched_bytes_total{listener=\"kafka\",topic=\"orders\"}") / fetched)
-          .isBetween((double) VALUE_BYTES, VALUE_BYTES * 1.01);
+      // The consumer keeps polling, so that it rejoins and commits again if its coordinator moves.
       eventually(
-          () ->
-              assertThat(admin.activity().latest().groups())
-                  .anyMatch(
-                      group ->
-                          group.group().equals("classic")
-                              && group.memberCount() == 1
-                              && lag(group).equals(List.of(0L))));
+          () -> {
+            assertThat(read.addAndGet(consumer.poll(Duration.ofMillis(100)).count()))
+                .isGreaterThanOrEqualTo(RECORDS);
+            assertThat(admin.activity().latest().groups())
+                .anyMatch(
+                    group ->
+                        group.group().equals("classic")
+                            && group.memberCount() == 1
+                            && lag(group).equals(List.of(0L)));
+          });
     }
+
+    // A client may discard a response and fetch it again.
+    double fetched = sum("funes_fetched_records_total{listener=\"kafka\",topic=\"orders\"}");
+    assertThat(fetched).isGreaterThanOrEqualTo(RECORDS);
+    assertThat(sum("funes_fetched_bytes_total{listener=\"kafka\",topic=\"orders\"}") / fetched)
+        .isBetween((double) VALUE_BYTES, VALUE_BYTES * 1.01);
   }
 
   @Test
@@ -245,6 +244,7 @@ final class ActivityTest {
   private static void eventually(ThrowingRunnable assertion) {
     await()
         .atMost(PATIENCE)
+        .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(200))
         .untilAsserted(assertion);

@@ -45,7 +45,13 @@ class ReadmeTourTest {
   void theTourDoesWhatItSays(@TempDir Path directory) throws Exception {
     int port = freeDevPort();
     Map<String, String> environment =
-        Map.of("FUNES_SERVER", "127.0.0.1:" + port, "TMPDIR", directory.toString());
+        Map.of(
+            "FUNES_SERVER",
+            "127.0.0.1:" + port,
+            "TMPDIR",
+            directory.toString(),
+            "no_proxy",
+            "localhost");
     try (ShellSession shell = new ShellSession(REPOSITORY, directory, environment)) {
       Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(README)), port);
 

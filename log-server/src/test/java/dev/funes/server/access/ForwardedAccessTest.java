@@ -70,7 +70,13 @@ final class ForwardedAccessTest {
       try (Admin app =
           Admin.open(clients.config("app").toBuilder().servers(CLUSTER.address(node)).build())) {
         app.createTopic(name, 4, TopicSettings.DEFAULTS);
-        assertThat(app.describeTopic(name).partitions()).allMatch(each -> each.endOffset() != null);
+        // A description lacks the offsets of a leader that responds late.
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(app.describeTopic(name).partitions())
+                        .allMatch(each -> each.endOffset() != null));
       }
       Channel channel = clients.channel("app", node);
       String commit = "group: 'app-group' offsets {topic: '%s'}";
