@@ -237,9 +237,18 @@ final class MemberSession implements MemberStream.Events {
     synchronized (this) {
       sentAway = gone;
     }
-    return sentAway == null
-        ? commits.add(generation, offsets)
-        : CompletableFuture.failedFuture(new CommitFencedException(sentAway));
+    if (sentAway != null) {
+      return CompletableFuture.failedFuture(new CommitFencedException(sentAway));
+    }
+    CompletableFuture<Void> done = commits.add(generation, offsets);
+    Failure permanent;
+    synchronized (this) {
+      permanent = failed; // Read after the commit was added, so that no failure is missed.
+    }
+    if (permanent != null) {
+      commits.failAll(permanent);
+    }
+    return done;
   }
 
   private synchronized void sendCommit(MemberCommit commit) {
@@ -425,6 +434,7 @@ final class MemberSession implements MemberStream.Events {
     }
     if (!failure.isTransient()) {
       failed = failure;
+      timer.execute(() -> commits.failAll(failure)); // No stream will carry them.
       return;
     }
     long pauseMillis = route.failed(from.address, failure);

@@ -70,9 +70,12 @@ final class FakeGroup {
   }
 
   void breakStream(Link link) {
+    breakStream(link, Status.UNAVAILABLE);
+  }
+
+  void breakStream(Link link, Status status) {
     synchronized (link.responses) {
-      link.responses.onError(
-          Status.UNAVAILABLE.withDescription("broken by the test").asException());
+      link.responses.onError(status.withDescription("broken by the test").asException());
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.funes.proto.v1.ErrorCode;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -44,6 +45,24 @@ class GroupMemberCommitsTest extends FakeGroupMembers {
     }
     assertThat(group.said)
         .containsExactly("commit orders-0=3 in 1", "commit orders-0=5 in 1", "leave");
+  }
+
+  @Test
+  void aCommitFailsWithTheErrorThatEndedTheMembership() {
+    write(P0, 3);
+    try (Consumer consumer = open(lazy())) {
+      group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
+      read(consumer, 3);
+
+      group.breakStream(group.link(0), Status.UNAUTHENTICATED);
+
+      // The first may be in flight when the stream ends; the second is not.
+      for (int i = 0; i < 2; i++) {
+        assertThatExceptionOfType(FunesException.class)
+            .isThrownBy(consumer::commit)
+            .satisfies(e -> assertThat(e.code().name()).isEqualTo("UNAUTHENTICATED"));
+      }
+    }
   }
 
   @Test
