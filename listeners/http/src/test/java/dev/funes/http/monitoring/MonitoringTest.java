@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
@@ -156,12 +157,15 @@ class MonitoringTest {
 
   @Test
   void aScrapeOmitsWhatThePrincipalMayNotDescribe() {
+    List<String> seen = new CopyOnWriteArrayList<>();
     eventually(
         () -> {
           assertThat(scrapeAll("admin")).contains("secrets", "spies");
-          assertThat(scrapeAll("viewer")).contains("group=\"billing\",topic=\"orders\"");
+          String scrape = scrapeAll("viewer");
+          seen.add(scrape);
+          assertThat(scrape).contains("group=\"billing\",topic=\"orders\"");
         });
-    eventually(() -> assertThat(scrapeAll("viewer")).doesNotContain("secrets", "spies"));
+    assertThat(String.join("", seen)).doesNotContain("secrets", "spies");
   }
 
   @Test
