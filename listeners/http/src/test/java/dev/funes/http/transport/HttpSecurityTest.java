@@ -51,13 +51,13 @@ class HttpSecurityTest {
 
   private static TestServer server;
   private static Admin admin;
-  private static TestHttp nobody;
+  private static TestHttp unauthenticated;
 
   @BeforeAll
   static void start() throws IOException {
     server = new TestServer(CLUSTER, HttpLimits.DEFAULTS);
     admin = TestHttp.admin(CLUSTER);
-    nobody = TestHttp.overTls(CLUSTER, server.address, null);
+    unauthenticated = TestHttp.overTls(CLUSTER, server.address, null);
   }
 
   @AfterAll
@@ -68,15 +68,15 @@ class HttpSecurityTest {
 
   @Test
   void withoutCredentialsOnlyPublicRoutesAreServed() {
-    Reply rejected = nobody.get("/api/user");
-    Reply inBrowser = nobody.withHeader("Sec-Fetch-Site", "same-origin").get("/api/user");
+    Reply rejected = unauthenticated.get("/api/user");
+    Reply inBrowser = unauthenticated.withHeader("Sec-Fetch-Site", "same-origin").get("/api/user");
 
     assertThat(rejected.status()).isEqualTo(401);
     assertThat(rejected.headers().firstValue("WWW-Authenticate").orElseThrow()).startsWith("Basic");
     assertThat(inBrowser.headers().allValues("WWW-Authenticate"))
         .containsExactly("Bearer realm=\"funes\"");
-    assertThat(nobody.get("/public").status()).isEqualTo(204);
-    assertThat(nobody.get(SESSION).text())
+    assertThat(unauthenticated.get("/public").status()).isEqualTo(204);
+    assertThat(unauthenticated.get(SESSION).text())
         .isEqualTo(
             "{\"securityEnabled\":true,\"principal\":null,\"tokensAccepted\":true,\"nodeId\":1}");
     assertThat(TestHttp.overTls(CLUSTER, 1).get("/metrics").status()).isEqualTo(401);
@@ -113,7 +113,7 @@ class HttpSecurityTest {
       // The client repeated the request, and found the user that its first attempt had created.
       assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
     }
-    TestHttp byPassword = nobody.withHeader("Authorization", basic("alice", PASSWORD));
+    TestHttp byPassword = unauthenticated.withHeader("Authorization", basic("alice", PASSWORD));
     TestHttp bySession = logIn(credentials("alice", PASSWORD));
     assertThat(user(byPassword)).isEqualTo("alice");
     assertThat(user(bySession)).isEqualTo("alice");
@@ -146,11 +146,11 @@ class HttpSecurityTest {
 
   @Test
   void aFailedLoginSetsNoCookieAndIsAudited() throws IOException {
-    Reply reply = decided(() -> nobody.post(SESSION, credentials("frank", PASSWORD)));
+    Reply reply = decided(() -> unauthenticated.post(SESSION, credentials("frank", PASSWORD)));
 
     assertThat(reply.status()).isEqualTo(401);
     assertThat(reply.headers().firstValue("Set-Cookie")).isEmpty();
-    assertThat(nobody.post(SESSION, "{\"user\":\"frank\"}").status()).isEqualTo(400);
+    assertThat(unauthenticated.post(SESSION, "{\"user\":\"frank\"}").status()).isEqualTo(400);
     Path log = NodeProbe.of(CLUSTER).broker().nodeSecurity().orElseThrow().auditLog();
     await()
         .atMost(LONG)
@@ -189,7 +189,7 @@ class HttpSecurityTest {
   }
 
   private static TestHttp logIn(String body) {
-    Reply reply = decided(() -> nobody.post(SESSION, body));
+    Reply reply = decided(() -> unauthenticated.post(SESSION, body));
     String cookie =
         reply
             .headers()
@@ -198,7 +198,8 @@ class HttpSecurityTest {
     assertThat(cookie)
         .startsWith("__Host-funes-1-" + server.port + "=")
         .contains("; Secure", "; HttpOnly", "; SameSite=Strict");
-    return nobody.withHeader("Cookie", "other=1; " + cookie.substring(0, cookie.indexOf(';')));
+    return unauthenticated.withHeader(
+        "Cookie", "other=1; " + cookie.substring(0, cookie.indexOf(';')));
   }
 
   private static String user(TestHttp http) {
