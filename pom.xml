@@ -615,6 +615,10 @@
               <!-- The commands that tests start must not read the developer's profiles. -->
               <FUNES_PROFILES_FILE>${project.build.directory}/profiles.json</FUNES_PROFILES_FILE>
             </environmentVariables>
+            <systemPropertyVariables>
+              <!-- Gives each fork its own range of ports (FreePorts). -->
+              <funes.test.fork>$${surefire.forkNumber}</funes.test.fork>
+            </systemPropertyVariables>
             <forkCount>${funes.test.forks}</forkCount>
             <groups>${funes.test.tags}</groups>
             <includes>

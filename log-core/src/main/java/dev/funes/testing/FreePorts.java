@@ -10,18 +10,20 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports of loopback that are free now, and not of those that the system gives to outgoing
- * connections: between the look and the use, nothing else takes them by chance.
+ * Finds free loopback ports outside the range that the system uses for outgoing connections.
+ *
+ * <p>A port is not held between the check and its use. Test processes that run at the same time
+ * therefore get separate ranges, selected by the system property {@code funes.test.fork}.
  */
 public final class FreePorts {
-  private static final int FIRST = 20_000;
-  private static final int LAST = 32_000;
+  private static final int RANGES = 4;
+  private static final int RANGE_SIZE = 3_000;
+  private static final int FIRST =
+      20_000 + RANGE_SIZE * Math.floorMod(Integer.getInteger("funes.test.fork", 0), RANGES);
 
-  /**
-   * From a random port on, for tests run in several processes; and none comes twice in this one.
-   */
+  /** A port is returned again only after the whole range has been used. */
   private static final AtomicInteger NEXT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(LAST - FIRST));
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(RANGE_SIZE));
 
   private FreePorts() {}
 
@@ -34,10 +36,10 @@ public final class FreePorts {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
       for (int tries = 0; sockets.size() < count; tries++) {
-        if (tries > LAST - FIRST) {
+        if (tries > RANGE_SIZE) {
           throw new IOException("expected " + count + " free ports, were " + sockets.size());
         }
-        addIfFree(sockets, FIRST + Math.floorMod(NEXT.getAndIncrement(), LAST - FIRST));
+        addIfFree(sockets, FIRST + Math.floorMod(NEXT.getAndIncrement(), RANGE_SIZE));
       }
       return sockets.stream().map(ServerSocket::getLocalPort).toList();
     } finally {
