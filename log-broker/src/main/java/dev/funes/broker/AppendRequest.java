@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sizeBytes the size of the request as received, for the in-flight limits
  * @param correctMaxTimestamp true to correct a wrong maximum timestamp in the buffer instead of
  *     rejecting the batch; has no effect on a request that is forwarded
+ * @param transaction null unless the batch is transactional
  */
 public record AppendRequest(
     String topic,
@@ -24,7 +25,27 @@ public record AppendRequest(
     OptionalLong expectedOffset,
     boolean anotherFollows,
     int sizeBytes,
-    boolean correctMaxTimestamp) {
+    boolean correctMaxTimestamp,
+    @Nullable TransactionClaim transaction) {
+  /** A batch outside any transaction. */
+  public AppendRequest(
+      String topic,
+      int partition,
+      Supplier<ByteBuffer> batch,
+      OptionalLong expectedOffset,
+      boolean anotherFollows,
+      int sizeBytes,
+      boolean correctMaxTimestamp) {
+    this(
+        topic,
+        partition,
+        batch,
+        expectedOffset,
+        anotherFollows,
+        sizeBytes,
+        correctMaxTimestamp,
+        null);
+  }
 
   /** Returns a copy that builds its batch only once, however often it is read. */
   public AppendRequest withCachedBatch() {
@@ -44,6 +65,13 @@ public record AppendRequest(
   /** Returns a copy with another source of its batch. */
   public AppendRequest withBatch(Supplier<ByteBuffer> source) {
     return new AppendRequest(
-        topic, partition, source, expectedOffset, anotherFollows, sizeBytes, correctMaxTimestamp);
+        topic,
+        partition,
+        source,
+        expectedOffset,
+        anotherFollows,
+        sizeBytes,
+        correctMaxTimestamp,
+        transaction);
   }
 }

@@ -90,5 +90,11 @@ public enum ErrorCode {
   /** The user does not exist. */
   UNKNOWN_USER,
   /** A user with this name already exists. */
-  USER_EXISTS
+  USER_EXISTS,
+  /** The transactional id was never initialized or has expired, or it has another producer id. */
+  UNKNOWN_TRANSACTIONAL_ID,
+  /** The call does not fit the state of the transaction. Nothing was changed. */
+  INVALID_TRANSACTION_STATE,
+  /** The transaction timed out, or an operator aborted it. */
+  TRANSACTION_ABORTED
 }

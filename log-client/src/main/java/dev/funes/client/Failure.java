@@ -145,6 +145,10 @@ record Failure(
       case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
       case UNKNOWN_USER -> ErrorCode.UNKNOWN_USER;
       case USER_EXISTS -> ErrorCode.USER_EXISTS;
+      case UNKNOWN_TRANSACTIONAL_ID -> ErrorCode.UNKNOWN_TRANSACTIONAL_ID;
+      case INVALID_TRANSACTION_STATE -> ErrorCode.INVALID_TRANSACTION_STATE;
+      case TRANSACTION_ABORTED -> ErrorCode.TRANSACTION_ABORTED;
+      case TRANSACTION_ENDING -> ErrorCode.UNAVAILABLE;
       case UNKNOWN_OUTCOME -> ErrorCode.UNKNOWN_OUTCOME;
       case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
       // A code of a newer node is a failure that this client cannot treat in any special way.

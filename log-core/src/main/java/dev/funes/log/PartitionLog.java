@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * any thread. A log without records has no file.
  */
 public final class PartitionLog implements AutoCloseable {
+  /** The argument of {@link #holdStableOffset} that lets the stable offset follow the end. */
+  public static final long NO_OPEN_TRANSACTION = Long.MAX_VALUE;
+
   private final Path directory;
   private final BatchWriter writer;
   private final OpenFiles files;
@@ -34,6 +37,7 @@ public final class PartitionLog implements AutoCloseable {
   private volatile LogView view;
   private volatile LogSettings settings;
   private volatile boolean closed;
+  private volatile long firstOpenOffset = NO_OPEN_TRANSACTION;
 
   private PartitionLog(
       Path directory, LogSettings settings, LogView view, BatchWriter writer, OpenFiles files) {
@@ -315,6 +319,27 @@ public final class PartitionLog implements AutoCloseable {
     return view.endOffset();
   }
 
+  /**
+   * The offset below which every transaction has ended. It lies between the log start offset and
+   * the end offset, and never decreases. Any thread.
+   */
+  public long stableOffset() {
+    LogView now = view; // Read first: a hold is set before its batch is published.
+    return Math.clamp(firstOpenOffset, now.startOffset(), now.endOffset());
+  }
+
+  /**
+   * Sets the first offset of the oldest open transaction. Call it before that batch is appended,
+   * and raise it only once readers can see how the transaction ended. Apply thread only.
+   */
+  public void holdStableOffset(long offset) {
+    boolean raised = offset > firstOpenOffset;
+    firstOpenOffset = offset;
+    if (raised) {
+      listeners.forEach(Runnable::run);
+    }
+  }
+
   /** Bytes of batches in the segments that may be read. */
   public long sizeBytes() {
     return view.sizeBytes();
@@ -369,7 +394,9 @@ public final class PartitionLog implements AutoCloseable {
     return settings;
   }
 
-  /** Calls back on the apply thread after each append; must be quick. */
+  /**
+   * Calls back on the apply thread when the end offset or the stable offset moves; must be quick.
+   */
   public void addListener(Runnable onEndOffsetMoved) {
     listeners.add(onEndOffsetMoved);
   }

@@ -21,10 +21,19 @@ public final class Changes implements AutoCloseable {
   private final Set<ProducerKey> droppedPartitions = new HashSet<>();
   private final Function<ProducerKey, @Nullable ProducerState> written;
   private final GroupChanges groups;
+  private final RowChanges rows;
 
-  Changes(Function<ProducerKey, @Nullable ProducerState> written, GroupReads writtenGroups) {
+  Changes(
+      Function<ProducerKey, @Nullable ProducerState> written,
+      GroupReads writtenGroups,
+      Rows writtenRows) {
     this.written = written;
     this.groups = new GroupChanges(batch, writtenGroups);
+    this.rows = new RowChanges(batch, writtenRows);
+  }
+
+  public RowChanges rows() {
+    return rows;
   }
 
   /** Sets what a consumer group committed for a partition. */
@@ -155,11 +164,11 @@ public final class Changes implements AutoCloseable {
     return new ProducerKey(topicId, partition, -1);
   }
 
-  private interface Collecting {
+  interface Collecting {
     void run() throws RocksDBException;
   }
 
-  private static void collect(Collecting change) {
+  static void collect(Collecting change) {
     try {
       change.run();
     } catch (RocksDBException e) {

@@ -16,7 +16,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * The keyed state of a raft group on this node: consumer groups with their offsets, and producers.
+ * The keyed state of a raft group on this node: consumer groups with their offsets, producers, and
+ * the {@link Table tables}.
  *
  * <p>The apply thread writes, and takes checkpoints; any thread reads and sees what was written. A
  * read that fails in the database throws UncheckedIOException; after {@link #close} every call
@@ -41,6 +42,7 @@ public final class KeyedState implements AutoCloseable {
 
   private final GuardedDatabase database;
   private final GroupReads groups;
+  private final Rows rows;
   private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
   private final ProducerCache producers = new ProducerCache();
   private volatile long appliedIndex;
@@ -48,6 +50,7 @@ public final class KeyedState implements AutoCloseable {
   private KeyedState(GuardedDatabase database) {
     this.database = database;
     this.groups = new GroupReads(database);
+    this.rows = new Rows(database);
     byte[] index = database.get(Keys.APPLIED_INDEX);
     this.appliedIndex = index == null ? NOTHING_APPLIED : Values.number(index);
   }
@@ -154,7 +157,11 @@ public final class KeyedState implements AutoCloseable {
 
   /** A new, empty set of changes. */
   public Changes changes() {
-    return new Changes(this::cachedProducer, groups);
+    return new Changes(this::cachedProducer, groups, rows);
+  }
+
+  public Rows rows() {
+    return rows;
   }
 
   /**
@@ -312,14 +319,17 @@ public final class KeyedState implements AutoCloseable {
   /** SHA-256 over everything but the applied index, to compare replicas. */
   public Digest digest() {
     MessageDigest digest = sha256();
+    GuardedDatabase.Entries update =
+        (key, value) -> {
+          digest.update(ByteBuffer.allocate(8).putInt(key.length).putInt(value.length).flip());
+          digest.update(key);
+          digest.update(value);
+        };
     for (byte part : PARTS) {
-      database.scan(
-          new byte[] {part},
-          (key, value) -> {
-            digest.update(ByteBuffer.allocate(8).putInt(key.length).putInt(value.length).flip());
-            digest.update(key);
-            digest.update(value);
-          });
+      database.scan(new byte[] {part}, update);
+    }
+    for (Table table : Table.values()) {
+      database.scan(table.key(new byte[0]), update);
     }
     return Digest.of(digest);
   }

@@ -20,6 +20,8 @@ import java.util.List;
  * 'b' group length (2) group name (UTF-8)                          a bookmark
  * 'p' topic id (8) partition (4) producer id (8)                   a producer
  * </pre>
+ *
+ * <p>{@link Table} uses further prefixes.
  */
 final class Keys {
   static final byte OFFSETS = 'o';

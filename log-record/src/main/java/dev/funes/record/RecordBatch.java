@@ -242,7 +242,7 @@ public final class RecordBatch {
     return computeCrc(bytes) == crc();
   }
 
-  private static int computeCrc(ByteBuffer batch) {
+  static int computeCrc(ByteBuffer batch) {
     CRC32C crc = new CRC32C();
     crc.update(batch.slice(BatchLayout.CRC_START, batch.capacity() - BatchLayout.CRC_START));
     return (int) crc.getValue();
@@ -273,6 +273,17 @@ public final class RecordBatch {
    * @throws IllegalArgumentException if an argument is negative
    */
   public ByteBuffer withProducer(long producerId, short producerEpoch, int baseSequence) {
+    return copyWithProducer(producerId, producerEpoch, baseSequence, attributes());
+  }
+
+  /** Like {@link #withProducer}, and marks the copy as part of a transaction. */
+  public ByteBuffer withTransaction(long producerId, short producerEpoch, int baseSequence) {
+    return copyWithProducer(
+        producerId, producerEpoch, baseSequence, attributes() | BatchLayout.TRANSACTIONAL_BIT);
+  }
+
+  private ByteBuffer copyWithProducer(
+      long producerId, short producerEpoch, int baseSequence, int attributes) {
     if (producerId < 0 || producerEpoch < 0 || baseSequence < 0) {
       throw new IllegalArgumentException(
           "producer id, epoch and sequence must not be negative, was id %d, epoch %d, sequence %d"
@@ -280,6 +291,7 @@ public final class RecordBatch {
     }
     ByteBuffer copy = ByteBuffer.allocate(bytes.capacity());
     copy.put(0, bytes, 0, bytes.capacity());
+    copy.putShort(BatchLayout.ATTRIBUTES, (short) attributes);
     copy.putLong(BatchLayout.PRODUCER_ID, producerId);
     copy.putShort(BatchLayout.PRODUCER_EPOCH, producerEpoch);
     copy.putInt(BatchLayout.BASE_SEQUENCE, baseSequence);

@@ -18,8 +18,14 @@ public final class FeatureLevel {
   /** Adds users, access rules, quotas and the owners of producer ids. */
   public static final int SECURITY = 2;
 
+  /** Adds log compaction: rewritten segments, and checkpoints that list their generations. */
+  public static final int COMPACTION = 3;
+
+  /** Adds transactions. The same level as {@link #COMPACTION}. */
+  public static final int TRANSACTIONS = 3;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = SECURITY;
+  public static final int SUPPORTED = TRANSACTIONS;
 
   private FeatureLevel() {}
 

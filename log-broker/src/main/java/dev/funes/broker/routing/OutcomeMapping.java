@@ -9,6 +9,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.TransactionOutcome;
 
 /** Maps the outcomes of replicated commands to errors. */
 public final class OutcomeMapping {
@@ -46,6 +47,8 @@ public final class OutcomeMapping {
           Errors.of(
               ErrorCode.UNKNOWN_PRODUCER,
               "the producer id is unknown to this partition, and the batch is not the producer's first");
+      case Outcome.NoOpenSlot() ->
+          Errors.of(ErrorCode.INVALID_TRANSACTION_STATE, "the transaction has already ended");
       case Outcome.Invalid(String why) -> Errors.of(ErrorCode.CORRUPT_BATCH, why);
       case Outcome.NotLeader(var leader, boolean unknownOutcome) ->
           unknownOutcome
@@ -89,7 +92,7 @@ public final class OutcomeMapping {
               "group %s has reached its limit of %d bookmarks (bookmarks-max)"
                   .formatted(subject, bookmarksMax),
               bookmarksMax);
-      case Outcome.Appended _, Outcome.Done _, Outcome.GroupUpdated _ ->
+      case Outcome.Appended _, Outcome.Done _, Outcome.GroupUpdated _, TransactionOutcome _ ->
           throw new IllegalStateException("expected a failure, was " + outcome);
     };
   }

@@ -63,6 +63,9 @@ public final class Failures {
               GROUP_RESETTING,
               BOOKMARK_EXISTS,
               USER_EXISTS,
+              UNKNOWN_TRANSACTIONAL_ID,
+              INVALID_TRANSACTION_STATE,
+              TRANSACTION_ABORTED,
               NOTHING_TO_UNDO ->
               ExitCode.CONFLICT;
           case UNAVAILABLE, UNREACHABLE, TIMEOUT, RETRY, DISK_FULL, NOT_LEADER, UNKNOWN_OUTCOME ->

@@ -12,6 +12,7 @@ import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.Entry;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.Outcome.Appended;
@@ -24,6 +25,7 @@ import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
 import dev.funes.replication.command.Reply;
+import dev.funes.replication.command.TransactionCommand;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.state.KeyedState;
 import dev.funes.state.ProducerState;
@@ -42,6 +44,8 @@ final class Applier implements AutoCloseable {
   private final KeyedState keyed;
   private final EntryChanges changes;
   private final GroupApplier groups;
+  private final CompactionApplier compaction;
+  private final TransactionApplier transactions;
 
   private int leaderEpoch;
   private long index;
@@ -52,6 +56,12 @@ final class Applier implements AutoCloseable {
     this.keyed = keyed;
     this.changes = new EntryChanges(keyed);
     this.groups = new GroupApplier(keyed, changes);
+    this.compaction = new CompactionApplier(partitions, keyed, changes);
+    this.transactions = new TransactionApplier(keyed, changes);
+  }
+
+  CompactionApplier compaction() {
+    return compaction;
   }
 
   /**
@@ -64,6 +74,7 @@ final class Applier implements AutoCloseable {
     this.index = index;
     this.timeMillis = entry.timeMillis();
     changes.begin(index);
+    compaction.beginEntry(term, index, timeMillis);
     List<Applied> outcomes = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
       outcomes.add(apply(command, data));
@@ -81,6 +92,8 @@ final class Applier implements AutoCloseable {
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
       case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
+      case CompactionCommand rewrite -> compaction.apply(rewrite);
+      case TransactionCommand transaction -> transactions.apply(transaction, index, timeMillis);
     };
   }
 
@@ -190,6 +203,7 @@ final class Applier implements AutoCloseable {
       return new UnknownPartition();
     }
     changes.now().deletePartition(id.topicId(), id.partition());
+    compaction.dropped(id);
     return new Done();
   }
 
@@ -218,6 +232,7 @@ final class Applier implements AutoCloseable {
 
   @Override
   public void close() {
+    compaction.close();
     changes.close();
   }
 }

@@ -7,7 +7,12 @@ import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 
 /** Everything that may enter the Raft log of a data raft group. */
-public sealed interface Command permits Command.OfPartition, Command.ExpireProducers, GroupCommand {
+public sealed interface Command
+    permits Command.OfPartition,
+        Command.ExpireProducers,
+        GroupCommand,
+        CompactionCommand,
+        TransactionCommand {
 
   /** Concerns one partition. */
   sealed interface OfPartition extends Command {

@@ -48,6 +48,8 @@ public final class CommandCodec {
           case DropPartition _ -> Wire.PARTITION_BYTES;
           case TrimBefore _ -> Wire.PARTITION_BYTES + Long.BYTES;
           case GroupCommand ofGroup -> GroupCommandCodec.sizeBytes(ofGroup);
+          case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
+          case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
           case ExpireProducers _ -> Long.BYTES;
         };
   }
@@ -91,6 +93,8 @@ public final class CommandCodec {
             out.putLong(beforeMillis);
             yield EXPIRE_PRODUCERS;
           }
+          case CompactionCommand compaction -> CompactionCommandCodec.encode(compaction, out);
+          case TransactionCommand transaction -> TransactionCommandCodec.encode(transaction, out);
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);
@@ -126,10 +130,19 @@ public final class CommandCodec {
           case DROP_PARTITION -> new DropPartition(Wire.readPartition(body));
           case TRIM_BEFORE -> new TrimBefore(Wire.readPartition(body), Wire.readLong(body));
           case EXPIRE_PRODUCERS -> new ExpireProducers(Wire.readLong(body));
-          default -> GroupCommandCodec.decode(type, body);
+          default -> decodeOther(type, body);
         };
     Wire.readEnd(body);
     return command;
+  }
+
+  private static Command decodeOther(byte type, ByteBuffer body) {
+    if (CompactionCommandCodec.hasType(type)) {
+      return CompactionCommandCodec.decode(type, body);
+    }
+    return TransactionCommandCodec.hasType(type)
+        ? TransactionCommandCodec.decode(type, body)
+        : GroupCommandCodec.decode(type, body);
   }
 
   private static DirectAppend decodeDirect(ByteBuffer body) {

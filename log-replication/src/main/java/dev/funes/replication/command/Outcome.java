@@ -9,7 +9,26 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Outcome {
 
   /** What apply says: the same on every replica. */
-  sealed interface Applied extends Outcome {}
+  sealed interface Applied extends Outcome
+      permits Appended,
+          Done,
+          UnknownPartition,
+          OutOfOrder,
+          Fenced,
+          UnknownProducer,
+          NoOpenSlot,
+          Invalid,
+          Conflict,
+          NotOwner,
+          UnknownMember,
+          ClassicRejection,
+          GroupUpdated,
+          VersionConflict,
+          UnknownGroup,
+          BookmarkExists,
+          UnknownBookmark,
+          BookmarksFull,
+          TransactionOutcome {}
 
   /**
    * The batch is in the log and durable on a quorum.
@@ -33,6 +52,9 @@ public sealed interface Outcome {
 
   /** Nothing is known of this producer here, and the batch is not its first. */
   record UnknownProducer() implements Applied {}
+
+  /** Nothing was written: the transaction has ended here, or has not begun. */
+  record NoOpenSlot() implements Applied {}
 
   /** Not a batch that a partition can take, or a command that is too large. Nodes check before. */
   record Invalid(String why) implements Applied {}

@@ -11,6 +11,7 @@ import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Fenced;
 import dev.funes.replication.command.Outcome.GroupUpdated;
 import dev.funes.replication.command.Outcome.Invalid;
+import dev.funes.replication.command.Outcome.NoOpenSlot;
 import dev.funes.replication.command.Outcome.NotOwner;
 import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownBookmark;
@@ -46,6 +47,8 @@ public record Reply(List<Applied> outcomes) {
   private static final byte UNKNOWN_BOOKMARK = 16;
   private static final byte BOOKMARKS_FULL = 17;
   private static final byte CLASSIC_REJECTION = 24;
+  private static final byte NO_OPEN_SLOT = 25;
+  private static final byte TRANSACTION = 40;
 
   public Reply {
     outcomes = List.copyOf(outcomes);
@@ -72,9 +75,11 @@ public record Reply(List<Applied> outcomes) {
           case BookmarksFull _ -> Integer.BYTES;
           case OutOfOrder _ -> 2 * Integer.BYTES;
           case ClassicRejection rejection -> Wire.stringBytes(rejection.name());
+          case TransactionOutcome transaction -> TransactionOutcomeCodec.sizeBytes(transaction);
           case Fenced _ -> Short.BYTES;
           case Invalid(String why) -> Wire.stringBytes(why);
           case Done _,
+              NoOpenSlot _,
               UnknownPartition _,
               UnknownProducer _,
               UnknownMember _,
@@ -89,6 +94,9 @@ public record Reply(List<Applied> outcomes) {
     switch (outcome) {
       case Appended(long baseOffset, boolean duplicate) ->
           out.put(duplicate ? DUPLICATE : APPENDED).putLong(baseOffset);
+      case TransactionOutcome transaction ->
+          TransactionOutcomeCodec.encode(transaction, out.put(TRANSACTION));
+      case NoOpenSlot _ -> out.put(NO_OPEN_SLOT);
       case Done _ -> out.put(DONE);
       case UnknownPartition _ -> out.put(UNKNOWN_PARTITION);
       case OutOfOrder(int expected, int sequence) ->
@@ -134,6 +142,8 @@ public record Reply(List<Applied> outcomes) {
     return switch (type) {
       case APPENDED -> new Appended(Wire.readLong(in), false);
       case DUPLICATE -> new Appended(Wire.readLong(in), true);
+      case TRANSACTION -> TransactionOutcomeCodec.decode(in);
+      case NO_OPEN_SLOT -> new NoOpenSlot();
       case DONE -> new Done();
       case UNKNOWN_PARTITION -> new UnknownPartition();
       case OUT_OF_ORDER -> new OutOfOrder(Wire.readInt(in), Wire.readInt(in));

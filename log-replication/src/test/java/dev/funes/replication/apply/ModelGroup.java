@@ -6,6 +6,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
+import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
@@ -15,6 +16,7 @@ import dev.funes.replication.command.Outcome.Fenced;
 import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
+import dev.funes.replication.command.TransactionCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,6 +68,7 @@ final class ModelGroup {
         }
         yield new Done();
       }
+      case CompactionCommand _, TransactionCommand _ -> throw new AssertionError("not modelled");
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);
       case Command.ExpireProducers(long beforeMillis) -> {
         producers.values().removeIf(producer -> producer.lastMillis < beforeMillis);

@@ -118,6 +118,7 @@ public final class Problem extends RuntimeException {
           UNKNOWN_GROUP,
           UNKNOWN_MEMBER,
           UNKNOWN_BOOKMARK,
+          UNKNOWN_TRANSACTIONAL_ID,
           UNKNOWN_USER ->
           404;
       case TOPIC_EXISTS,
@@ -132,7 +133,10 @@ public final class Problem extends RuntimeException {
           GROUP_RESETTING,
           BOOKMARK_EXISTS,
           NOTHING_TO_UNDO,
-          USER_EXISTS ->
+          USER_EXISTS,
+          INVALID_TRANSACTION_STATE,
+          TRANSACTION_ABORTED,
+          TRANSACTION_ENDING ->
           409;
       case RECORD_TOO_LARGE, BATCH_TOO_LARGE -> 413;
       case INTERNAL -> 500;

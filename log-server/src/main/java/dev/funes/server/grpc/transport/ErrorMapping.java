@@ -106,6 +106,9 @@ public final class ErrorMapping {
           UNKNOWN_BOOKMARK,
           UNKNOWN_USER ->
           Status.Code.NOT_FOUND;
+      case UNKNOWN_TRANSACTIONAL_ID -> Status.Code.NOT_FOUND;
+      case INVALID_TRANSACTION_STATE, TRANSACTION_ABORTED -> Status.Code.FAILED_PRECONDITION;
+      case TRANSACTION_ENDING -> Status.Code.UNAVAILABLE;
       case TOPIC_EXISTS, BOOKMARK_EXISTS, USER_EXISTS -> Status.Code.ALREADY_EXISTS;
       case OUT_OF_ORDER_SEQUENCE,
           PRODUCER_FENCED,

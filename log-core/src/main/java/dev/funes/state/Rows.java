@@ -1,0 +1,45 @@
+package dev.funes.state;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows that have been written to the {@link Table tables}. Any thread. */
+public final class Rows {
+  private final GuardedDatabase database;
+
+  /** Receives the rows of a scan. */
+  @FunctionalInterface
+  public interface Visitor {
+    /** Returns false to end the scan. */
+    boolean visit(byte[] key, byte[] value);
+  }
+
+  Rows(GuardedDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns null if the row does not exist. */
+  public byte @Nullable [] get(Table table, byte[] key) {
+    return database.get(table.key(key));
+  }
+
+  /** Visits the rows whose keys start with the prefix, in order. */
+  public void scan(Table table, byte[] prefix, Visitor visitor) {
+    scan(table, prefix, prefix, visitor);
+  }
+
+  /** Like {@link #scan(Table, byte[], Visitor)}, but skips the keys before {@code from}. */
+  public void scan(Table table, byte[] prefix, byte[] from, Visitor visitor) {
+    database.scan(table.key(from), Keys.after(table.key(prefix)), withoutTable(visitor));
+  }
+
+  /** Visits the rows whose keys start with the prefix, in reverse order. */
+  public void scanBack(Table table, byte[] prefix, Visitor visitor) {
+    byte[] first = table.key(prefix);
+    database.scanBack(first, Keys.after(first), withoutTable(visitor));
+  }
+
+  private static GuardedDatabase.SomeEntries withoutTable(Visitor visitor) {
+    return (key, value) -> visitor.visit(Arrays.copyOfRange(key, 1, key.length), value);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.funes.state;
+
+import java.nio.ByteBuffer;
+
+/**
+ * The tables of the keyed state whose keys and values are defined by the layer above. Rows are
+ * sorted by the unsigned bytes of their keys.
+ */
+public enum Table {
+  /** The coordinator's record of each transactional id. */
+  TRANSACTIONS('t'),
+  /** The slot of each transactional producer in a partition. */
+  PARTITION_SLOTS('s'),
+  /** The slot of each transactional producer in a consumer group. */
+  GROUP_SLOTS('x'),
+  /** The aborted transactions of each partition. */
+  ABORTED('a'),
+  /** The progress of compaction in each partition. */
+  COMPACTION('k');
+
+  /** Differs from those in {@link Keys}. */
+  private final byte prefix;
+
+  Table(char prefix) {
+    this.prefix = (byte) prefix;
+  }
+
+  /** Returns the database key of a row. */
+  byte[] key(byte[] rowKey) {
+    return ByteBuffer.allocate(1 + rowKey.length).put(prefix).put(rowKey).array();
+  }
+}
