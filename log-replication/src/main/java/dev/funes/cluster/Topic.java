@@ -1,5 +1,7 @@
 package dev.funes.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.funes.log.LogSettings;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,8 +76,32 @@ public record Topic(
 
   /** False if {@code cleanup.policy} lacks {@code delete}, which turns retention off. */
   public boolean hasRetention() {
-    String policy = configs.get(TopicConfig.CLEANUP_POLICY.key());
-    return policy == null || ConfigRule.items(policy).contains("delete");
+    return hasPolicy("delete");
+  }
+
+  /** True if {@code cleanup.policy} contains {@code compact}. */
+  public boolean isCompacted() {
+    return hasPolicy("compact");
+  }
+
+  /** {@code delete.retention.ms}: how long compaction keeps a tombstone. */
+  public long deleteRetentionMillis() {
+    return Long.parseLong(valueOf(TopicConfig.DELETE_RETENTION_MS));
+  }
+
+  /** {@code min.compaction.lag.ms}: how long a record is safe from compaction. */
+  public long minCompactionLagMillis() {
+    return Long.parseLong(valueOf(TopicConfig.MIN_COMPACTION_LAG_MS));
+  }
+
+  /** {@code max.compaction.lag.ms}, which is {@code Long.MAX_VALUE} unless it is set. */
+  public long maxCompactionLagMillis() {
+    return Long.parseLong(valueOf(TopicConfig.MAX_COMPACTION_LAG_MS));
+  }
+
+  /** {@code min.cleanable.dirty.ratio}, from 0 to 1. */
+  public double minCleanableDirtyRatio() {
+    return Double.parseDouble(valueOf(TopicConfig.MIN_CLEANABLE_DIRTY_RATIO));
   }
 
   /** The topic's own limit on the size of a batch, in bytes. */
@@ -109,5 +135,14 @@ public record Topic(
   /** This topic with other settings and configs. */
   public Topic with(LogSettings newSettings, Map<String, String> newConfigs) {
     return new Topic(name, topicId, partitionCount, newSettings, newConfigs);
+  }
+
+  private boolean hasPolicy(String item) {
+    String policy = configs.get(TopicConfig.CLEANUP_POLICY.key());
+    return policy == null ? item.equals("delete") : ConfigRule.items(policy).contains(item);
+  }
+
+  private String valueOf(TopicConfig config) {
+    return configs.getOrDefault(config.key(), requireNonNull(config.defaultValue()));
   }
 }
