@@ -30,6 +30,8 @@ public interface Broker {
 
   OffsetApi offsets();
 
+  TransactionApi transactions();
+
   ClusterApi cluster();
 
   TopologyApi topology();

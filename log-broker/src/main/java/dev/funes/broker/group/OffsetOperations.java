@@ -2,6 +2,7 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.Committer;
+import dev.funes.broker.Enlister;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
@@ -37,7 +38,7 @@ public final class OffsetOperations implements OffsetApi {
   private final OffsetHistories histories;
   private final Bookmarks bookmarks;
 
-  public OffsetOperations(Routing routes, Coordinator coordinator) {
+  public OffsetOperations(Routing routes, Coordinator coordinator, Enlister enlister) {
     Replica replica = routes.replica();
     GroupRouting routing = routes.groups();
     GroupStates states = new GroupStates(replica, routes.barriers());

@@ -1,5 +1,6 @@
 package dev.funes.broker.log;
 
+import dev.funes.broker.Enlister;
 import dev.funes.broker.routing.Leaders;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.Topics;
@@ -18,6 +19,7 @@ record LogContext(
     Topics topics,
     Leaders leaders,
     OffsetLookup offsets,
+    Enlister enlister,
     BatchValidator validator,
     InstantSource clock,
     Executor executor) {}

@@ -2,6 +2,7 @@ package dev.funes.broker.log;
 
 import dev.funes.broker.Appender;
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.Enlister;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
@@ -29,6 +30,7 @@ public final class LogOperations implements LogApi {
 
   public LogOperations(
       Routing routing,
+      Enlister enlister,
       BrokerLimits limits,
       FetchContext fetches,
       AuditLog audit,
@@ -40,6 +42,7 @@ public final class LogOperations implements LogApi {
             routing.topics(),
             routing.leaders(),
             routing.offsets(),
+            enlister,
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
             clock,
             executor);

@@ -21,6 +21,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
+import dev.funes.broker.TransactionApi;
 import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.audit.FileAuditLog;
@@ -46,6 +47,7 @@ import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
 import dev.funes.broker.traffic.Traffic;
+import dev.funes.broker.transaction.Enlistments;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -130,11 +132,13 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.access = new AccessControl(routing, security, authenticator, audit());
     this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
     this.traffic = new Traffic(registry, replica::view, load);
+    Enlistments enlister = new Enlistments();
     this.log =
         traffic.measure(
             access.protect(
                 new LogOperations(
                     routing,
+                    enlister,
                     limits,
                     new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
                     audit(),
@@ -146,7 +150,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     GroupOperations groupOperations =
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.groups = access.protect(groupOperations, coordinator);
-    this.offsets = access.protect(new OffsetOperations(routing, coordinator));
+    this.offsets = access.protect(new OffsetOperations(routing, coordinator, enlister));
     this.securityAdmin =
         access.protect(
             new SecurityAdmin(routing, peers, access.authorizer(), security, threads.requests()));
@@ -233,6 +237,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public OffsetApi offsets() {
     return offsets;
+  }
+
+  @Override
+  public TransactionApi transactions() {
+    throw new UnsupportedOperationException();
   }
 
   @Override
