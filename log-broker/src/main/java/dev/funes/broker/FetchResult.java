@@ -9,12 +9,30 @@ import java.util.List;
  * One step of a fetch, for one partition.
  *
  * @param topicId 0 if the topic was not resolved
+ * @param aborted for a poll that reads committed: the aborted transactions that overlap the
+ *     batches, sorted by first offset
  */
 public record FetchResult(
-    String topic, int partition, long topicId, Source source, Content content) {
-  /** The state of the replica that was read. */
-  public record Source(long logStartOffset, long endOffset, boolean follower) {
-    public static final Source UNKNOWN = new Source(0, 0, false);
+    String topic,
+    int partition,
+    long topicId,
+    Source source,
+    Content content,
+    List<Aborted> aborted) {
+  public FetchResult(String topic, int partition, long topicId, Source source, Content content) {
+    this(topic, partition, topicId, source, content, List.of());
+  }
+
+  /** The producer's transactional batches from this offset to its next marker were aborted. */
+  public record Aborted(long producerId, long firstOffset) {}
+
+  /**
+   * The state of the replica that was read.
+   *
+   * @param stableOffset every transaction below it has ended
+   */
+  public record Source(long logStartOffset, long stableOffset, long endOffset, boolean follower) {
+    public static final Source UNKNOWN = new Source(0, 0, 0, false);
   }
 
   /** Data, or the reason why the partition has no more. */

@@ -5,13 +5,20 @@ import java.util.List;
 /**
  * What a fetch reads.
  *
- * @param follow true to wait for new records; false to stop at the current end offsets
+ * @param follow true to wait for new records; false to stop at the current end offsets, or at the
+ *     stable offsets with {@link Isolation#READ_COMMITTED}
  * @param responseBytesMax the approximate size limit of one result; 0 for the default
- * @param decoded true for records; false for batches as they are stored
+ * @param decoded true for records; false for batches, in which fillers replace transaction markers
+ *     and records that the isolation hides
  * @param filter an expression that selects decoded records; empty for all records
  */
 public record FetchSpec(
-    List<FetchRange> ranges, boolean follow, int responseBytesMax, boolean decoded, String filter) {
+    List<FetchRange> ranges,
+    boolean follow,
+    int responseBytesMax,
+    boolean decoded,
+    String filter,
+    Isolation isolation) {
   public FetchSpec {
     ranges = List.copyOf(ranges);
   }

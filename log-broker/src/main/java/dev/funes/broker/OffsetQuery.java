@@ -1,7 +1,18 @@
 package dev.funes.broker;
 
-/** Asks for the offset at a position in a partition. */
-public record OffsetQuery(String topic, int partition, Position position) {
+/**
+ * Asks for the offset at a position in a partition.
+ *
+ * @param isolation applies to the positions that search for a record. With {@link
+ *     Isolation#READ_COMMITTED}, they skip aborted records, and the stable offset takes the place
+ *     of the end offset
+ */
+public record OffsetQuery(String topic, int partition, Position position, Isolation isolation) {
+  /** Reads uncommitted. */
+  public OffsetQuery(String topic, int partition, Position position) {
+    this(topic, partition, position, Isolation.READ_UNCOMMITTED);
+  }
+
   /** A place in a log. */
   public sealed interface Position {}
 
@@ -11,11 +22,17 @@ public record OffsetQuery(String topic, int partition, Position position) {
   /** The end offset. */
   public record Latest() implements Position {}
 
+  /** The first offset of the oldest open transaction, or else the end offset. */
+  public record Stable() implements Position {}
+
   /** The first record at or after a time, or else the end offset. */
   public record AtTime(long timestampMillis) implements Position {}
 
   /** The first record at or after an offset, or else the end offset. */
   public record AtOffset(long offset) implements Position {}
+
+  /** Like {@link AtOffset}, and counts the records from there on. */
+  public record Unread(long offset) implements Position {}
 
   /**
    * The first record with the largest timestamp, or else the end offset. Never forwarded, because
@@ -29,6 +46,26 @@ public record OffsetQuery(String topic, int partition, Position position) {
 
   public static OffsetQuery latest(String topic, int partition) {
     return new OffsetQuery(topic, partition, new Latest());
+  }
+
+  public static OffsetQuery stable(String topic, int partition) {
+    return new OffsetQuery(topic, partition, new Stable(), Isolation.READ_COMMITTED);
+  }
+
+  /** The offset at which a reader with this isolation stops. */
+  public static OffsetQuery end(String topic, int partition, Isolation isolation) {
+    return isolation == Isolation.READ_COMMITTED
+        ? stable(topic, partition)
+        : latest(topic, partition);
+  }
+
+  /** The committed records that a consumer at this offset has yet to read. */
+  public static OffsetQuery unread(String topic, int partition, long offset) {
+    return new OffsetQuery(topic, partition, new Unread(offset), Isolation.READ_COMMITTED);
+  }
+
+  public OffsetQuery with(Isolation other) {
+    return new OffsetQuery(topic, partition, position, other);
   }
 
   public static OffsetQuery atTime(String topic, int partition, long timestampMillis) {

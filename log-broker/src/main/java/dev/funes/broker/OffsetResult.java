@@ -11,8 +11,15 @@ public sealed interface OffsetResult {
    * The lookup succeeded.
    *
    * @param timestampMillis of the record at the offset, if the lookup read one
+   * @param records the count for {@link OffsetQuery.Unread}, or an upper bound if counting would be
+   *     too expensive. Absent for other positions, and from a node of an older version
    */
-  record Found(long offset, OptionalLong timestampMillis) implements OffsetResult {
+  record Found(long offset, OptionalLong timestampMillis, OptionalLong records)
+      implements OffsetResult {
+    public Found(long offset, OptionalLong timestampMillis) {
+      this(offset, timestampMillis, OptionalLong.empty());
+    }
+
     public Found(long offset) {
       this(offset, OptionalLong.empty());
     }

@@ -16,6 +16,8 @@ import java.util.function.IntFunction;
  *     partition. It is called by one thread at a time, and never after the poll has completed
  * @param fromFiles true to get {@link FetchResult.FileBatches} instead of a copy, for a partition
  *     with at least {@link #FILE_BYTES_MIN}
+ * @param isolation {@link Isolation#READ_COMMITTED} stops at the stable offset and fills {@link
+ *     FetchResult#aborted}. Batches are always as stored, with markers and aborted records
  */
 public record PollSpec(
     List<Partition> partitions,
@@ -23,7 +25,8 @@ public record PollSpec(
     int bytesMax,
     int waitMillisMax,
     IntFunction<ByteBuffer> buffers,
-    boolean fromFiles) {
+    boolean fromFiles,
+    Isolation isolation) {
   public static final int BYTES_MAX = 8 << 20;
   public static final int WAIT_MILLIS_MAX = 60_000;
   public static final int PARTITIONS_MAX = 50_000;
@@ -33,6 +36,24 @@ public record PollSpec(
 
   /** Where to read one partition, and how much of it. */
   public record Partition(String topic, int partition, long offset, int bytesMax) {}
+
+  /** Reads uncommitted. */
+  public PollSpec(
+      List<Partition> partitions,
+      int bytesMin,
+      int bytesMax,
+      int waitMillisMax,
+      IntFunction<ByteBuffer> buffers,
+      boolean fromFiles) {
+    this(
+        partitions,
+        bytesMin,
+        bytesMax,
+        waitMillisMax,
+        buffers,
+        fromFiles,
+        Isolation.READ_UNCOMMITTED);
+  }
 
   /** Lowers the limits to their maximum; throws {@link BrokerException} on too many partitions. */
   public PollSpec {

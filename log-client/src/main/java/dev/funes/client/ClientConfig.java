@@ -4,14 +4,15 @@ import dev.funes.record.Compression;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
  * Settings shared by all clients. Immutable; create one with {@link #builder()}. The methods of
  * {@link Builder} describe each setting with its default and range.
  *
- * @param servers the bootstrap addresses. The list also carries the TLS settings and credentials,
- *     so passing it to the constructor keeps them
+ * @param servers the bootstrap addresses. The list also carries the TLS settings, credentials and
+ *     isolation, so passing it to the constructor keeps them
  * @param requestTimeout the time limit for one request, including retries
  * @param deliveryTimeout how long producers and consumers retry after transient failures
  * @param maxBlock how long {@link Producer#send} waits for buffer space
@@ -52,7 +53,7 @@ public record ClientConfig(
    * @throws IllegalArgumentException if a value is out of range; the message names the setting
    */
   public ClientConfig {
-    servers = new Servers(servers, Servers.securityOf(servers));
+    servers = new Servers(servers, Servers.securityOf(servers), Servers.isolationOf(servers));
     if (servers.isEmpty()) {
       throw new IllegalArgumentException("servers: at least one address is required");
     }
@@ -83,6 +84,7 @@ public record ClientConfig(
     Builder builder = new Builder();
     builder.servers = servers;
     builder.security = Servers.securityOf(servers);
+    builder.isolation = isolation();
     builder.requestTimeout = requestTimeout;
     builder.deliveryTimeout = deliveryTimeout;
     builder.maxBlock = maxBlock;
@@ -104,6 +106,11 @@ public record ClientConfig(
     return Servers.securityOf(servers).tls();
   }
 
+  /** Returns which records of transactions consumers get. */
+  public Isolation isolation() {
+    return Servers.isolationOf(servers);
+  }
+
   /** Compares all settings, including the TLS settings and credentials. */
   @Override
   public boolean equals(Object other) {
@@ -119,6 +126,7 @@ public record ClientConfig(
     return List.of(
         servers,
         Servers.securityOf(servers),
+        isolation(),
         requestTimeout,
         deliveryTimeout,
         maxBlock,
@@ -168,6 +176,7 @@ public record ClientConfig(
     private long prefetchBytes = 8L << 20;
     private int fetchResponseBytesMax = 1 << 20;
     private OffsetReset offsetReset = OffsetReset.ERROR;
+    private Isolation isolation = Isolation.READ_COMMITTED;
 
     private Builder() {}
 
@@ -367,13 +376,23 @@ public record ClientConfig(
     }
 
     /**
+     * Sets which records of transactions consumers and replays get, and whether their end of a
+     * partition is the stable offset or the end offset. The default is {@link
+     * Isolation#READ_COMMITTED}.
+     */
+    public Builder isolation(Isolation level) {
+      isolation = Objects.requireNonNull(level, "isolation");
+      return this;
+    }
+
+    /**
      * Returns the configuration.
      *
      * @throws IllegalArgumentException if a value is out of range; the message names the setting
      */
     public ClientConfig build() {
       return new ClientConfig(
-          new Servers(servers, security),
+          new Servers(servers, security, isolation),
           requestTimeout,
           deliveryTimeout,
           maxBlock,

@@ -4,15 +4,17 @@ import java.util.AbstractList;
 import java.util.List;
 
 /**
- * The bootstrap addresses, together with the security settings for connecting to them. The settings
- * are kept here because another component of {@link ClientConfig} would break the record patterns
- * of existing programs. Immutable.
+ * The bootstrap addresses, together with the security settings and the isolation. These are kept
+ * here because another component of {@link ClientConfig} would break the record patterns of
+ * existing programs. Immutable.
  */
 final class Servers extends AbstractList<ServerAddress> {
   private final List<ServerAddress> addresses;
   private final ClientSecurity security;
+  private final Isolation isolation;
 
-  Servers(List<ServerAddress> addresses, ClientSecurity security) {
+  Servers(List<ServerAddress> addresses, ClientSecurity security, Isolation isolation) {
+    this.isolation = isolation;
     this.addresses = List.copyOf(addresses);
     this.security = security;
   }
@@ -20,6 +22,11 @@ final class Servers extends AbstractList<ServerAddress> {
   /** Returns the settings of {@link ClientConfig#servers()}; plaintext for any other list. */
   static ClientSecurity securityOf(List<ServerAddress> list) {
     return list instanceof Servers servers ? servers.security : ClientSecurity.PLAINTEXT;
+  }
+
+  /** Returns the isolation of {@link ClientConfig#servers()}; the default for any other list. */
+  static Isolation isolationOf(List<ServerAddress> list) {
+    return list instanceof Servers servers ? servers.isolation : Isolation.READ_COMMITTED;
   }
 
   @Override

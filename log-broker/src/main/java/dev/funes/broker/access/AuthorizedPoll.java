@@ -62,7 +62,8 @@ final class AuthorizedPoll implements Poll {
                 spec.bytesMax(),
                 spec.waitMillisMax(),
                 spec.buffers(),
-                spec.fromFiles()));
+                spec.fromFiles(),
+                spec.isolation()));
     started.complete(poll);
     Runnable unwatch =
         streams.watch(

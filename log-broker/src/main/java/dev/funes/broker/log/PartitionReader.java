@@ -290,7 +290,8 @@ final class PartitionReader {
     FetchResult.Source source =
         open == null
             ? FetchResult.Source.UNKNOWN
-            : new FetchResult.Source(open.logStartOffset(), open.endOffset(), isLedElsewhere());
+            : new FetchResult.Source(
+                open.logStartOffset(), open.stableOffset(), open.endOffset(), isLedElsewhere());
     return new FetchResult(range.topic(), range.partition(), id.topicId(), source, content);
   }
 

@@ -119,7 +119,8 @@ final class RoutingFetch implements FetchSession {
         .peers()
         .fetch(
             node,
-            new FetchSpec(ranges, spec.follow(), bytes, spec.decoded(), spec.filter()),
+            new FetchSpec(
+                ranges, spec.follow(), bytes, spec.decoded(), spec.filter(), spec.isolation()),
             new PeerClient.FetchEvents() {
               @Override
               public void changed() {

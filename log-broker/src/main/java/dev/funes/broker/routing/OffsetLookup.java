@@ -171,6 +171,8 @@ public final class OffsetLookup {
     return switch (query.position()) {
       case OffsetQuery.Earliest() -> new Found(log.logStartOffset());
       case OffsetQuery.Latest() -> new Found(log.endOffset());
+      case OffsetQuery.Stable() -> new Found(log.stableOffset());
+      case OffsetQuery.Unread(long offset) -> recordAtOffset(id, log, offset);
       case OffsetQuery.AtTime(long millis) ->
           recordByTime(id, log, () -> log.findByTimestamp(millis));
       case OffsetQuery.MaxTimestamp() -> recordByTime(id, log, log::findMaxTimestamp);

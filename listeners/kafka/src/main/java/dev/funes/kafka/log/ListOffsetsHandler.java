@@ -77,7 +77,7 @@ final class ListOffsetsHandler {
     switch (result) {
       case OffsetResult.Failed(var error) ->
           response.setErrorCode(PartitionErrors.of(error).code());
-      case OffsetResult.Found(long offset, var timestamp) -> {
+      case OffsetResult.Found(long offset, var timestamp, var _) -> {
         if (timestamp.isPresent()) {
           response.setOffset(offset).setTimestamp(timestamp.getAsLong());
         } else if (position instanceof OffsetQuery.Earliest

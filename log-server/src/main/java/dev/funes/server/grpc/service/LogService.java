@@ -93,16 +93,19 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
   @Override
   public void listOffsets(
       ListOffsetsRequest request, StreamObserver<ListOffsetsResponse> responses) {
-    List<OffsetQuery> queries =
-        request.getPartitionsList().stream()
-            .map(OffsetMessages::decode)
-            .filter(Objects::nonNull)
-            .toList();
     unary.call(
         responses,
         request.getForwarded(),
         context ->
-            log.listOffsets(context, queries).thenApply(results -> listed(request, results)));
+            log.listOffsets(context, queries(request))
+                .thenApply(results -> listed(request, results)));
+  }
+
+  private static List<OffsetQuery> queries(ListOffsetsRequest request) {
+    return request.getPartitionsList().stream()
+        .map(OffsetMessages::decode)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** The results are those of the partitions that have a position. */

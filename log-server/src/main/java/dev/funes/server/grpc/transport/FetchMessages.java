@@ -38,7 +38,8 @@ public final class FetchMessages {
         request.getFollow(),
         request.getResponseBytesMax(),
         request.getFormat() == FetchFormat.FETCH_FORMAT_RECORDS,
-        request.getFilter());
+        request.getFilter(),
+        IsolationMessages.decode(request.getIsolation()));
   }
 
   public static FetchResult decode(FetchResponse response) {
@@ -47,7 +48,10 @@ public final class FetchMessages {
         response.getPartition(),
         response.getTopicId(),
         new FetchResult.Source(
-            response.getLogStartOffset(), response.getEndOffset(), response.getFromFollower()),
+            response.getLogStartOffset(),
+            response.hasStableOffset() ? response.getStableOffset() : response.getEndOffset(),
+            response.getEndOffset(),
+            response.getFromFollower()),
         content(response));
   }
 
@@ -61,7 +65,8 @@ public final class FetchMessages {
                 spec.decoded()
                     ? FetchFormat.FETCH_FORMAT_RECORDS
                     : FetchFormat.FETCH_FORMAT_BATCHES)
-            .setFilter(spec.filter());
+            .setFilter(spec.filter())
+            .setIsolation(IsolationMessages.encode(spec.isolation()));
     for (FetchRange range : spec.ranges()) {
       FetchPartition.Builder partition =
           request
@@ -86,6 +91,9 @@ public final class FetchMessages {
             .setLogStartOffset(result.source().logStartOffset())
             .setEndOffset(result.source().endOffset())
             .setFromFollower(result.source().follower());
+    if (result.source().stableOffset() != result.source().endOffset()) {
+      response.setStableOffset(result.source().stableOffset());
+    }
     switch (result.content()) {
       case FetchResult.FileBatches _ ->
           throw new IllegalArgumentException("only a poll returns batches in a file");

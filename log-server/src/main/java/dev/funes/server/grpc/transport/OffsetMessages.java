@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -15,15 +16,24 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetMessages {
   private OffsetMessages() {}
 
-  /** Returns null if the message has no position. */
+  /** Returns null if the message has no position; throws for an unknown isolation. */
   public static @Nullable OffsetQuery decode(ListOffsetsPartition message) {
     String topic = message.getTopic();
     int partition = message.getPartition();
+    Isolation isolation = IsolationMessages.decode(message.getIsolation());
     return switch (message.getPositionCase()) {
       case EARLIEST -> OffsetQuery.earliest(topic, partition);
-      case LATEST -> OffsetQuery.latest(topic, partition);
-      case TIMESTAMP_MILLIS -> OffsetQuery.atTime(topic, partition, message.getTimestampMillis());
-      case OFFSET -> OffsetQuery.atOffset(topic, partition, message.getOffset());
+      case LATEST -> OffsetQuery.end(topic, partition, isolation);
+      case TIMESTAMP_MILLIS ->
+          OffsetQuery.atTime(topic, partition, message.getTimestampMillis()).with(isolation);
+      case OFFSET ->
+          new OffsetQuery(
+              topic,
+              partition,
+              message.getCountRecords()
+                  ? new OffsetQuery.Unread(message.getOffset())
+                  : new OffsetQuery.AtOffset(message.getOffset()),
+              isolation);
       case POSITION_NOT_SET -> null;
     };
   }
@@ -35,7 +45,8 @@ public final class OffsetMessages {
             message.getOffset(),
             message.hasTimestampMillis()
                 ? OptionalLong.of(message.getTimestampMillis())
-                : OptionalLong.empty());
+                : OptionalLong.empty(),
+            message.hasRecords() ? OptionalLong.of(message.getRecords()) : OptionalLong.empty());
   }
 
   public static List<OffsetCommit> decodeCommits(List<StoredOffset> messages) {
@@ -54,10 +65,19 @@ public final class OffsetMessages {
 
   public static ListOffsetsPartition encode(OffsetQuery query) {
     ListOffsetsPartition.Builder message =
-        ListOffsetsPartition.newBuilder().setTopic(query.topic()).setPartition(query.partition());
+        ListOffsetsPartition.newBuilder()
+            .setTopic(query.topic())
+            .setPartition(query.partition())
+            .setIsolation(IsolationMessages.encode(query.isolation()));
     switch (query.position()) {
       case OffsetQuery.Earliest() -> message.setEarliest(true);
-      case OffsetQuery.Latest() -> message.setLatest(true);
+      case OffsetQuery.Latest() ->
+          message
+              .setLatest(true)
+              .setIsolation(IsolationMessages.encode(Isolation.READ_UNCOMMITTED));
+      case OffsetQuery.Stable() ->
+          message.setLatest(true).setIsolation(IsolationMessages.encode(Isolation.READ_COMMITTED));
+      case OffsetQuery.Unread(long offset) -> message.setOffset(offset).setCountRecords(true);
       case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
       case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
       case OffsetQuery.MaxTimestamp() ->
@@ -71,7 +91,8 @@ public final class OffsetMessages {
     ListedOffset.Builder message =
         ListedOffset.newBuilder().setTopic(query.getTopic()).setPartition(query.getPartition());
     switch (result) {
-      case OffsetResult.Found(long offset, OptionalLong timestamp) -> {
+      case OffsetResult.Found(long offset, OptionalLong timestamp, OptionalLong records) -> {
+        records.ifPresent(message::setRecords);
         message.setOffset(offset);
         timestamp.ifPresent(message::setTimestampMillis);
       }
