@@ -14,6 +14,8 @@ import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
+import dev.funes.proto.v1.StageOffsetsRequest;
+import dev.funes.proto.v1.StageOffsetsResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,25 @@ public interface OffsetApi {
    */
   CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
       RequestContext context, String group, Committer committer, List<OffsetCommit> offsets);
+
+  /** Adds all of the offsets or none to a transaction. */
+  CompletableFuture<StageOffsetsResponse> stage(
+      RequestContext context, StageOffsetsRequest request);
+
+  /**
+   * Like {@link #commitEach}, but adds the offsets to a transaction. A committer without a member
+   * id is accepted even if the group has members. The whole request fails with NOT_OWNER if a
+   * member has lost a partition or is in another generation. NOT_LEADER always refers to the group.
+   *
+   * @param adds see {@link Enlister}
+   */
+  CompletableFuture<Map<NamedPartition, BrokerError>> stageEach(
+      RequestContext context,
+      TransactionalProducer producer,
+      boolean adds,
+      String group,
+      Committer committer,
+      List<OffsetCommit> offsets);
 
   /**
    * Deletes the offsets of these partitions, and returns the errors of those that do not exist or

@@ -7,6 +7,7 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionalProducer;
 import dev.funes.proto.v1.Bookmark;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
@@ -21,15 +22,19 @@ import dev.funes.proto.v1.OffsetChange;
 import dev.funes.proto.v1.OffsetHistoryRequest;
 import dev.funes.proto.v1.OffsetHistoryResponse;
 import dev.funes.proto.v1.OffsetTarget;
+import dev.funes.proto.v1.PendingOffset;
 import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffset;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.proto.v1.ResetTopic;
+import dev.funes.proto.v1.StageOffsetsRequest;
+import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -76,6 +81,42 @@ final class AuthorizedOffsets implements OffsetApi {
   }
 
   @Override
+  public CompletableFuture<StageOffsetsResponse> stage(
+      RequestContext context, StageOffsetsRequest request) {
+    Stream<String> topics = request.getOffsetsList().stream().map(StoredOffset::getTopic);
+    return guard.call(
+        context,
+        toWrite(request.getTransactionalId())
+            .and(needs(Operation.READ, request.getGroup(), topics)),
+        () -> offsets.stage(context, request));
+  }
+
+  @Override
+  public CompletableFuture<Map<NamedPartition, BrokerError>> stageEach(
+      RequestContext context,
+      TransactionalProducer producer,
+      boolean adds,
+      String group,
+      Committer committer,
+      List<OffsetCommit> commits) {
+    return guard.call(
+        context,
+        toWrite(producer.transactionalId()),
+        () ->
+            each(
+                context,
+                Need.onGroup(Operation.READ, group),
+                commits,
+                commit -> new NamedPartition(commit.topic(), commit.partition()),
+                allowed -> offsets.stageEach(context, producer, adds, group, committer, allowed)));
+  }
+
+  private static Need toWrite(String transactionalId) {
+    return new Need(
+        Operation.WRITE, new Resource(ResourceType.TRANSACTIONAL_ID, transactionalId), "");
+  }
+
+  @Override
   public CompletableFuture<Map<NamedPartition, BrokerError>> deleteEach(
       RequestContext context, String group, List<NamedPartition> partitions) {
     return each(
@@ -110,6 +151,9 @@ final class AuthorizedOffsets implements OffsetApi {
                 found.toBuilder()
                     .clearOffsets()
                     .addAllOffsets(visible(context, found.getOffsetsList(), StoredOffset::getTopic))
+                    .clearPending()
+                    .addAllPending(
+                        visible(context, found.getPendingList(), PendingOffset::getTopic))
                     .build());
   }
 

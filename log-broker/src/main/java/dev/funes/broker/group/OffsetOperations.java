@@ -7,6 +7,7 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.Routing;
@@ -24,6 +25,8 @@ import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
+import dev.funes.proto.v1.StageOffsetsRequest;
+import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +68,23 @@ public final class OffsetOperations implements OffsetApi {
   public CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
       RequestContext context, String group, Committer committer, List<OffsetCommit> requested) {
     return partitions.commit(group, committer, requested);
+  }
+
+  @Override
+  public CompletableFuture<StageOffsetsResponse> stage(
+      RequestContext context, StageOffsetsRequest request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<Map<NamedPartition, BrokerError>> stageEach(
+      RequestContext context,
+      TransactionalProducer producer,
+      boolean adds,
+      String group,
+      Committer committer,
+      List<OffsetCommit> requested) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

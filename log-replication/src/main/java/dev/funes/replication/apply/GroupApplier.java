@@ -6,13 +6,16 @@ import dev.funes.group.GroupRecord;
 import dev.funes.group.OffsetTarget;
 import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.GroupCommand;
+import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
+import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
+import dev.funes.replication.command.GroupCommand.StageOffsets;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
 import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
@@ -33,6 +36,8 @@ import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
 import dev.funes.state.OffsetChange;
+import dev.funes.transaction.StagedOffset;
+import dev.funes.transaction.TransactionEnd;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +56,7 @@ final class GroupApplier {
   private final KeyedState keyed;
   private final EntryChanges changes;
   private final KnownGroups groups;
+  private final GroupSlots slots;
 
   private long timeMillis;
 
@@ -58,12 +64,19 @@ final class GroupApplier {
     this.keyed = keyed;
     this.changes = changes;
     this.groups = new KnownGroups(keyed);
+    this.slots = new GroupSlots(keyed, changes);
   }
 
   Applied apply(GroupCommand command, long timeMillis) throws IOException {
     this.timeMillis = timeMillis;
     return switch (command) {
       case CommitOffsets commit -> commit(commit);
+      case StageOffsets stage -> stage(stage);
+      case CloseGroupSlot(String group, TransactionEnd end) -> close(group, end);
+      case ExpireGroupSlots(String group, long beforeMillis) -> {
+        slots.expire(group, beforeMillis);
+        yield new Done();
+      }
       case DeleteOffsets(String group, List<PartitionId> partitions) -> delete(group, partitions);
       case UpdateGroup update -> update(update);
       case UpdateClassicGroup update -> updateClassic(update);
@@ -90,17 +103,49 @@ final class GroupApplier {
   }
 
   private Applied commit(CommitOffsets commit) {
-    String group = commit.group();
-    List<PartitionId> partitions = commit.offsets().stream().map(GroupApplier::partition).toList();
-    Applied problem =
-        commit.memberId().isEmpty()
-            ? groups.get(group).problem(partitions)
-            : groups.get(group).problem(commit, partitions);
+    Applied problem = problem(commit);
     if (problem != null) {
       return problem;
     }
-    List<OffsetChange> changed = new ArrayList<>(partitions.size());
-    for (GroupOffset each : commit.offsets()) {
+    commit.offsets().forEach(each -> slots.supersede(commit.group(), partition(each)));
+    store(commit.group(), commit.memberId(), commit.offsets());
+    return new Done();
+  }
+
+  private Applied stage(StageOffsets stage) {
+    CommitOffsets commit = stage.commit();
+    Applied problem = commit.memberId().isEmpty() && !stage.checksOwners() ? null : problem(commit);
+    // A member that waits for its assignment may finish its transaction, as in Kafka.
+    if (problem != null && problem != ClassicRejection.UNASSIGNED) {
+      return problem;
+    }
+    long generation =
+        groups.get(commit.group()).record() instanceof GroupRecord record ? record.generation() : 0;
+    return slots.stage(stage, generation, timeMillis);
+  }
+
+  private Applied close(String group, TransactionEnd end) throws IOException {
+    List<StagedOffset> committed = slots.close(group, end, timeMillis);
+    if (!committed.isEmpty()) {
+      store(
+          group,
+          committed.getFirst().memberId(),
+          committed.stream().map(StagedOffset::offset).toList());
+    }
+    return new Done();
+  }
+
+  private @Nullable Applied problem(CommitOffsets commit) {
+    KnownGroup known = groups.get(commit.group());
+    List<PartitionId> partitions = commit.offsets().stream().map(GroupApplier::partition).toList();
+    return commit.memberId().isEmpty()
+        ? known.problem(partitions)
+        : known.problem(commit, partitions);
+  }
+
+  private void store(String group, String memberId, List<GroupOffset> offsets) {
+    List<OffsetChange> changed = new ArrayList<>(offsets.size());
+    for (GroupOffset each : offsets) {
       Long from = offset(group, each.topicId(), each.partition());
       put(group, each);
       if (from == null || from != each.offset().offset()) {
@@ -109,9 +154,8 @@ final class GroupApplier {
       }
     }
     if (!changed.isEmpty()) {
-      addHistory(group, OffsetCause.COMMIT, commit.memberId(), 0, changed);
+      addHistory(group, OffsetCause.COMMIT, memberId, 0, changed);
     }
-    return new Done();
   }
 
   private Applied delete(String group, List<PartitionId> partitions) {
@@ -177,6 +221,7 @@ final class GroupApplier {
     if (groups.get(group).record() instanceof ClassicRecord classic && classic.memberCount() > 0) {
       return ClassicRejection.HAS_MEMBERS;
     }
+    slots.supersedeAll(group);
     changes.flush(); // what is written can be deleted more cheaply
     changes.now().deleteGroup(group);
     changes.flush();
@@ -187,7 +232,8 @@ final class GroupApplier {
   /** The proposer looked before; what was stored since then stays. */
   private Applied expire(ExpireGroup expire) throws IOException {
     changes.flush();
-    return keyed.lastUsedMillis(expire.group()) < expire.beforeMillis()
+    return !slots.hasOpenSlot(expire.group())
+            && keyed.lastUsedMillis(expire.group()) < expire.beforeMillis()
         ? deleteGroup(expire.group(), expire.expectedVersion())
         : new Done();
   }
@@ -222,6 +268,7 @@ final class GroupApplier {
   private long set(String group, OffsetUpdate update) {
     List<OffsetChange> changed = new ArrayList<>(update.targets().size());
     for (OffsetTarget target : update.targets()) {
+      slots.supersede(group, new PartitionId(target.topicId(), target.partition()));
       Long to = target.offset();
       changed.add(
           new OffsetChange(

@@ -4,6 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.state.GroupOffset;
+import dev.funes.transaction.TransactionEnd;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,30 @@ public sealed interface GroupCommand extends Command {
       offsets = List.copyOf(offsets);
     }
   }
+
+  /**
+   * Stages offsets in the slot of a transaction, all or none, and opens the slot if necessary.
+   *
+   * @param number the transaction's, from its coordinator
+   * @param checksOwners false to accept a non-member whatever the members own, as Kafka does
+   */
+  record StageOffsets(
+      CommitOffsets commit, long producerId, short epoch, long number, boolean checksOwners)
+      implements GroupCommand {
+    /** The number of partitions that one transaction can stage in a group. */
+    public static final int OFFSETS_MAX = 10_000;
+
+    @Override
+    public String group() {
+      return commit.group();
+    }
+  }
+
+  /** Commits or discards the offsets that a transaction has staged. It may be repeated. */
+  record CloseGroupSlot(String group, TransactionEnd end) implements GroupCommand {}
+
+  /** Forgets the group's slots that were closed before this time. */
+  record ExpireGroupSlots(String group, long beforeMillis) implements GroupCommand {}
 
   /** Forgets offsets, all or none. */
   record DeleteOffsets(String group, List<PartitionId> partitions) implements GroupCommand {

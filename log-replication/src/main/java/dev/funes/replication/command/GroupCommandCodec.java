@@ -6,13 +6,16 @@ import dev.funes.group.GroupRecord;
 import dev.funes.group.OffsetTarget;
 import dev.funes.group.StoredGroup;
 import dev.funes.group.UnknownLayoutException;
+import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
 import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
+import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
+import dev.funes.replication.command.GroupCommand.StageOffsets;
 import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
 import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
@@ -20,6 +23,7 @@ import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.OffsetCause;
+import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +44,12 @@ final class GroupCommandCodec {
   private static final byte DELETE_BOOKMARK = 16;
   private static final byte UPDATE_CLASSIC_GROUP = 24;
   private static final byte COMMIT_AS_INSTANCE = 25;
+  private static final byte STAGE_OFFSETS = 50;
+  private static final byte CLOSE_GROUP_SLOT = 51;
+  private static final byte EXPIRE_GROUP_SLOTS = 52;
+
+  /** A producer id, an epoch, a transaction's number and a flag. */
+  private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
 
   private static final int OFFSET_BYTES_MIN =
       Wire.PARTITION_BYTES + Long.BYTES + Integer.BYTES + Short.BYTES;
@@ -53,10 +63,13 @@ final class GroupCommandCodec {
   static int sizeBytes(GroupCommand command) {
     return Wire.stringBytes(command.group())
         + switch (command) {
+          case StageOffsets stage ->
+              commitBytes(stage.commit())
+                  + Wire.stringBytes(stage.commit().instanceId())
+                  + SLOT_BYTES;
+          case CloseGroupSlot _ -> SLOT_BYTES;
           case CommitOffsets commit ->
-              Wire.stringBytes(commit.memberId())
-                  + Long.BYTES
-                  + offsetsBytes(commit.offsets())
+              commitBytes(commit)
                   + (commit.instanceId().isEmpty() ? 0 : Wire.stringBytes(commit.instanceId()));
           case DeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
           case UpdateGroup update ->
@@ -65,13 +78,17 @@ final class GroupCommandCodec {
                   + update.next().encode().length
                   + updateBytes(update.offsets());
           case UpdateClassicGroup update -> Integer.BYTES + update.next().encode().length;
-          case DeleteGroup _ -> Long.BYTES;
+          case DeleteGroup _, ExpireGroupSlots _ -> Long.BYTES;
           case ExpireGroup _, TrimHistory _ -> 2 * Long.BYTES;
           case PutBookmark put -> Wire.stringBytes(put.name()) + 1 + Integer.BYTES;
           case DeleteBookmark(_, String name) -> Wire.stringBytes(name);
           case StoreOffsets(_, List<GroupOffset> offsets) -> offsetsBytes(offsets);
           case LegacyDeleteOffsets(_, List<PartitionId> partitions) -> partitionsBytes(partitions);
         };
+  }
+
+  private static int commitBytes(CommitOffsets commit) {
+    return Wire.stringBytes(commit.memberId()) + Long.BYTES + offsetsBytes(commit.offsets());
   }
 
   private static int offsetsBytes(List<GroupOffset> offsets) {
@@ -98,10 +115,24 @@ final class GroupCommandCodec {
   static byte encode(GroupCommand command, ByteBuffer out) {
     Wire.putString(out, command.group());
     return switch (command) {
+      case StageOffsets stage -> {
+        putCommit(out, stage.commit());
+        Wire.putString(out, stage.commit().instanceId());
+        out.putLong(stage.producerId()).putShort(stage.epoch()).putLong(stage.number());
+        out.put((byte) (stage.checksOwners() ? 1 : 0));
+        yield STAGE_OFFSETS;
+      }
+      case CloseGroupSlot(_, TransactionEnd end) -> {
+        out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number());
+        out.put((byte) (end.commit() ? 1 : 0));
+        yield CLOSE_GROUP_SLOT;
+      }
+      case ExpireGroupSlots(_, long beforeMillis) -> {
+        out.putLong(beforeMillis);
+        yield EXPIRE_GROUP_SLOTS;
+      }
       case CommitOffsets commit -> {
-        Wire.putString(out, commit.memberId());
-        out.putLong(commit.generation());
-        putOffsets(out, commit.offsets());
+        putCommit(out, commit);
         if (commit.instanceId().isEmpty()) {
           yield COMMIT_OFFSETS;
         }
@@ -155,6 +186,12 @@ final class GroupCommandCodec {
     };
   }
 
+  private static void putCommit(ByteBuffer out, CommitOffsets commit) {
+    Wire.putString(out, commit.memberId());
+    out.putLong(commit.generation());
+    putOffsets(out, commit.offsets());
+  }
+
   private static void putOffsets(ByteBuffer out, List<GroupOffset> offsets) {
     out.putInt(offsets.size());
     for (GroupOffset each : offsets) {
@@ -194,13 +231,20 @@ final class GroupCommandCodec {
       case COMMIT_OFFSETS ->
           new CommitOffsets(
               Wire.readString(in), Wire.readString(in), Wire.readLong(in), readOffsets(in));
-      case COMMIT_AS_INSTANCE ->
-          new CommitOffsets(
-              Wire.readString(in),
-              Wire.readString(in),
+      case COMMIT_AS_INSTANCE -> readCommitAsInstance(in);
+      case STAGE_OFFSETS ->
+          new StageOffsets(
+              readCommitAsInstance(in),
               Wire.readLong(in),
-              readOffsets(in),
-              Wire.readString(in));
+              readEpoch(in),
+              Wire.readLong(in),
+              Wire.readFlag(in));
+      case CLOSE_GROUP_SLOT ->
+          new CloseGroupSlot(
+              Wire.readString(in),
+              new TransactionEnd(
+                  Wire.readLong(in), readEpoch(in), Wire.readLong(in), Wire.readFlag(in)));
+      case EXPIRE_GROUP_SLOTS -> new ExpireGroupSlots(Wire.readString(in), Wire.readLong(in));
       case UPDATE_CLASSIC_GROUP ->
           new UpdateClassicGroup(Wire.readString(in), readRecord(in, ClassicRecord.class));
       case DELETE_OFFSETS -> new DeleteOffsets(Wire.readString(in), readPartitions(in));
@@ -218,8 +262,22 @@ final class GroupCommandCodec {
       case LEGACY_DELETE_OFFSETS ->
           new LegacyDeleteOffsets(Wire.readString(in), readPartitions(in));
       default ->
-          throw new UnknownCommandException("command type", type, "1 to " + COMMIT_AS_INSTANCE);
+          throw new UnknownCommandException("command type", type, "1 to " + EXPIRE_GROUP_SLOTS);
     };
+  }
+
+  private static CommitOffsets readCommitAsInstance(ByteBuffer in) {
+    return new CommitOffsets(
+        Wire.readString(in),
+        Wire.readString(in),
+        Wire.readLong(in),
+        readOffsets(in),
+        Wire.readString(in));
+  }
+
+  private static short readEpoch(ByteBuffer in) {
+    Wire.need(in, Short.BYTES);
+    return in.getShort();
   }
 
   private static List<GroupOffset> readOffsets(ByteBuffer in) {

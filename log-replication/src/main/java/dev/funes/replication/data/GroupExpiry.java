@@ -4,9 +4,13 @@ import dev.funes.group.StoredGroup;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
+import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
 import dev.funes.state.KeyedState;
+import dev.funes.transaction.GroupSlotRows;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -22,6 +26,9 @@ final class GroupExpiry {
   private static final long TRIM_STEP = 10_000;
   private static final long EVERY_MILLIS_MAX = 60_000;
   private static final int ROUNDS_PER_LIFE = 20;
+
+  /** A closed slot rejects late offsets, which cannot be in flight for anywhere near this long. */
+  private static final long CLOSED_SLOT_MILLIS = 24 * 60 * 60_000;
 
   private final Supplier<KeyedState> states;
   private final Consumer<Command> proposals;
@@ -49,11 +56,24 @@ final class GroupExpiry {
     }
     lookedAtMillis = nowMillis;
     KeyedState state = states.get();
+    expireSlots(state, nowMillis - CLOSED_SLOT_MILLIS);
     for (String group : state.groups()) {
       if (!expire(group, state, nowMillis - limits.offsetsMillis())) {
         trim(group, state, nowMillis - limits.historyMillis());
       }
     }
+  }
+
+  private void expireSlots(KeyedState state, long beforeMillis) {
+    Set<String> due = new TreeSet<>();
+    GroupSlotRows.forEachSlot(
+        state.rows(),
+        (group, _, slot) -> {
+          if (!slot.open() && slot.timeMillis() < beforeMillis) {
+            due.add(group);
+          }
+        });
+    due.forEach(group -> proposals.accept(new ExpireGroupSlots(group, beforeMillis)));
   }
 
   private boolean expire(String group, KeyedState state, long beforeMillis) {

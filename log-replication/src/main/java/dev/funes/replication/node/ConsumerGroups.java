@@ -13,6 +13,7 @@ import dev.funes.replication.command.GroupCommand.DeleteBookmark;
 import dev.funes.replication.command.GroupCommand.DeleteGroup;
 import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.PutBookmark;
+import dev.funes.replication.command.GroupCommand.StageOffsets;
 import dev.funes.replication.command.GroupCommand.UpdateClassicGroup;
 import dev.funes.replication.command.GroupCommand.UpdateGroup;
 import dev.funes.replication.command.OffsetUpdate;
@@ -69,6 +70,11 @@ public final class ConsumerGroups {
     boolean readable = replica.view().featureLevel() >= FeatureLevel.KAFKA;
     return propose(
         new CommitOffsets(group, memberId, generation, offsets, readable ? instanceId : ""));
+  }
+
+  /** Stages offsets in a transaction. The caller must have checked the feature level. */
+  public CompletableFuture<Outcome> stageOffsets(StageOffsets command) {
+    return propose(command);
   }
 
   /**

@@ -77,6 +77,10 @@ final class ModelConsumerGroups {
                 ? 0
                 : set(group, offsets.cause(), offsets.undoneId(), offsets.targets()));
       }
+      case GroupCommand.StageOffsets _,
+          GroupCommand.CloseGroupSlot _,
+          GroupCommand.ExpireGroupSlots _ ->
+          throw new AssertionError("not modelled");
       case GroupCommand.UpdateClassicGroup _ ->
           throw new IllegalArgumentException("the model has native groups only");
       case GroupCommand.DeleteGroup(String name, long version) -> remove(name, version);

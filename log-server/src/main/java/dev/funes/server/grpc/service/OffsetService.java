@@ -19,6 +19,8 @@ import dev.funes.proto.v1.PutBookmarkRequest;
 import dev.funes.proto.v1.PutBookmarkResponse;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
+import dev.funes.proto.v1.StageOffsetsRequest;
+import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.stub.StreamObserver;
@@ -45,6 +47,12 @@ final class OffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
             offsets
                 .commit(context, request.getGroup(), commits)
                 .thenApply(_ -> CommitOffsetsResponse.getDefaultInstance()));
+  }
+
+  @Override
+  public void stageOffsets(
+      StageOffsetsRequest request, StreamObserver<StageOffsetsResponse> responses) {
+    unary.call(responses, request.getForwarded(), context -> offsets.stage(context, request));
   }
 
   @Override

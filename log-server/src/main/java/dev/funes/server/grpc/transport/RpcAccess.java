@@ -55,6 +55,7 @@ public enum RpcAccess {
               CLIENTS.to(
                   OffsetServiceGrpc.SERVICE_NAME,
                   "CommitOffsets",
+                  "StageOffsets",
                   "FetchOffsets",
                   "DeleteOffsets",
                   "ResetOffsets",
