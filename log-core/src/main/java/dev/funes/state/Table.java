@@ -11,6 +11,8 @@ public enum Table {
   TRANSACTIONS('t'),
   /** The slot of each transactional producer in a partition. */
   PARTITION_SLOTS('s'),
+  /** The partitions that have had a transactional batch. */
+  TRANSACTIONAL_PARTITIONS('w'),
   /** The slot of each transactional producer in a consumer group. */
   GROUP_SLOTS('x'),
   /** The aborted transactions of each partition. */

@@ -7,9 +7,12 @@ import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
+import dev.funes.replication.command.Command.ExpireSlots;
+import dev.funes.replication.command.Command.OpenSlot;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.TrimBefore;
 import dev.funes.replication.command.CompactionCommand;
@@ -44,6 +47,7 @@ final class Applier implements AutoCloseable {
   private final KeyedState keyed;
   private final EntryChanges changes;
   private final GroupApplier groups;
+  private final SlotApplier slots;
   private final CompactionApplier compaction;
   private final TransactionApplier transactions;
 
@@ -55,9 +59,14 @@ final class Applier implements AutoCloseable {
     this.partitions = partitions;
     this.keyed = keyed;
     this.changes = new EntryChanges(keyed);
+    this.slots = new SlotApplier(partitions, keyed, changes);
     this.groups = new GroupApplier(keyed, changes);
     this.compaction = new CompactionApplier(partitions, keyed, changes);
     this.transactions = new TransactionApplier(keyed, changes);
+  }
+
+  PartitionSlots slots() {
+    return slots.slots();
   }
 
   CompactionApplier compaction() {
@@ -80,6 +89,7 @@ final class Applier implements AutoCloseable {
       outcomes.add(apply(command, data));
     }
     changes.flush();
+    slots.raiseStableOffsets();
     return new Reply(outcomes);
   }
 
@@ -91,6 +101,9 @@ final class Applier implements AutoCloseable {
       case DropPartition(PartitionId partition) -> drop(partition);
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
       case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
+      case OpenSlot open -> slots.open(open, timeMillis);
+      case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
+      case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
       case TransactionCommand transaction -> transactions.apply(transaction, index, timeMillis);
@@ -113,8 +126,9 @@ final class Applier implements AutoCloseable {
       return new Invalid(
           "expected one batch of " + bytes.remaining() + " bytes, was " + batch.sizeBytes());
     }
-    return appendOnce(
+    return admit(
         append.partition(),
+        log,
         batch,
         () ->
             append.expectedOffset() >= 0 && append.expectedOffset() != log.endOffset()
@@ -136,8 +150,9 @@ final class Applier implements AutoCloseable {
       return new UnknownPartition();
     }
     RecordBatch header = append.batch();
-    return appendOnce(
+    return admit(
         append.partition(),
+        log,
         header,
         () -> {
           long endOffset = log.endOffset();
@@ -151,8 +166,15 @@ final class Applier implements AutoCloseable {
 
   /** Appends a batch, or says why not. */
   @FunctionalInterface
-  private interface Attempt {
+  interface Attempt {
     Applied make() throws IOException;
+  }
+
+  private Applied admit(PartitionId id, PartitionLog log, RecordBatch batch, Attempt attempt)
+      throws IOException {
+    return batch.isTransactional()
+        ? slots.append(id, log, batch, () -> appendOnce(id, batch, attempt))
+        : appendOnce(id, batch, attempt);
   }
 
   /** A duplicate is one whatever was expected; a conflict leaves the producer where it was. */
@@ -203,6 +225,7 @@ final class Applier implements AutoCloseable {
       return new UnknownPartition();
     }
     changes.now().deletePartition(id.topicId(), id.partition());
+    slots.dropped(id);
     compaction.dropped(id);
     return new Done();
   }
@@ -213,7 +236,9 @@ final class Applier implements AutoCloseable {
       return new UnknownPartition();
     }
     if (startOffset > log.logStartOffset() && startOffset <= log.endOffset()) {
+      long formerStartOffset = log.logStartOffset();
       partitions.trim(log, startOffset);
+      slots.trimmed(id, formerStartOffset, startOffset);
     }
     return new Done();
   }
@@ -222,7 +247,8 @@ final class Applier implements AutoCloseable {
     changes.flush();
     keyed.forEachProducer(
         (topicId, partition, producerId, state) -> {
-          if (state.lastTimestampMillis() < beforeMillis) {
+          if (state.lastTimestampMillis() < beforeMillis
+              && slots.slots().open(new PartitionId(topicId, partition), producerId) == null) {
             changes.now().deleteProducer(topicId, partition, producerId);
           }
         });

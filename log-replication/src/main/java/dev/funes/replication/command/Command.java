@@ -4,12 +4,14 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
 import dev.funes.log.LogSettings;
 import dev.funes.record.RecordBatch;
+import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
 
 /** Everything that may enter the Raft log of a data raft group. */
 public sealed interface Command
     permits Command.OfPartition,
         Command.ExpireProducers,
+        Command.OfSlots,
         GroupCommand,
         CompactionCommand,
         TransactionCommand {
@@ -71,4 +73,24 @@ public sealed interface Command
 
   /** Forgets the producers that were last heard of before this time. */
   record ExpireProducers(long beforeMillis) implements Command {}
+
+  /** Changes the slots that partitions keep for transactional producers. */
+  sealed interface OfSlots extends Command {}
+
+  /**
+   * Lets a partition accept the batches of a transaction whose coordinator has recorded the
+   * partition. Rejected if the transaction has already ended there.
+   */
+  record OpenSlot(
+      PartitionId partition, String transactionalId, long producerId, short epoch, long number)
+      implements OfSlots {}
+
+  /**
+   * Ends a transaction in a partition, with a marker if it has records there. The outcome is always
+   * {@link Outcome.Done}, also for a repeated or late command and for an unknown partition.
+   */
+  record CloseSlot(PartitionId partition, TransactionEnd end) implements OfSlots, OfPartition {}
+
+  /** Deletes the slots of partitions that were closed before this time. */
+  record ExpireSlots(long beforeMillis) implements OfSlots {}
 }

@@ -8,6 +8,7 @@ import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
+import dev.funes.replication.command.Command.OfSlots;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Command.TrimBefore;
 import java.nio.ByteBuffer;
@@ -51,6 +52,7 @@ public final class CommandCodec {
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
           case ExpireProducers _ -> Long.BYTES;
+          case OfSlots slots -> SlotCommandCodec.sizeBytes(slots);
         };
   }
 
@@ -96,6 +98,7 @@ public final class CommandCodec {
           case CompactionCommand compaction -> CompactionCommandCodec.encode(compaction, out);
           case TransactionCommand transaction -> TransactionCommandCodec.encode(transaction, out);
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
+          case OfSlots slots -> SlotCommandCodec.encode(slots, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);
   }
@@ -137,6 +140,9 @@ public final class CommandCodec {
   }
 
   private static Command decodeOther(byte type, ByteBuffer body) {
+    if (SlotCommandCodec.hasType(type)) {
+      return SlotCommandCodec.decode(type, body);
+    }
     if (CompactionCommandCodec.hasType(type)) {
       return CompactionCommandCodec.decode(type, body);
     }

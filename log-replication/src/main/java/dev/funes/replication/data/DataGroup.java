@@ -10,6 +10,7 @@ import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.apply.DataGroupState;
+import dev.funes.replication.apply.PartitionSlots;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DropPartition;
@@ -22,7 +23,10 @@ import dev.funes.replication.propose.Batcher;
 import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
 import dev.funes.state.KeyedState;
+import dev.funes.transaction.AbortedTransaction;
+import dev.funes.transaction.PartitionSlot;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -101,6 +105,37 @@ public final class DataGroup {
   /** Stored offsets and what is known of producers, as applied on this node. */
   public KeyedState state() {
     return state.keyed();
+  }
+
+  /**
+   * Returns the aborted transactions that overlap the offsets [from, to), sorted by first offset.
+   * The result is complete for batches that were read below the stable offset, provided that
+   * afterwards {@link #log} is still the same object and still holds them.
+   */
+  public List<AbortedTransaction> abortedTransactions(PartitionId partition, long from, long to) {
+    return slots().aborted(partition, from, to);
+  }
+
+  /** Returns the open slots of a partition, sorted by producer id. */
+  public List<PartitionSlot.Open> openSlots(PartitionId partition) {
+    return slots().open(partition);
+  }
+
+  /** Returns null unless the producer has an open slot in the partition. */
+  public PartitionSlot.@Nullable Open openSlot(PartitionId partition, long producerId) {
+    return slots().open(partition, producerId);
+  }
+
+  /**
+   * Returns false if the partition has never had a transactional batch. Call it after reading the
+   * batches or offsets in question.
+   */
+  public boolean hasMarkers(PartitionId partition) {
+    return slots().hasMarkers(partition);
+  }
+
+  private PartitionSlots slots() {
+    return new PartitionSlots(state.keyed().rows());
   }
 
   /** Bytes of commands that wait or are in flight. */

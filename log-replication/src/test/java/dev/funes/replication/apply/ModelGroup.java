@@ -68,7 +68,8 @@ final class ModelGroup {
         }
         yield new Done();
       }
-      case CompactionCommand _, TransactionCommand _ -> throw new AssertionError("not modelled");
+      case CompactionCommand _, TransactionCommand _, Command.OfSlots _ ->
+          throw new AssertionError("not modelled");
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);
       case Command.ExpireProducers(long beforeMillis) -> {
         producers.values().removeIf(producer -> producer.lastMillis < beforeMillis);

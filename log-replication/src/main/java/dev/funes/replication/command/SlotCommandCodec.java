@@ -1,0 +1,79 @@
+package dev.funes.replication.command;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.replication.command.Command.CloseSlot;
+import dev.funes.replication.command.Command.ExpireSlots;
+import dev.funes.replication.command.Command.OfSlots;
+import dev.funes.replication.command.Command.OpenSlot;
+import dev.funes.transaction.TransactionEnd;
+import java.nio.ByteBuffer;
+
+/** The bodies of the commands for the slots of partitions. */
+final class SlotCommandCodec {
+
+  private static final byte OPEN_SLOT = 50;
+  private static final byte CLOSE_SLOT = 51;
+  private static final byte EXPIRE_SLOTS = 52;
+
+  /** Partition, producer id, epoch and number. */
+  private static final int SLOT_BYTES = Wire.PARTITION_BYTES + 2 * Long.BYTES + Short.BYTES;
+
+  private SlotCommandCodec() {}
+
+  static boolean hasType(byte type) {
+    return type >= OPEN_SLOT && type <= EXPIRE_SLOTS;
+  }
+
+  static int sizeBytes(OfSlots command) {
+    return switch (command) {
+      case OpenSlot open -> SLOT_BYTES + Wire.stringBytes(open.transactionalId());
+      case CloseSlot _ -> SLOT_BYTES + Byte.BYTES;
+      case ExpireSlots _ -> Long.BYTES;
+    };
+  }
+
+  /** Writes the body and returns the type. */
+  static byte encode(OfSlots command, ByteBuffer out) {
+    return switch (command) {
+      case OpenSlot open -> {
+        Wire.putPartition(out, open.partition());
+        Wire.putString(out, open.transactionalId());
+        out.putLong(open.producerId()).putShort(open.epoch()).putLong(open.number());
+        yield OPEN_SLOT;
+      }
+      case CloseSlot(PartitionId partition, TransactionEnd end) -> {
+        Wire.putPartition(out, partition);
+        out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number());
+        out.put((byte) (end.commit() ? 1 : 0));
+        yield CLOSE_SLOT;
+      }
+      case ExpireSlots(long beforeMillis) -> {
+        out.putLong(beforeMillis);
+        yield EXPIRE_SLOTS;
+      }
+    };
+  }
+
+  static OfSlots decode(byte type, ByteBuffer in) {
+    return switch (type) {
+      case OPEN_SLOT ->
+          new OpenSlot(
+              Wire.readPartition(in),
+              Wire.readString(in),
+              Wire.readPositive(in),
+              readEpoch(in),
+              Wire.readLong(in));
+      case CLOSE_SLOT ->
+          new CloseSlot(
+              Wire.readPartition(in),
+              new TransactionEnd(
+                  Wire.readPositive(in), readEpoch(in), Wire.readLong(in), Wire.readFlag(in)));
+      default -> new ExpireSlots(Wire.readLong(in));
+    };
+  }
+
+  private static short readEpoch(ByteBuffer in) {
+    Wire.need(in, Short.BYTES);
+    return in.getShort();
+  }
+}
