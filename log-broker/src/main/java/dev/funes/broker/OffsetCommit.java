@@ -1,6 +1,8 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.StoredOffset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,20 @@ public record OffsetCommit(
 
   /** The number of partitions in one commit. */
   public static final int PARTITIONS_MAX = 10_000;
+
+  public static List<OffsetCommit> allOf(List<StoredOffset> messages) {
+    return messages.stream()
+        .map(
+            each ->
+                new OffsetCommit(
+                    each.getTopic(),
+                    each.getPartition(),
+                    each.getOffset(),
+                    each.hasLeaderEpoch() ? each.getLeaderEpoch() : EPOCH_UNKNOWN,
+                    each.getMetadata(),
+                    each.getExpectedTopicId()))
+        .toList();
+  }
 
   /**
    * Returns the error for an invalid offset or metadata; null if both are valid.

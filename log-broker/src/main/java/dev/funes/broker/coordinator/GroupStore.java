@@ -8,6 +8,7 @@ import dev.funes.group.GroupRecord;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.HistoryEntry;
+import dev.funes.transaction.StagedOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ interface GroupStore {
   boolean exists(String group);
 
   @Nullable Long offset(String group, PartitionId partition);
+
+  /** The offsets that open transactions have staged. Read them before the committed ones. */
+  List<StagedOffset> staged(String group);
 
   @Nullable HistoryEntry history(String group, long id);
 

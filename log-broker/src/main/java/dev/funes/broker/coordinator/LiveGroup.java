@@ -220,6 +220,9 @@ final class LiveGroup {
   /** Sends those away whose time is up. */
   void tick() {
     sessions.tick(record, this::timeUp);
+    if (!inFlight) {
+      sessions.sendWithheld(record);
+    }
     long now = coordinator.elapsedMillis();
     if (sentAway.values().removeIf(until -> until <= now) && sentAway.isEmpty()) {
       evictWhenIdle();

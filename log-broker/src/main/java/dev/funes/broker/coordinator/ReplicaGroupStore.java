@@ -12,6 +12,8 @@ import dev.funes.replication.node.Replica;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
+import dev.funes.transaction.GroupSlotRows;
+import dev.funes.transaction.StagedOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,11 @@ final class ReplicaGroupStore implements GroupStore {
   public @Nullable Long offset(String group, PartitionId partition) {
     CommittedOffset stored = state(group).offset(group, partition.topicId(), partition.partition());
     return stored == null ? null : stored.offset();
+  }
+
+  @Override
+  public List<StagedOffset> staged(String group) {
+    return GroupSlotRows.staged(state(group).rows(), group);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.funes.broker.coordinator;
 
+import dev.funes.cluster.PartitionId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the coordinator knows of a member that need not survive. Coordinator's thread only. */
@@ -12,6 +14,9 @@ final class Session {
 
   /** It has not been told what it holds since it connected. */
   private boolean assignmentUnsent;
+
+  /** The partitions that its last assignment omitted because their offsets were staged. */
+  private Set<PartitionId> withheld = Set.of();
 
   /** It is about to be removed; so nobody decides that twice. */
   private boolean leaving;
@@ -73,8 +78,13 @@ final class Session {
     assignmentUnsent = true;
   }
 
-  void assignmentSent() {
+  void assignmentSent(Set<PartitionId> omitted) {
     assignmentUnsent = false;
+    withheld = omitted;
+  }
+
+  Set<PartitionId> withheld() {
+    return withheld;
   }
 
   boolean isLeaving() {

@@ -6,6 +6,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Held;
 import dev.funes.group.Member;
+import dev.funes.transaction.StagedOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -177,6 +178,7 @@ final class Sessions {
     Set<String> ids = new HashSet<>();
     record.members().forEach(member -> ids.add(member.id()));
     byId.keySet().retainAll(ids);
+    List<StagedOffset> staged = store.staged(group);
     for (Member member : record.members()) {
       Session session = session(member.id());
       session.revoking(member.held().values().stream().anyMatch(Held::revoking), now());
@@ -184,12 +186,46 @@ final class Sessions {
       if (was == null || !was.held().equals(member.held()) || before.paused() != record.paused()) {
         session.markAssignmentUnsent();
       }
-      MemberSink sink = session.sink();
-      if (sink != null && session.isAssignmentUnsent() && knowsTopics(member)) {
-        session.assignmentSent();
-        sink.assigned(assigned(record, member));
+      sendIfDue(record, member, staged);
+    }
+  }
+
+  /** Sends the partitions that were withheld and whose transactions have ended since. */
+  void sendWithheld(GroupRecord record) {
+    if (byId.values().stream().anyMatch(each -> each.isConnected() && !each.withheld().isEmpty())) {
+      List<StagedOffset> staged = store.staged(group);
+      record.members().forEach(member -> sendIfDue(record, member, staged));
+    }
+  }
+
+  private void sendIfDue(GroupRecord record, Member member, List<StagedOffset> staged) {
+    Session session = session(member.id());
+    MemberSink sink = session.sink();
+    if (sink == null || !knowsTopics(member)) {
+      return;
+    }
+    Set<PartitionId> withheld = withheld(member, staged);
+    if (session.isAssignmentUnsent() || !withheld.equals(session.withheld())) {
+      session.assignmentSent(withheld);
+      sink.assigned(assigned(record, member, withheld));
+    }
+  }
+
+  /**
+   * The member's partitions whose previous owner has offsets in an open transaction. The member
+   * would process those records again if it started from the committed offset now.
+   */
+  private static Set<PartitionId> withheld(Member member, List<StagedOffset> staged) {
+    Set<PartitionId> withheld = new HashSet<>();
+    for (StagedOffset each : staged) {
+      Held held = member.held().get(each.partition());
+      if (held != null
+          && !held.revoking()
+          && each.precedesGrant(member.id(), held.grantedGeneration())) {
+        withheld.add(each.partition());
       }
     }
+    return withheld;
   }
 
   /** A view that is too old for what a member holds will be followed by one that is not. */
@@ -198,7 +234,7 @@ final class Sessions {
         .allMatch(partition -> subscriptions.get().knows(partition));
   }
 
-  private Assigned assigned(GroupRecord record, Member member) {
+  private Assigned assigned(GroupRecord record, Member member, Set<PartitionId> withheld) {
     List<Assigned.Granted> granted = new ArrayList<>();
     List<Assigned.Revoked> revoked = new ArrayList<>();
     member
@@ -211,7 +247,7 @@ final class Sessions {
               }
               if (held.revoking()) {
                 revoked.add(new Assigned.Revoked(topic.name(), partition.partition()));
-              } else {
+              } else if (!withheld.contains(partition)) {
                 granted.add(
                     new Assigned.Granted(
                         topic.name(),

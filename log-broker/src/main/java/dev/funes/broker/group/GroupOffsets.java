@@ -11,8 +11,12 @@ import dev.funes.proto.v1.DeleteOffsetsRequest;
 import dev.funes.proto.v1.DeleteOffsetsResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.FetchOffsetsResponse;
+import dev.funes.proto.v1.PendingOffset;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
+import dev.funes.state.KeyedState;
+import dev.funes.transaction.GroupSlotRows;
+import dev.funes.transaction.StagedOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,16 +39,7 @@ final class GroupOffsets {
     return routing.route(
         request.getGroup(),
         context.forwarded(),
-        () ->
-            states
-                .current(request.getGroup())
-                .thenApply(
-                    state -> existing(PastOffsets.at(state, request), request.getTopicsList()))
-                .thenApply(
-                    offsets ->
-                        FetchOffsetsResponse.newBuilder()
-                            .addAllOffsets(states.messages(offsets))
-                            .build()),
+        () -> states.current(request.getGroup()).thenApply(state -> response(state, request)),
         leader ->
             context
                 .peers()
@@ -52,6 +47,28 @@ final class GroupOffsets {
                     leader,
                     request.toBuilder().setForwarded(true).build(),
                     FetchOffsetsResponse.class));
+  }
+
+  private FetchOffsetsResponse response(KeyedState state, FetchOffsetsRequest request) {
+    FetchOffsetsResponse.Builder response = FetchOffsetsResponse.newBuilder();
+    if (request.getAtCase() == FetchOffsetsRequest.AtCase.AT_NOT_SET) {
+      // Read first: an offset that is no longer staged has been committed or discarded.
+      List<GroupOffset> staged =
+          GroupSlotRows.staged(state.rows(), request.getGroup()).stream()
+              .map(StagedOffset::offset)
+              .toList();
+      states.messages(existing(staged, request.getTopicsList())).stream()
+          .map(
+              each ->
+                  PendingOffset.newBuilder()
+                      .setTopic(each.getTopic())
+                      .setPartition(each.getPartition())
+                      .build())
+          .distinct()
+          .forEach(response::addPending);
+    }
+    List<GroupOffset> offsets = existing(PastOffsets.at(state, request), request.getTopicsList());
+    return response.addAllOffsets(states.messages(offsets)).build();
   }
 
   CompletableFuture<DeleteOffsetsResponse> delete(

@@ -62,7 +62,7 @@ final class OffsetCommits {
     }
   }
 
-  private CompletableFuture<List<GroupOffset>> check(
+  CompletableFuture<List<GroupOffset>> check(
       List<OffsetCommit> asked, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
     requireCount(asked);
     return findTopics(asked)

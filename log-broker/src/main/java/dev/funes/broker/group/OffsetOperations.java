@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 public final class OffsetOperations implements OffsetApi {
   private final OffsetCommits commits;
   private final PartitionOffsets partitions;
+  private final TransactionalOffsets transactional;
   private final GroupOffsets offsets;
   private final OffsetResets resets;
   private final OffsetHistories histories;
@@ -47,6 +48,7 @@ public final class OffsetOperations implements OffsetApi {
     GroupStates states = new GroupStates(replica, routes.barriers());
     this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
     this.partitions = new PartitionOffsets(routes, states);
+    this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions);
     this.offsets = new GroupOffsets(replica, routing, states);
     this.resets =
         new OffsetResets(
@@ -73,7 +75,7 @@ public final class OffsetOperations implements OffsetApi {
   @Override
   public CompletableFuture<StageOffsetsResponse> stage(
       RequestContext context, StageOffsetsRequest request) {
-    throw new UnsupportedOperationException();
+    return transactional.stage(context, request);
   }
 
   @Override
@@ -84,7 +86,7 @@ public final class OffsetOperations implements OffsetApi {
       String group,
       Committer committer,
       List<OffsetCommit> requested) {
-    throw new UnsupportedOperationException();
+    return transactional.stageEach(producer, adds, group, committer, requested);
   }
 
   @Override

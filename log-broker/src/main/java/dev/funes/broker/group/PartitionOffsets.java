@@ -11,27 +11,20 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
-import dev.funes.broker.routing.Topics;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.Topic;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.Held;
 import dev.funes.group.Member;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.node.Replica;
-import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Commits and deletes offsets with a result for each partition. The accepted partitions go into one
@@ -50,13 +43,12 @@ final class PartitionOffsets {
 
   CompletableFuture<Map<NamedPartition, BrokerError>> commit(
       String group, Committer committer, List<OffsetCommit> offsets) {
-    Map<NamedPartition, OffsetCommit> latest = new LinkedHashMap<>();
-    offsets.forEach(each -> latest.put(new NamedPartition(each.topic(), each.partition()), each));
+    Map<NamedPartition, OffsetCommit> latest = CheckedOffsets.latest(offsets);
     return onCoordinator(
         group,
         () ->
             admit(group, committer)
-                .thenCompose(_ -> viewWith(latest.keySet()))
+                .thenCompose(_ -> CheckedOffsets.viewWith(routes, latest.keySet()))
                 .thenCompose(view -> commit(view, group, committer, latest)));
   }
 
@@ -68,12 +60,11 @@ final class PartitionOffsets {
             states
                 .current(group)
                 .thenAccept(state -> GroupStates.requireKnown(state, group))
-                .thenCompose(_ -> viewWith(partitions))
+                .thenCompose(_ -> CheckedOffsets.viewWith(routes, partitions))
                 .thenCompose(view -> delete(view, group, partitions)));
   }
 
-  private <T> CompletableFuture<T> onCoordinator(
-      String group, Supplier<CompletableFuture<T>> operation) {
+  <T> CompletableFuture<T> onCoordinator(String group, Supplier<CompletableFuture<T>> operation) {
     routes.groups().requireCreatable(group);
     return routes
         .groups()
@@ -89,16 +80,20 @@ final class PartitionOffsets {
   /** Apply validates members, and rejects a non-member's commit to a partition with an owner. */
   private CompletableFuture<Void> admit(String group, Committer committer) {
     if (committer.isMember()) {
-      int idBytes = committer.memberId().getBytes(UTF_8).length;
-      if (idBytes == 0
-          || idBytes + committer.instanceId().getBytes(UTF_8).length > Short.MAX_VALUE) {
-        throw new BrokerException(failure(group, committer, new Outcome.UnknownMember()));
-      }
+      requireMemberIds(group, committer);
     } else if (!members(group).isEmpty()) {
       // A new leader may not have applied the departure of the last member yet.
       return states.current(group).thenRun(() -> requireEmpty(group));
     }
     return CompletableFuture.completedFuture(null);
+  }
+
+  /** Rejects ids that no member can have, and that might not fit into a command. */
+  void requireMemberIds(String group, Committer committer) {
+    int idBytes = committer.memberId().getBytes(UTF_8).length;
+    if (idBytes == 0 || idBytes + committer.instanceId().getBytes(UTF_8).length > Short.MAX_VALUE) {
+      throw new BrokerException(failure(group, committer, new Outcome.UnknownMember()));
+    }
   }
 
   private void requireEmpty(String group) {
@@ -112,33 +107,11 @@ final class PartitionOffsets {
       String group,
       Committer committer,
       Map<NamedPartition, OffsetCommit> offsets) {
-    Map<NamedPartition, BrokerError> rejected = new HashMap<>();
-    List<GroupOffset> accepted = new ArrayList<>();
-    offsets.forEach(
-        (partition, offset) -> {
-          BrokerError problem = problem(view, partition, offset);
-          if (problem != null) {
-            rejected.put(partition, problem);
-            return;
-          }
-          accepted.add(
-              new GroupOffset(
-                  id(view, partition).topicId(),
-                  partition.partition(),
-                  new CommittedOffset(
-                      offset.offset(), offset.leaderEpoch(), offset.metadata(), 0)));
-        });
+    CheckedOffsets checked = CheckedOffsets.of(view, offsets);
+    Map<NamedPartition, BrokerError> rejected = checked.rejected();
+    List<GroupOffset> accepted = checked.accepted();
     if (accepted.isEmpty()) {
       return CompletableFuture.completedFuture(rejected);
-    }
-    if (accepted.size() > OffsetCommit.PARTITIONS_MAX) {
-      throw new BrokerException(
-          Errors.overLimit(
-              ErrorCode.LIMIT_EXCEEDED,
-              "offsets",
-              "a commit must have at most %d partitions, has %d"
-                  .formatted(OffsetCommit.PARTITIONS_MAX, accepted.size()),
-              OffsetCommit.PARTITIONS_MAX));
     }
     boolean member = committer.isMember();
     return replica
@@ -176,7 +149,7 @@ final class PartitionOffsets {
     Map<NamedPartition, OffsetCommit> rest = new LinkedHashMap<>(offsets);
     rest.keySet().removeAll(rejected.keySet());
     for (NamedPartition partition : rest.keySet()) {
-      PartitionId id = id(view, partition);
+      PartitionId id = CheckedOffsets.id(view, partition);
       Held held = owned.get(id);
       if (held == null || id.equals(lost) || held.grantedGeneration() > committer.generation()) {
         BrokerError error =
@@ -193,7 +166,7 @@ final class PartitionOffsets {
             });
   }
 
-  private BrokerError failure(String group, Committer committer, Outcome outcome) {
+  BrokerError failure(String group, Committer committer, Outcome outcome) {
     return switch (outcome) {
       case Outcome.NotOwner _ when !committer.isMember() -> notEmpty(group);
       case Outcome.UnknownMember _ when hasInstance(group, committer.instanceId()) ->
@@ -209,9 +182,9 @@ final class PartitionOffsets {
     Map<NamedPartition, BrokerError> rejected = new HashMap<>();
     Map<PartitionId, NamedPartition> accepted = new LinkedHashMap<>();
     for (NamedPartition partition : partitions) {
-      BrokerError missing = missing(view, partition);
+      BrokerError missing = CheckedOffsets.missing(view, partition);
       if (missing == null) {
-        accepted.put(id(view, partition), partition);
+        accepted.put(CheckedOffsets.id(view, partition), partition);
       } else {
         rejected.put(partition, missing);
       }
@@ -244,45 +217,6 @@ final class PartitionOffsets {
               OutcomeMapping.requireDone(replica.placement(), group, outcome);
               return CompletableFuture.completedFuture(null);
             });
-  }
-
-  /** Returns a view in which a missing partition really does not exist. */
-  private CompletableFuture<ClusterView> viewWith(Collection<NamedPartition> partitions) {
-    ClusterView view = replica.view();
-    return partitions.stream().allMatch(partition -> missing(view, partition) == null)
-        ? CompletableFuture.completedFuture(view)
-        : routes.barriers().view();
-  }
-
-  private static @Nullable BrokerError problem(
-      ClusterView view, NamedPartition partition, OffsetCommit offset) {
-    BrokerError missing = missing(view, partition);
-    if (missing != null) {
-      return missing;
-    }
-    if (Topics.isRecreated(topic(view, partition), offset.expectedTopicId())) {
-      return Errors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
-    }
-    return offset.problem("");
-  }
-
-  private static @Nullable BrokerError missing(ClusterView view, NamedPartition partition) {
-    Topic topic = view.topic(partition.topic());
-    if (topic == null) {
-      // A name that no topic has may be long, and a request can repeat it for many partitions.
-      return Errors.of(ErrorCode.UNKNOWN_TOPIC, "the topic does not exist").withField("topic");
-    }
-    return topic.hasPartition(partition.partition())
-        ? null
-        : Errors.unknownPartition(topic.name(), partition.partition(), topic.partitionCount());
-  }
-
-  private static Topic topic(ClusterView view, NamedPartition existing) {
-    return Objects.requireNonNull(view.topic(existing.topic()));
-  }
-
-  private static PartitionId id(ClusterView view, NamedPartition existing) {
-    return topic(view, existing).partition(existing.partition());
   }
 
   private boolean hasInstance(String group, String instanceId) {

@@ -12,6 +12,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.HistoryEntry;
+import dev.funes.transaction.StagedOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -98,6 +99,11 @@ final class FakeGroupStore implements GroupStore {
   @Override
   public @Nullable Long offset(String group, PartitionId partition) {
     return null;
+  }
+
+  @Override
+  public List<StagedOffset> staged(String group) {
+    return List.of();
   }
 
   @Override

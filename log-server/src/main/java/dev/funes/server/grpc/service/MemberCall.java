@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.MemberSession;
+import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.coordinator.Assigned;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
@@ -20,7 +21,6 @@ import dev.funes.proto.v1.Removed;
 import dev.funes.proto.v1.TopicPartition;
 import dev.funes.server.grpc.transport.Caller;
 import dev.funes.server.grpc.transport.ErrorMapping;
-import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.Outbox;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.HashSet;
@@ -54,7 +54,7 @@ final class MemberCall implements MemberRouter.Handler, MemberSession.Sink {
         session.commit(
             commit.getCorrelationId(),
             commit.getGeneration(),
-            OffsetMessages.decodeCommits(commit.getOffsetsList()));
+            OffsetCommit.allOf(commit.getOffsetsList()));
       }
       case LEAVE -> session.leave();
       case REQUEST_NOT_SET ->

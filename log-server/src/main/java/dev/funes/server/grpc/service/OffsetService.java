@@ -21,7 +21,6 @@ import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
-import dev.funes.server.grpc.transport.OffsetMessages;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -39,7 +38,7 @@ final class OffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
   @Override
   public void commitOffsets(
       CommitOffsetsRequest request, StreamObserver<CommitOffsetsResponse> responses) {
-    List<OffsetCommit> commits = OffsetMessages.decodeCommits(request.getOffsetsList());
+    List<OffsetCommit> commits = OffsetCommit.allOf(request.getOffsetsList());
     unary.call(
         responses,
         request.getForwarded(),

@@ -8,7 +8,6 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListedOffset;
 import dev.funes.proto.v1.StoredOffset;
-import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -47,20 +46,6 @@ public final class OffsetMessages {
                 ? OptionalLong.of(message.getTimestampMillis())
                 : OptionalLong.empty(),
             message.hasRecords() ? OptionalLong.of(message.getRecords()) : OptionalLong.empty());
-  }
-
-  public static List<OffsetCommit> decodeCommits(List<StoredOffset> messages) {
-    return messages.stream()
-        .map(
-            each ->
-                new OffsetCommit(
-                    each.getTopic(),
-                    each.getPartition(),
-                    each.getOffset(),
-                    each.hasLeaderEpoch() ? each.getLeaderEpoch() : OffsetCommit.EPOCH_UNKNOWN,
-                    each.getMetadata(),
-                    each.getExpectedTopicId()))
-        .toList();
   }
 
   public static ListOffsetsPartition encode(OffsetQuery query) {
