@@ -22,6 +22,21 @@ final class RecordReader {
   /** Where the record that is being read ends, in consumed bytes. */
   private long end;
 
+  private int lastDelta = -1;
+
+  /**
+   * The fields of a record that precede the bytes of its value.
+   *
+   * @param valueLength -1 for a null value
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or exposed
+  record Head(
+      byte attributes, long timestampDelta, long offset, byte @Nullable [] key, int valueLength) {
+    boolean isTombstone() {
+      return valueLength == -1;
+    }
+  }
+
   private RecordReader(RecordBatch batch, RecordInput in) {
     this.batch = batch;
     this.in = in;
@@ -39,6 +54,12 @@ final class RecordReader {
 
   /** Decodes record by record as long as the visitor wants another one. */
   static void readWhile(RecordBatch batch, int uncompressedBytesMax, Predicate<LogRecord> visitor) {
+    visitWhile(batch, uncompressedBytesMax, reader -> visitor.test(reader.read()));
+  }
+
+  /** Verifies the checksum and passes the reader at each record. The visitor must consume it. */
+  static void visitWhile(
+      RecordBatch batch, int uncompressedBytesMax, Predicate<RecordReader> visitor) {
     if (batch.magic() != BatchLayout.CURRENT_MAGIC) {
       throw new InvalidBatchException("batch.magic", "expected 2, was " + batch.magic());
     }
@@ -49,12 +70,9 @@ final class RecordReader {
     int count = checkedCount(batch, uncompressedBytesMax);
     try (RecordInput in = RecordInput.open(batch, uncompressedBytesMax)) {
       RecordReader reader = new RecordReader(batch, in);
-      int before = -1;
       for (int i = 0; i < count; i++) {
         reader.begin();
-        LogRecord record = reader.read(before);
-        before = (int) (record.offset() - batch.baseOffset());
-        if (!visitor.test(record)) {
+        if (!visitor.test(reader)) {
           return;
         }
       }
@@ -122,17 +140,41 @@ final class RecordReader {
     return length;
   }
 
-  private LogRecord read(int deltaBefore) {
-    in.read();
-    long timestamp = timestamp(in.varlong());
+  /** Reads a record up to the bytes of its value. */
+  Head head() {
+    byte attributes = in.read();
+    long timestampDelta = in.varlong();
     int delta = in.varint();
-    if (delta <= deltaBefore || delta > batch.lastOffsetDelta()) {
+    if (delta <= lastDelta || delta > batch.lastOffsetDelta()) {
       throw new InvalidBatchException(
           "record.offsetDelta",
-          "expected " + (deltaBefore + 1L) + " to " + batch.lastOffsetDelta() + ", was " + delta);
+          "expected " + (lastDelta + 1L) + " to " + batch.lastOffsetDelta() + ", was " + delta);
     }
+    lastDelta = delta;
     byte[] key = bytes("record.key");
-    byte[] value = bytes("record.value");
+    int valueLength = in.varint();
+    if (valueLength != -1) {
+      checkedLength(valueLength, "record.value");
+    }
+    return new Head(attributes, timestampDelta, batch.baseOffset() + delta, key, valueLength);
+  }
+
+  /** After {@link #head}: the value's bytes and the headers, as they are encoded. */
+  byte[] tail() {
+    return in.bytes(tailBytes());
+  }
+
+  void skipTail() {
+    in.skip(tailBytes());
+  }
+
+  private int tailBytes() {
+    return checkedLength((int) (end - in.consumedBytes()), "record.length");
+  }
+
+  private LogRecord read() {
+    Head head = head();
+    byte[] value = head.isTombstone() ? null : in.bytes(head.valueLength);
     int headerCount = headerCount();
     List<Header> headers = headerCount == 0 ? List.of() : new ArrayList<>(headerCount);
     for (int i = 0; i < headerCount; i++) {
@@ -144,7 +186,7 @@ final class RecordReader {
           new Header(new String(name, StandardCharsets.UTF_8), bytes("record.headerValue")));
     }
     expectRecordEnd();
-    return new LogRecord(batch.baseOffset() + delta, timestamp, key, value, headers);
+    return new LogRecord(head.offset, timestamp(head.timestampDelta), head.key, value, headers);
   }
 
   /** Returns the timestamp. */

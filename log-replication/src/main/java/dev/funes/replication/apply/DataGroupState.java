@@ -125,6 +125,11 @@ public final class DataGroupState implements GroupStateMachine {
     return open.keyed();
   }
 
+  /** The slots as they are now; another object after a copy of a checkpoint. Any thread. */
+  public PartitionSlots slots() {
+    return open.applier().slots();
+  }
+
   /** The checkpoints of this node, for others to copy. Any thread. */
   public Checkpointer checkpointer() {
     return open.checkpointer();

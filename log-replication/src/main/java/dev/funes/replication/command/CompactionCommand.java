@@ -1,6 +1,63 @@
 package dev.funes.replication.command;
 
-/** A {@link Command} that concerns log compaction. */
+import dev.funes.cluster.PartitionId;
+import java.nio.ByteBuffer;
+
+/**
+ * A {@link Command} that concerns log compaction. The leader sends a rewritten segment in pieces
+ * and then has it swapped in. A Raft group has at most one such rewrite open.
+ */
 public sealed interface CompactionCommand extends Command {
+  /**
+   * The next bytes of a rewritten segment. The piece at position 0 opens a rewrite and discards any
+   * other.
+   */
+  record RewritePiece(PartitionId partition, long baseOffset, int position, ByteBuffer bytes)
+      implements CompactionCommand {}
+
+  /**
+   * Replaces a range of offsets with the open rewrite, and closes the rewrite in any case.
+   *
+   * @param crc the CRC-32C of all pieces
+   * @param firstAppendMillis inherited from the replaced segments, like {@code lastAppendMillis}
+   */
+  record SwapSegments(
+      PartitionId partition,
+      long fromOffset,
+      long toOffset,
+      int crc,
+      long firstAppendMillis,
+      long lastAppendMillis,
+      Expected expected)
+      implements CompactionCommand {}
+
+  /**
+   * The partition as the leader read it. A swap is rejected if the partition has changed in a way
+   * that affects its range.
+   *
+   * @param swaps the number of swaps that the partition has had
+   * @param reachesEnd true if the range includes the last segment
+   */
+  record Expected(long swaps, long logStartOffset, boolean reachesEnd) {}
+
+  /** Closes the open rewrite, if there is one. */
   record DiscardRewrite() implements CompactionCommand {}
+
+  /**
+   * Records a completed pass.
+   *
+   * @param cleanOffset no key occurs twice below this offset
+   * @param firstTombstone the first tombstone that no earlier pass had covered, or {@link #NONE}
+   * @param tombstonesRemovedBelow no tombstone remains below this offset
+   * @param unfinished true if the pass ended early because its key map was full
+   */
+  record PassDone(
+      PartitionId partition,
+      long cleanOffset,
+      long firstTombstone,
+      long tombstonesRemovedBelow,
+      boolean unfinished)
+      implements CompactionCommand {
+    public static final long NONE = Long.MAX_VALUE;
+  }
 }

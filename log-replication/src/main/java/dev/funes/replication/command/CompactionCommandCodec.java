@@ -1,28 +1,97 @@
 package dev.funes.replication.command;
 
+import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
+import dev.funes.replication.command.CompactionCommand.Expected;
+import dev.funes.replication.command.CompactionCommand.PassDone;
+import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import java.nio.ByteBuffer;
 
 /** The bodies of {@link CompactionCommand}s. */
 final class CompactionCommandCodec {
-  private static final byte FIRST_TYPE = 30;
-  private static final byte LAST_TYPE = 30;
+  private static final byte DISCARD_REWRITE = 30;
+  private static final byte REWRITE_PIECE = 31;
+  private static final byte SWAP_SEGMENTS = 32;
+  private static final byte PASS_DONE = 33;
 
   private CompactionCommandCodec() {}
 
   static boolean hasType(byte type) {
-    return type >= FIRST_TYPE && type <= LAST_TYPE;
+    return type >= DISCARD_REWRITE && type <= PASS_DONE;
   }
 
   static int sizeBytes(CompactionCommand command) {
-    return 0;
+    return switch (command) {
+      case DiscardRewrite _ -> 0;
+      case RewritePiece piece ->
+          Wire.PARTITION_BYTES + Long.BYTES + Integer.BYTES + piece.bytes().remaining();
+      case SwapSegments _ -> Wire.PARTITION_BYTES + 6 * Long.BYTES + Integer.BYTES + Byte.BYTES;
+      case PassDone _ -> Wire.PARTITION_BYTES + 3 * Long.BYTES + Byte.BYTES;
+    };
   }
 
   /** Returns the type. */
   static byte encode(CompactionCommand command, ByteBuffer out) {
-    return FIRST_TYPE;
+    return switch (command) {
+      case DiscardRewrite _ -> DISCARD_REWRITE;
+      case RewritePiece piece -> {
+        Wire.putPartition(out, piece.partition());
+        out.putLong(piece.baseOffset()).putInt(piece.position()).put(piece.bytes().duplicate());
+        yield REWRITE_PIECE;
+      }
+      case SwapSegments swap -> {
+        Wire.putPartition(out, swap.partition());
+        out.putLong(swap.fromOffset())
+            .putLong(swap.toOffset())
+            .putInt(swap.crc())
+            .putLong(swap.firstAppendMillis())
+            .putLong(swap.lastAppendMillis())
+            .putLong(swap.expected().swaps())
+            .putLong(swap.expected().logStartOffset())
+            .put(flag(swap.expected().reachesEnd()));
+        yield SWAP_SEGMENTS;
+      }
+      case PassDone pass -> {
+        Wire.putPartition(out, pass.partition());
+        out.putLong(pass.cleanOffset())
+            .putLong(pass.firstTombstone())
+            .putLong(pass.tombstonesRemovedBelow())
+            .put(flag(pass.unfinished()));
+        yield PASS_DONE;
+      }
+    };
+  }
+
+  private static byte flag(boolean value) {
+    return (byte) (value ? 1 : 0);
   }
 
   static CompactionCommand decode(byte type, ByteBuffer body) {
-    return new CompactionCommand.DiscardRewrite();
+    return switch (type) {
+      case DISCARD_REWRITE -> new DiscardRewrite();
+      case REWRITE_PIECE ->
+          new RewritePiece(
+              Wire.readPartition(body),
+              Wire.readPositive(body),
+              Wire.readInt(body),
+              Wire.readRest(body));
+      case SWAP_SEGMENTS ->
+          new SwapSegments(
+              Wire.readPartition(body),
+              Wire.readPositive(body),
+              Wire.readPositive(body),
+              Wire.readInt(body),
+              Wire.readLong(body),
+              Wire.readLong(body),
+              new Expected(Wire.readPositive(body), Wire.readPositive(body), Wire.readFlag(body)));
+      case PASS_DONE ->
+          new PassDone(
+              Wire.readPartition(body),
+              Wire.readPositive(body),
+              Wire.readPositive(body),
+              Wire.readPositive(body),
+              Wire.readFlag(body));
+      default -> throw new IllegalArgumentException("not a compaction command: type " + type);
+    };
   }
 }
