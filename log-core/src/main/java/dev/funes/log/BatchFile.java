@@ -138,7 +138,7 @@ final class BatchFile implements AutoCloseable {
         : "expected leader epoch " + expected + ", was " + found.leaderEpoch();
   }
 
-  private static @Nullable String problem(RecordBatch found, long expectedOffset, boolean whole) {
+  static @Nullable String problem(RecordBatch found, long expectedOffset, boolean whole) {
     if (found.baseOffset() != expectedOffset) {
       return "expected base offset " + expectedOffset + ", was " + found.baseOffset();
     }

@@ -8,10 +8,25 @@ import java.nio.channels.FileChannel;
 public final class BatchLocation {
   private final Segment segment;
   private final int position;
+  private final long logStartOffset; // When the batches were read.
 
-  BatchLocation(Segment segment, int position) {
+  BatchLocation(Segment segment, int position, long logStartOffset) {
+    this.logStartOffset = logStartOffset;
     this.segment = segment;
     this.position = position;
+  }
+
+  /** The generation of the segment; 0 unless compaction has rewritten it. */
+  public long generation() {
+    return segment.generation();
+  }
+
+  /** Whether no swap or trim has removed an offset from {@code firstOffset} on since the read. */
+  @SuppressWarnings("ReferenceEquality") // A swap installs another object.
+  boolean isIn(LogView view, long firstOffset) {
+    return view.startOffset() <= Math.max(logStartOffset, firstOffset)
+        && !view.segments().isEmpty()
+        && view.segments().get(view.segmentOf(firstOffset)) == segment;
   }
 
   public int position() {

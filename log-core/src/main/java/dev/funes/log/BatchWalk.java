@@ -21,6 +21,7 @@ final class BatchWalk {
   private final CRC32C headersCrc = new CRC32C();
   private final OffsetIndex index = new OffsetIndex();
   private final LeaderEpochs epochs = new LeaderEpochs();
+  private final OffsetGaps gaps;
   private final long baseOffset;
   private int position;
   private long nextOffset;
@@ -38,6 +39,7 @@ final class BatchWalk {
     this.baseOffset = baseOffset;
     this.nextOffset = baseOffset;
     this.checksums = checksums;
+    this.gaps = new OffsetGaps(baseOffset);
   }
 
   /** The walk through a segment that holds nothing yet. */
@@ -72,13 +74,19 @@ final class BatchWalk {
    */
   RecordBatch advance() {
     RecordBatch batch = file().batch();
+    add(batch);
+    return batch;
+  }
+
+  /** Goes past a batch that the caller has read and checked. Its header is enough. */
+  void add(RecordBatch batch) {
     index.add((int) (batch.baseOffset() - baseOffset), position, maxTimestampMillis);
     epochs.add(batch.baseOffset(), batch.leaderEpoch());
+    gaps.add(batch, batch.baseOffset(), index.count());
     headersCrc.update(batch.bytes().limit(PREFIX_BYTES));
-    maxTimestampMillis = Math.max(maxTimestampMillis, batch.maxTimestamp());
+    maxTimestampMillis = Math.max(maxTimestampMillis, OffsetIndex.maxTimestamp(batch));
     position += batch.sizeBytes();
     nextOffset = batch.nextOffset();
-    return batch;
   }
 
   /** Goes on to the limit, or to the first batch with a problem; says what that is. */
@@ -104,6 +112,10 @@ final class BatchWalk {
   /** Greatest timestamp of the batches passed, Long.MIN_VALUE before the first. */
   long maxTimestampMillis() {
     return maxTimestampMillis;
+  }
+
+  OffsetGaps gaps() {
+    return gaps;
   }
 
   OffsetIndex index() {

@@ -2,12 +2,14 @@ package dev.funes.log;
 
 import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.PartitionLog.TimestampHit;
+import dev.funes.record.Filler;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +60,22 @@ final class LogReader {
     if (offset < view.startOffset()) {
       return new Fetch.BelowStart(view.startOffset());
     }
-    return stored(offset, bytesMax);
+    Fetch found = stored(offset, bytesMax);
+    while (found instanceof Fetch.Batches read && read.location().generation() != 0) {
+      RecordBatch first = RecordBatch.at(read.bytes(), 0);
+      if (!Filler.is(first) || first.nextOffset() == view.endOffset()) {
+        break;
+      }
+      found = stored(first.nextOffset(), bytesMax);
+    }
+    return found;
   }
 
-  /** As {@link #fetch}, also below the log start as far as there are segments. */
+  OptionalLong recordsBetween(long fromOffset, long toOffset) {
+    return new RecordCount(view, this).between(fromOffset, toOffset);
+  }
+
+  /** See {@link PartitionLog#stored}. */
   Fetch stored(long offset, int bytesMax) {
     if (offset >= view.endOffset()) {
       return offset == view.endOffset()
@@ -91,7 +105,10 @@ final class LogReader {
     long nextOffset =
         to == readable ? check.readableOffset() : RecordBatch.at(whole, to).baseOffset();
     return new Fetch.Batches(
-        firstOffset, whole.slice(from, to - from), nextOffset, new BatchLocation(holder, from));
+        firstOffset,
+        whole.slice(from, to - from),
+        nextOffset,
+        new BatchLocation(holder, from, view.startOffset()));
   }
 
   private static Fetch corrupt(ReadCheck check) {
@@ -175,7 +192,9 @@ final class LogReader {
       ByteBuffer bytes = view.segments().get(segment).bytes().slice(0, readable);
       while (position < readable) {
         RecordBatch batch = RecordBatch.at(bytes, position);
-        if (batch.maxTimestamp() >= timestampMillis && batch.nextOffset() > view.startOffset()) {
+        if (OffsetGaps.dataRecords(batch) > 0
+            && batch.maxTimestamp() >= timestampMillis
+            && batch.nextOffset() > view.startOffset()) {
           TimestampHit hit = find(batch, timestampMillis);
           if (hit != null) {
             return hit;

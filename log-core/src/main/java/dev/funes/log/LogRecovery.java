@@ -41,7 +41,7 @@ final class LogRecovery {
   private static BatchWalk verify(
       Path directory, SegmentPosition recorded, long nextOffset, boolean checksums)
       throws IOException {
-    Path file = SegmentFiles.log(directory, recorded.baseOffset());
+    Path file = SegmentFiles.log(directory, recorded);
     if (!Files.exists(file)) {
       throw new CorruptLogException(file, 0, "the file is missing");
     }
@@ -73,12 +73,15 @@ final class LogRecovery {
     }
   }
 
-  /** What is not in the checkpoint was trimmed before it, or created after it, and then stays. */
+  /**
+   * Deletes what was trimmed or replaced before the checkpoint, and what was staged or swapped in
+   * after it. Replay repeats those swaps.
+   */
   private static void deleteUnlisted(Path directory, PartitionCheckpoint checkpoint)
       throws IOException {
     Set<Path> listed = new HashSet<>();
     for (SegmentPosition recorded : checkpoint.segments()) {
-      Path file = SegmentFiles.log(directory, recorded.baseOffset());
+      Path file = SegmentFiles.log(directory, recorded);
       listed.add(file);
       listed.add(SegmentFiles.indexOf(file));
     }
@@ -89,9 +92,18 @@ final class LogRecovery {
     }
   }
 
-  /** A segment that the log will come to again. Its index is of no use without what it knows. */
+  /** Whether the file may hold direct batches that replay needs. Its index is not kept. */
   private static boolean isLater(Path file, PartitionCheckpoint checkpoint) {
-    return SegmentFiles.isLog(file) && SegmentFiles.baseOffset(file) >= checkpoint.endOffset();
+    if (!SegmentFiles.isLog(file) || SegmentFiles.generation(file) != 0) {
+      return false;
+    }
+    long baseOffset = SegmentFiles.baseOffset(file);
+    if (baseOffset >= checkpoint.endOffset() || checkpoint.segments().isEmpty()) {
+      return baseOffset >= checkpoint.endOffset();
+    }
+    // A swap after the checkpoint may have split the last segment.
+    SegmentPosition last = checkpoint.segments().getLast();
+    return last.generation() == 0 && baseOffset > last.baseOffset();
   }
 
   private static LogView open(
@@ -101,9 +113,9 @@ final class LogRecovery {
     try {
       for (int i = 0; i < walks.size(); i++) {
         SegmentPosition recorded = checkpoint.segments().get(i);
-        Path file = SegmentFiles.log(directory, recorded.baseOffset());
+        Path file = SegmentFiles.log(directory, recorded);
         segments.add(
-            i + 1 < walks.size()
+            i + 1 < walks.size() || recorded.generation() != 0
                 ? Segment.openSealed(file, recorded, walks.get(i))
                 : Segment.reopen(file, settings.segmentBytes(), recorded, walks.get(i)));
       }

@@ -45,14 +45,6 @@ public final class LogScrub {
         : view.segments().get(view.segmentOf(offset)).baseOffset();
   }
 
-  /**
-   * Whole batches from the one on that holds an offset, as {@link PartitionLog#fetch}, but also
-   * such below the log start that are still there: another replica may miss them.
-   */
-  public PartitionLog.Fetch stored(long offset, int bytesMax) {
-    return log.read(reader -> reader.stored(offset, bytesMax));
-  }
-
   /** Nothing that was read or written a moment ago is taken for whole any more. */
   public void distrust() {
     log.view().segments().forEach(segment -> segment.marks().clear());
@@ -190,7 +182,10 @@ public final class LogScrub {
     for (int i = 0; i < segments.size(); i++) {
       if (segments.get(i).baseOffset() == baseOffset) {
         return new SegmentSnapshot(
-            segments.get(i), view.endPosition(i), view.nextOffset(i), i == segments.size() - 1);
+            segments.get(i),
+            view.endPosition(i),
+            view.nextOffset(i),
+            i == segments.size() - 1 && !segments.get(i).isRewritten());
       }
     }
     return null;

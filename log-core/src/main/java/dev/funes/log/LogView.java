@@ -52,6 +52,30 @@ record LogView(long startOffset, long endOffset, List<Segment> segments, int las
     return segments.get(segment).bytes().slice(0, endPosition(segment));
   }
 
+  SegmentInfo info(int segment) {
+    Segment each = segments.get(segment);
+    return new SegmentInfo(
+        each.baseOffset(),
+        nextOffset(segment),
+        endPosition(segment),
+        each.generation(),
+        each.firstAppendMillis(),
+        each.lastAppendMillis(),
+        each.maxTimestampMillis());
+  }
+
+  /** See {@link PartitionLog#isTaken}. */
+  boolean isTaken(AppendPlace place) {
+    if (segments.isEmpty() || place.segment() < segments.getFirst().baseOffset()) {
+      return false;
+    }
+    int holder = segmentOf(place.segment());
+    Segment segment = segments.get(holder);
+    return segment.isRewritten()
+        ? place.segment() < nextOffset(holder)
+        : segment.baseOffset() == place.segment() && place.position() < endPosition(holder);
+  }
+
   long sizeBytes() {
     long size = 0;
     for (int segment = 0; segment < segments.size(); segment++) {

@@ -86,6 +86,11 @@ final class OffsetIndex {
     nextPosition = position + Math.max(INTERVAL_BYTES, position / INTERVAL_PARTS);
   }
 
+  /** The greatest timestamp that a lookup can find in a batch. It never finds a marker. */
+  static long maxTimestamp(RecordBatch batch) {
+    return batch.isControl() ? Long.MIN_VALUE : batch.maxTimestamp();
+  }
+
   int count() {
     return entries.count;
   }
@@ -98,7 +103,7 @@ final class OffsetIndex {
     while (position < end && file.problem(position, end, offset, epochs) == null) {
       RecordBatch batch = file.batch();
       add((int) (offset - baseOffset), position, greatest);
-      greatest = Math.max(greatest, batch.maxTimestamp());
+      greatest = Math.max(greatest, maxTimestamp(batch));
       position += batch.sizeBytes();
       offset = batch.nextOffset();
     }

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +55,10 @@ public final class PartitionLog implements AutoCloseable {
   /** What a fetch found. */
   public sealed interface Fetch {
     /**
-     * Whole batches, unchanged, the first one being the one that holds the offset asked for.
+     * Whole batches of one segment, unchanged.
      *
-     * @param firstOffset base offset of the first batch, at or below the offset asked for
+     * @param firstOffset base offset of the first batch; above the offset asked for only if fillers
+     *     were skipped
      * @param bytes read-only view of the mapped segment, from position 0; reading it after the
      *     segment was deleted throws IllegalStateException
      * @param nextOffset where to go on
@@ -166,6 +169,9 @@ public final class PartitionLog implements AutoCloseable {
    */
   public boolean fits(AppendPlace place, int bytes, long lastOffset, long nowMillis) {
     Segment active = view.last();
+    if (active != null && active.isRewritten() && isTaken(place)) {
+      return false;
+    }
     if (active == null || active.baseOffset() < place.segment()) {
       return (long) place.position() + bytes <= settings.segmentBytes(); // Not there yet.
     }
@@ -173,16 +179,9 @@ public final class PartitionLog implements AutoCloseable {
         && !active.isFull(settings, place.position(), bytes, lastOffset, nowMillis);
   }
 
-  /** Whether batches of this log lie in this place. Any thread. */
+  /** Whether batches of this log lie in this place, or did before a swap. Any thread. */
   public boolean isTaken(AppendPlace place) {
-    LogView now = view;
-    for (int i = now.segments().size() - 1; i >= 0; i--) {
-      long baseOffset = now.segments().get(i).baseOffset();
-      if (baseOffset <= place.segment()) {
-        return baseOffset == place.segment() && place.position() < now.endPosition(i);
-      }
-    }
-    return false;
+    return view.isTaken(place);
   }
 
   /**
@@ -206,7 +205,7 @@ public final class PartitionLog implements AutoCloseable {
       seal(active);
       active = next;
       segments = with(segments, next);
-    } else if (active == null || !place.equals(endPlace())) {
+    } else if (active == null || active.isRewritten() || !place.equals(endPlace())) {
       return false;
     }
     active.appendWritten(header, nowMillis, isWhole);
@@ -257,13 +256,86 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Reads whole batches, starting with the one that holds the offset. Any thread.
+   * Reads whole batches, starting with the one that holds the offset. Leading fillers are skipped,
+   * across segments, unless nothing follows them. Any thread.
    *
    * @param bytesMax how much to answer with at most; one batch is answered with even if it is
    *     larger
    */
   public Fetch fetch(long offset, int bytesMax) {
     return read(reader -> reader.fetch(offset, bytesMax));
+  }
+
+  /**
+   * Like {@link #fetch}, but skips no filler, and reads below the log start as far as segments
+   * exist. Any thread.
+   */
+  public Fetch stored(long offset, int bytesMax) {
+    return read(reader -> reader.stored(offset, bytesMax));
+  }
+
+  /** False if a swap or a trim has since removed any offset that was read. Any thread. */
+  public boolean stillHolds(Fetch.Batches read) {
+    return read.location().isIn(view, read.firstOffset());
+  }
+
+  /**
+   * Counts the readable records from one offset up to, but not including, another. Fillers and
+   * markers do not count; aborted records do. A log without gaps is not read. Any thread.
+   *
+   * @return empty if a batch at either end is corrupt
+   */
+  public OptionalLong recordsBetween(long fromOffset, long toOffset) {
+    return read(reader -> reader.recordsBetween(fromOffset, toOffset));
+  }
+
+  /** The segments in offset order. The first may start below the log start. Any thread. */
+  public List<SegmentInfo> segments() {
+    LogView now = view;
+    return IntStream.range(0, now.segments().size()).mapToObj(now::info).toList();
+  }
+
+  /** The greatest generation of the segments, which is equal on all replicas. Any thread. */
+  public long lastGeneration() {
+    return view.segments().stream().mapToLong(Segment::generation).max().orElse(0);
+  }
+
+  /** Begins a rewritten segment. Discard an earlier one first. Apply thread only. */
+  public StagedSegment stage(long baseOffset) throws IOException {
+    return new StagedSegment(directory, baseOffset);
+  }
+
+  /**
+   * Replaces the offsets from the staged segment's base offset up to {@code toOffset}. It does not
+   * fsync: the old files stay until a later checkpoint is durable. If the range reaches the end of
+   * the log, the next append begins a new segment. Apply thread only.
+   *
+   * @param generation the Raft index of the command
+   * @throws IllegalArgumentException unless the segment is {@link StagedSegment#isComplete
+   *     complete}, ends within the readable offsets and has a new generation
+   */
+  public void swap(
+      StagedSegment staged,
+      long toOffset,
+      long generation,
+      long firstAppendMillis,
+      long lastAppendMillis)
+      throws IOException {
+    LogView now = view;
+    if (!staged.isComplete(toOffset)
+        || toOffset <= now.startOffset()
+        || toOffset > now.endOffset()
+        || generation <= lastGeneration()) {
+      throw new IllegalArgumentException(
+          "%s: cannot swap in generation %d for the offsets from %d to %d"
+              .formatted(directory, generation, staged.baseOffset(), toOffset));
+    }
+    SegmentSwap swap = new SegmentSwap(now, staged.baseOffset(), toOffset);
+    LogView next =
+        swap.viewWith(staged.install(generation, firstAppendMillis, lastAppendMillis), settings);
+    sync.directoryChanges();
+    sync.retire(swap.replaced());
+    view = next;
   }
 
   /**
@@ -449,7 +521,8 @@ public final class PartitionLog implements AutoCloseable {
   }
 
   /**
-   * Deletes the files of trimmed segments that a durable checkpoint does not list. Any one thread.
+   * Deletes the files of trimmed or replaced segments that a durable checkpoint does not list. Any
+   * one thread.
    */
   public void deleteRetired(PartitionCheckpoint durable) throws IOException {
     sync.deleteRetired(durable);

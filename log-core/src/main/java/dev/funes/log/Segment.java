@@ -35,9 +35,11 @@ final class Segment {
 
   private final Path file;
   private final long baseOffset;
+  private final long generation;
   private final SegmentMapping mapping;
   private final CRC32C headersCrc;
   private final LeaderEpochs epochs;
+  private final OffsetGaps gaps;
   private final CheckMarks marks;
 
   /** In memory while it grows; null when it is sealed, and the index is a file. */
@@ -58,9 +60,11 @@ final class Segment {
   private Segment(Path file, int capacityBytes, boolean growing, BatchWalk found) {
     this.file = file;
     this.baseOffset = SegmentFiles.baseOffset(file);
+    this.generation = SegmentFiles.generation(file);
     this.mapping = new SegmentMapping(file, capacityBytes, growing);
     this.headersCrc = found.headersCrc();
     this.epochs = found.epochs();
+    this.gaps = found.gaps();
     this.marks = new CheckMarks(found.position() == 0 ? -1 : found.index().count());
     this.index = found.index();
     this.position = found.position();
@@ -79,9 +83,21 @@ final class Segment {
       Files.createFile(file);
     }
     BatchWalk nothing = BatchWalk.ofNothing(SegmentFiles.baseOffset(file));
-    Segment segment = new Segment(file, Math.max(segmentBytes, bytesNeeded), true, nothing);
-    segment.firstAppendMillis = nowMillis;
-    segment.lastAppendMillis = nowMillis;
+    return unforced(file, Math.max(segmentBytes, bytesNeeded), nothing, nowMillis, nowMillis);
+  }
+
+  /**
+   * A segment whose file has the batches of the walk, which are not fsynced yet.
+   *
+   * @param segmentBytes the size that appends may reach; 0 if it gets none
+   */
+  static Segment unforced(
+      Path file, int segmentBytes, BatchWalk found, long firstAppendMillis, long lastAppendMillis) {
+    Segment segment =
+        new Segment(file, Math.max(segmentBytes, found.position()), segmentBytes > 0, found);
+    segment.firstAppendMillis = firstAppendMillis;
+    segment.lastAppendMillis = lastAppendMillis;
+    segment.forcedBytes = 0;
     return segment;
   }
 
@@ -114,7 +130,8 @@ final class Segment {
    */
   boolean isFull(LogSettings limits, int at, int batchBytes, long lastOffset, long nowMillis) {
     long end = (long) at + batchBytes;
-    return end > limits.segmentBytes()
+    return isRewritten()
+        || end > limits.segmentBytes()
         || lastOffset - baseOffset > Integer.MAX_VALUE
         || isOlderThan(limits.segmentMillis(), nowMillis);
   }
@@ -158,11 +175,12 @@ final class Segment {
       }
       epochs.add(offset, leaderEpoch); // First: whoever finds the batch asks for it.
       growing.add((int) (offset - baseOffset), at, maxTimestampMillis);
+      gaps.add(header, offset, growing.count());
       headersCrc.update(stamped.rewind().limit(BatchWalk.PREFIX_BYTES));
       position = at + size;
     }
     marks.written(growing.count());
-    maxTimestampMillis = Math.max(maxTimestampMillis, header.maxTimestamp());
+    maxTimestampMillis = Math.max(maxTimestampMillis, OffsetIndex.maxTimestamp(header));
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
     writeBack(WriteBack.CHUNK_BYTES);
   }
@@ -174,6 +192,7 @@ final class Segment {
       writeBack(1); // What is before it; the batch itself is on the disk.
       epochs.add(header.baseOffset(), header.leaderEpoch());
       growing.add((int) (header.baseOffset() - baseOffset), position, maxTimestampMillis);
+      gaps.add(header, header.baseOffset(), growing.count());
       headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
       position += header.sizeBytes();
       askedBytes = position;
@@ -184,7 +203,7 @@ final class Segment {
     } else {
       marks.doubted(growing.count());
     }
-    maxTimestampMillis = Math.max(maxTimestampMillis, header.maxTimestamp());
+    maxTimestampMillis = Math.max(maxTimestampMillis, OffsetIndex.maxTimestamp(header));
     lastAppendMillis = Math.max(lastAppendMillis, nowMillis);
   }
 
@@ -221,11 +240,19 @@ final class Segment {
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(false);
-      WriteBack.requireWritten(file);
+      requireWritten();
     } catch (IOException e) {
       throw new IOException(file + ": writeback failed", e);
     }
     forced(end);
+  }
+
+  /** Throws if write-back of the file has failed, also under its name before a swap. */
+  void requireWritten() throws IOException {
+    WriteBack.requireWritten(file);
+    if (isRewritten()) {
+      WriteBack.requireWritten(SegmentFiles.stagingOf(file));
+    }
   }
 
   /** How much {@link #force} would have to write. */
@@ -271,7 +298,12 @@ final class Segment {
 
   SegmentPosition recorded() {
     return new SegmentPosition(
-        baseOffset, position, (int) headersCrc.getValue(), firstAppendMillis, lastAppendMillis);
+        baseOffset,
+        position,
+        (int) headersCrc.getValue(),
+        firstAppendMillis,
+        lastAppendMillis,
+        generation);
   }
 
   Path file() {
@@ -280,6 +312,23 @@ final class Segment {
 
   long baseOffset() {
     return baseOffset;
+  }
+
+  long generation() {
+    return generation;
+  }
+
+  /** Whether a swap installed it. Nothing is appended to such a segment. */
+  boolean isRewritten() {
+    return generation != 0;
+  }
+
+  OffsetGaps gaps() {
+    return gaps;
+  }
+
+  long firstAppendMillis() {
+    return firstAppendMillis;
   }
 
   int position() {

@@ -10,10 +10,12 @@ package dev.funes.log;
  *     (offset, leader epoch) too
  * @param firstAppendMillis the leader's time of the first batch in it
  * @param lastAppendMillis the leader's time of the last batch in it
+ * @param generation the Raft index of the swap that installed it; 0 if it is as it was appended
  */
 public record SegmentPosition(
     long baseOffset,
     int positionBytes,
     int headersCrc,
     long firstAppendMillis,
-    long lastAppendMillis) {}
+    long lastAppendMillis,
+    long generation) {}

@@ -21,9 +21,14 @@ public final class SegmentPrefix {
     }
   }
 
-  /** Where the segment with this base offset lies in a partition's directory. */
+  /** Where the segment of generation 0 with this base offset lies in a partition's directory. */
   public static Path file(Path partition, long baseOffset) {
     return SegmentFiles.log(partition, baseOffset);
+  }
+
+  /** Where a segment of a checkpoint lies in a partition's directory. */
+  public static Path file(Path partition, SegmentPosition segment) {
+    return SegmentFiles.log(partition, segment);
   }
 
   /** The index file of a segment; there when nothing is appended to the segment any more. */

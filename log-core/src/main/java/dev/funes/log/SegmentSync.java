@@ -2,17 +2,21 @@ package dev.funes.log;
 
 import dev.funes.io.Directories;
 import dev.funes.io.FileSystemSync;
-import dev.funes.io.WriteBack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,7 +162,7 @@ final class SegmentSync {
     void requireWritten() throws IOException {
       for (Reached each : reached) {
         if (each.segment.unforcedBytes(each.end) > 0) {
-          WriteBack.requireWritten(each.segment.file());
+          each.segment.requireWritten();
         }
       }
     }
@@ -194,13 +198,19 @@ final class SegmentSync {
 
   /** See {@link PartitionLog#deleteRetired}. */
   void deleteRetired(PartitionCheckpoint durable) throws IOException {
+    if (retired.isEmpty()) {
+      return;
+    }
+    Set<Path> listed =
+        durable.segments().stream()
+            .map(each -> SegmentFiles.log(directory, each))
+            .collect(Collectors.toSet());
     boolean deleted = false;
     for (Iterator<Segment> segments = retired.iterator(); segments.hasNext(); ) {
       Segment segment = segments.next();
       // A later one than the checkpoint knows is needed by a start that goes back to it.
       boolean needed =
-          segment.baseOffset() >= durable.endOffset()
-              || durable.segments().stream().anyMatch(s -> s.baseOffset() == segment.baseOffset());
+          segment.baseOffset() >= durable.endOffset() || listed.contains(segment.file());
       if (!needed && close(segment)) {
         segment.deleteFiles();
         segments.remove();
@@ -212,14 +222,19 @@ final class SegmentSync {
     }
   }
 
-  /** Files that a {@link DirectWriter} began for nothing go with the records around them. */
+  /**
+   * Deletes files that a {@link DirectWriter} began for rejected batches, once the offsets around
+   * them are trimmed or rewritten.
+   */
   private void deleteAbandoned(PartitionCheckpoint durable) throws IOException {
-    long first =
-        durable.segments().isEmpty()
-            ? durable.endOffset()
-            : durable.segments().getFirst().baseOffset();
+    NavigableMap<Long, Long> generations = new TreeMap<>();
+    durable.segments().forEach(each -> generations.put(each.baseOffset(), each.generation()));
     for (Path file : SegmentFiles.logs(directory)) {
-      if (SegmentFiles.baseOffset(file) < first
+      long baseOffset = SegmentFiles.baseOffset(file);
+      Map.Entry<Long, Long> holder = generations.floorEntry(baseOffset);
+      if (SegmentFiles.generation(file) == 0
+          && baseOffset < durable.endOffset()
+          && (holder == null || holder.getValue() != 0)
           && retired.stream().noneMatch(each -> each.file().equals(file))) {
         GradualDeletion.delete(file);
       }

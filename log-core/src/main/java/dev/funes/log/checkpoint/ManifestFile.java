@@ -23,7 +23,11 @@ import java.util.zip.CRC32C;
  */
 final class ManifestFile {
   private static final int MAGIC = 0x46554e4d; // "FUNM"
-  private static final int VERSION = 1;
+  private static final int FIRST_VERSION = 1;
+
+  /** Adds a generation to each segment. Written only if a segment has been rewritten. */
+  private static final int VERSION = 2;
+
   private static final int CRC_BYTES = 4;
   private static final int BYTES_MIN = 8 + CRC_BYTES;
 
@@ -34,13 +38,17 @@ final class ManifestFile {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
       out.writeInt(MAGIC);
-      out.writeInt(VERSION);
+      boolean generations =
+          manifest.partitions().stream()
+              .flatMap(partition -> partition.checkpoint().segments().stream())
+              .anyMatch(segment -> segment.generation() != 0);
+      out.writeInt(generations ? VERSION : FIRST_VERSION);
       out.writeLong(manifest.term());
       out.writeLong(manifest.index());
       out.writeLong(manifest.timeMillis());
       out.writeInt(manifest.partitions().size());
       for (ManifestPartition partition : manifest.partitions()) {
-        write(partition, out);
+        write(partition, generations, out);
       }
       out.writeInt(crc(bytes.toByteArray(), bytes.size()));
       return ByteBuffer.wrap(bytes.toByteArray());
@@ -49,7 +57,8 @@ final class ManifestFile {
     }
   }
 
-  private static void write(ManifestPartition partition, DataOutputStream out) throws IOException {
+  private static void write(ManifestPartition partition, boolean generations, DataOutputStream out)
+      throws IOException {
     out.writeLong(partition.topicId());
     out.writeInt(partition.partition());
     out.writeUTF(partition.topicName());
@@ -68,6 +77,9 @@ final class ManifestFile {
       out.writeInt(segment.headersCrc());
       out.writeLong(segment.firstAppendMillis());
       out.writeLong(segment.lastAppendMillis());
+      if (generations) {
+        out.writeLong(segment.generation());
+      }
     }
   }
 
@@ -94,31 +106,32 @@ final class ManifestFile {
       throw new CorruptLogException(file, 0, "the file is not a checkpoint manifest");
     }
     int version = in.readInt();
-    if (version != VERSION) {
+    if (version < FIRST_VERSION || version > VERSION) {
       throw new IOException(
-          "%s has version %d, but this version of Funes reads version %d: upgrade the node"
+          "%s has version %d, but this version of Funes reads up to version %d: upgrade the node"
               .formatted(file, version, VERSION));
     }
     try {
-      return readContent(in);
+      return readContent(in, version == VERSION);
     } catch (IOException | IllegalArgumentException e) {
       throw new CorruptLogException(file, content - in.available(), "invalid manifest: " + e);
     }
   }
 
-  private static Manifest readContent(DataInputStream in) throws IOException {
+  private static Manifest readContent(DataInputStream in, boolean generations) throws IOException {
     long term = in.readLong();
     long index = in.readLong();
     long timeMillis = in.readLong();
     int count = in.readInt();
     List<ManifestPartition> partitions = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      partitions.add(readPartition(in));
+      partitions.add(readPartition(in, generations));
     }
     return new Manifest(term, index, timeMillis, partitions);
   }
 
-  private static ManifestPartition readPartition(DataInputStream in) throws IOException {
+  private static ManifestPartition readPartition(DataInputStream in, boolean generations)
+      throws IOException {
     long topicId = in.readLong();
     int partition = in.readInt();
     String topicName = in.readUTF();
@@ -130,7 +143,12 @@ final class ManifestFile {
     for (int i = 0; i < count; i++) {
       segments.add(
           new SegmentPosition(
-              in.readLong(), in.readInt(), in.readInt(), in.readLong(), in.readLong()));
+              in.readLong(),
+              in.readInt(),
+              in.readInt(),
+              in.readLong(),
+              in.readLong(),
+              generations ? in.readLong() : 0));
     }
     return new ManifestPartition(
         topicId,

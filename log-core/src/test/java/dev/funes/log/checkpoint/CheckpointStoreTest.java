@@ -158,8 +158,8 @@ class CheckpointStoreTest {
             5,
             index + 20,
             List.of(
-                new SegmentPosition(0, 1000, 0x12345678, 1, 2),
-                new SegmentPosition(15, 77, -1, 3, Long.MAX_VALUE)));
+                new SegmentPosition(0, 1000, 0x12345678, 1, 2, 0),
+                new SegmentPosition(15, 77, -1, 3, Long.MAX_VALUE, 0)));
     return new Manifest(
         3,
         index,

@@ -189,7 +189,7 @@ public final class CheckpointCopy {
       Set<Path> segments = new HashSet<>();
       for (SegmentPosition segment : each.checkpoint().segments()) {
         copy.copy(own, partition, segment);
-        segments.add(SegmentPrefix.file(partition, segment.baseOffset()));
+        segments.add(SegmentPrefix.file(partition, segment));
       }
       deleteOthers(partition, segments);
     }

@@ -150,7 +150,7 @@ final class CheckpointPins {
       Path partition =
           partitions.directory(new PartitionId(each.topicId(), each.partition()), each.topicName());
       for (SegmentPosition segment : each.checkpoint().segments()) {
-        Path file = SegmentPrefix.file(partition, segment.baseOffset());
+        Path file = SegmentPrefix.file(partition, segment);
         files.put(PartitionFiles.name(file), new Source(file, segment.positionBytes()));
       }
     }

@@ -41,7 +41,7 @@ final class SegmentCopy {
   record Own(Path partition, boolean corrupt) {
 
     Path file(SegmentPosition segment) {
-      return SegmentPrefix.file(partition, segment.baseOffset());
+      return SegmentPrefix.file(partition, segment);
     }
   }
 
@@ -71,7 +71,7 @@ final class SegmentCopy {
 
   /** What a segment may still take of the disk, by the sizes of files alone. */
   static long missingBytes(List<Own> own, Path target, SegmentPosition segment) throws IOException {
-    Path file = SegmentPrefix.file(target, segment.baseOffset());
+    Path file = SegmentPrefix.file(target, segment);
     long size = segment.positionBytes();
     for (Own each : own) {
       Path here = each.file(segment);
@@ -102,7 +102,7 @@ final class SegmentCopy {
    */
   void copy(List<Own> own, Path target, SegmentPosition segment) throws IOException {
     running.requireGoingOn();
-    Path file = SegmentPrefix.file(target, segment.baseOffset());
+    Path file = SegmentPrefix.file(target, segment);
     Path part = part(file);
     keepAlive(file, segment);
     if (isWhole(file, segment, true)) {

@@ -149,6 +149,11 @@ public final class DiskReserve {
 
   /** The first of the nodes that has no room for records; null when all have, or are not known. */
   public @Nullable Shortage shortage(Collection<NodeId> nodes) {
+    return shortage(nodes, 0);
+  }
+
+  /** As {@link #shortage(Collection)}, if so many more bytes had been admitted. */
+  public @Nullable Shortage shortage(Collection<NodeId> nodes, long plannedBytes) {
     for (NodeId node : nodes) {
       Known known = node.equals(self) ? own : fresh(peers.get(node));
       if (known == null) {
@@ -158,7 +163,7 @@ public final class DiskReserve {
       if (state.reserveBytes == 0) {
         continue;
       }
-      long since = COPIES * (admittedBytes.get() - known.admittedBefore);
+      long since = COPIES * (admittedBytes.get() + plannedBytes - known.admittedBefore);
       if (state.isShort || state.freeBytes - since < state.reserveBytes) {
         return new Shortage(node, state);
       }

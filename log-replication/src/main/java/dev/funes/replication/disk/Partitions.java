@@ -6,6 +6,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.log.OpenFiles;
 import dev.funes.log.PartitionCheckpoint;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.StagedSegment;
 import dev.funes.log.checkpoint.Manifest;
 import dev.funes.log.checkpoint.ManifestPartition;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class Partitions implements AutoCloseable {
 
   private volatile long foundUpTo = Long.MAX_VALUE;
   private long droppedBytes; // apply thread only
-  private boolean trimmedSegments; // since the last capture; apply thread only
+  private boolean retiredSegments; // since the last capture; apply thread only
   // Held by whoever forces, moves or deletes files, so that none does it to a closed log.
   private final ReentrantLock filesLock = new ReentrantLock();
 
@@ -166,7 +167,22 @@ public final class Partitions implements AutoCloseable {
   public void trim(PartitionLog log, long startOffset) throws IOException {
     int segments = log.segmentCount();
     log.trimBefore(startOffset);
-    trimmedSegments |= log.segmentCount() < segments;
+    retiredSegments |= log.segmentCount() < segments;
+  }
+
+  /** Apply thread: {@link PartitionLog#swap}, after which a checkpoint soon frees the old files. */
+  public void swap(
+      PartitionLog log,
+      StagedSegment staged,
+      long toOffset,
+      long generation,
+      long firstAppendMillis,
+      long lastAppendMillis)
+      throws IOException {
+    long bytes = log.sizeBytes() + staged.sizeBytes();
+    log.swap(staged, toOffset, generation, firstAppendMillis, lastAppendMillis);
+    droppedBytes += bytes - log.sizeBytes();
+    retiredSegments = true;
   }
 
   /** The Raft log that was found at the start ends there: behind it, nobody asks for old files. */
@@ -176,7 +192,7 @@ public final class Partitions implements AutoCloseable {
 
   /** Apply thread: whether dropped partitions or segments wait for a checkpoint to be deleted. */
   public boolean hasDropped() {
-    return trimmedSegments || !dropped.isEmpty();
+    return retiredSegments || !dropped.isEmpty();
   }
 
   /** Apply thread: the size of what was dropped since the last {@link #capture}. */
@@ -208,7 +224,7 @@ public final class Partitions implements AutoCloseable {
   /** Apply thread: what is there now. */
   public List<Captured> capture() {
     droppedBytes = 0;
-    trimmedSegments = false;
+    retiredSegments = false;
     List<Captured> captured = new ArrayList<>(live.size());
     for (Partition partition : live.values()) {
       captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));

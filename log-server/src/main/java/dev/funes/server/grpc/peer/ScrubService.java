@@ -6,7 +6,6 @@ import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.Corruption;
-import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.ReadStoredBatchesRequest;
 import dev.funes.proto.v1.ReadStoredBatchesResponse;
@@ -56,7 +55,7 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
       throw new BrokerException(Errors.unavailable("no replica of the partition"));
     }
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
-    return switch (new LogScrub(log).stored(request.getOffset(), bytes)) {
+    return switch (log.stored(request.getOffset(), bytes)) {
       case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _, var _)
           when first == request.getOffset() ->
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
