@@ -9,7 +9,10 @@ import dev.funes.group.Assignor;
 import dev.funes.group.OffsetTarget;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
+import dev.funes.state.CommittedOffset;
+import dev.funes.state.GroupOffset;
 import dev.funes.state.OffsetCause;
+import dev.funes.transaction.StagedOffset;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +92,19 @@ class CoordinatorTest {
 
     store.apply(store.next());
     assertThat(sink.next()).isEqualTo("assigned 6");
+  }
+
+  @Test
+  void aPartitionIsWithheldUntilThePreviousOwnersTransactionEnds() throws InterruptedException {
+    GroupOffset offset = new GroupOffset(1, 2, new CommittedOffset(5, -1, "", 0));
+    store.staged = List.of(new StagedOffset(9, offset, "previous", 0));
+    Sink sink = join("");
+    store.apply(store.next());
+    assertThat(sink.next()).isEqualTo("joined");
+    assertThat(sink.next()).isEqualTo("assigned 3");
+
+    store.staged = List.of(new StagedOffset(10, offset, sink.memberId, 1));
+    assertThat(sink.next()).as("its own transaction withholds nothing").isEqualTo("assigned 4");
   }
 
   @Test

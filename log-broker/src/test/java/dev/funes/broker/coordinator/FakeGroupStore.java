@@ -31,6 +31,7 @@ final class FakeGroupStore implements GroupStore {
   static final RaftGroupId RAFT_GROUP = new RaftGroupId(1);
 
   final BlockingQueue<Update> updates = new LinkedBlockingQueue<>();
+  volatile List<StagedOffset> staged = List.of();
   final Map<String, GroupRecord> records = new ConcurrentHashMap<>();
   volatile int leadership = 1;
   volatile ClusterView view =
@@ -103,7 +104,7 @@ final class FakeGroupStore implements GroupStore {
 
   @Override
   public List<StagedOffset> staged(String group) {
-    return List.of();
+    return staged;
   }
 
   @Override

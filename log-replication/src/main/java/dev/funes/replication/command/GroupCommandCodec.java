@@ -44,9 +44,9 @@ final class GroupCommandCodec {
   private static final byte DELETE_BOOKMARK = 16;
   private static final byte UPDATE_CLASSIC_GROUP = 24;
   private static final byte COMMIT_AS_INSTANCE = 25;
-  private static final byte STAGE_OFFSETS = 50;
-  private static final byte CLOSE_GROUP_SLOT = 51;
-  private static final byte EXPIRE_GROUP_SLOTS = 52;
+  private static final byte STAGE_OFFSETS = 26;
+  private static final byte CLOSE_GROUP_SLOT = 27;
+  private static final byte EXPIRE_GROUP_SLOTS = 28;
 
   /** A producer id, an epoch, a transaction's number and a flag. */
   private static final int SLOT_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
