@@ -4,6 +4,7 @@ import dev.funes.proto.v1.StoredOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -27,6 +28,7 @@ public final class Admin implements AutoCloseable {
   private final SecurityAdmin security;
   private final ActivityAdmin activity;
   private final DiagnosticsAdmin diagnostics;
+  private final TransactionAdmin transactions;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -40,6 +42,7 @@ public final class Admin implements AutoCloseable {
     this.security = new SecurityAdmin(calls, config.usesTls());
     this.activity = new ActivityAdmin(calls, connections);
     this.diagnostics = new DiagnosticsAdmin(calls);
+    this.transactions = new TransactionAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
 
@@ -278,6 +281,10 @@ public final class Admin implements AutoCloseable {
    */
   public void commitOffsets(String group, Collection<CommittedOffset> offsets) {
     commitMessages(group, offsets.stream().map(ToProto::stored).toList());
+  }
+
+  List<CommittedOffset> stableOffsets(String group, Set<TopicPartition> partitions) {
+    return offsets.stable(group, partitions);
   }
 
   void commitMessages(String group, List<StoredOffset> messages) {
@@ -522,6 +529,11 @@ public final class Admin implements AutoCloseable {
   /** Explains lag and unavailability, and checks the nodes. */
   public DiagnosticsAdmin diagnostics() {
     return diagnostics;
+  }
+
+  /** Lists, describes and aborts transactions. */
+  public TransactionAdmin transactions() {
+    return transactions;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

@@ -234,6 +234,26 @@ public final class Consumer implements AutoCloseable {
     seekTo(partitions, new LogPosition.Timestamp(timestampMillis));
   }
 
+  /**
+   * Seeks every assigned partition to the group's committed offset, or to the start of the log if
+   * there is none. Call it after a {@link Transaction} was aborted, to read its input again. If an
+   * open transaction holds offsets of these partitions, this method waits for it to end, for up to
+   * {@link ClientConfig#requestTimeout()}.
+   *
+   * @throws IllegalStateException if the consumer has no group
+   */
+  public void seekToCommitted() {
+    Map<TopicPartition, Long> committed = offsets.stable();
+    for (TopicPartition partition : positions.partitions()) {
+      Long offset = committed.get(partition);
+      if (offset == null) {
+        seekToBeginning(List.of(partition));
+      } else {
+        seek(partition, offset);
+      }
+    }
+  }
+
   private void seekTo(Collection<TopicPartition> partitions, LogPosition place) {
     for (TopicPartition partition : partitions) {
       positions.of(partition).seek(place);
@@ -429,6 +449,19 @@ public final class Consumer implements AutoCloseable {
       fetcher.restart();
       connections.close();
     }
+  }
+
+  GroupOffsets offsets() {
+    return offsets;
+  }
+
+  /** See {@link GroupOffsets#forTransaction}. */
+  ConsumerOffsets offsetsForTransaction(@Nullable Map<TopicPartition, Long> nextOffsets) {
+    if (membership != null && options.delivery() != Delivery.MANUAL) {
+      throw new IllegalStateException(
+          "the consumer commits offsets automatically; open it with Delivery.MANUAL to use it in transactions");
+    }
+    return offsets.forTransaction(membership, nextOffsets);
   }
 
   /** Ends as a killed process does: nothing is stored, and nobody is told. For tests. */

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
  * test {@link #code()}. The message is a single line for people, and its wording can change.
  */
 public sealed class FunesException extends RuntimeException
-    permits CommitFencedException, OffsetOutOfRangeException, RequestTimeoutException {
+    permits CommitFencedException,
+        OffsetOutOfRangeException,
+        RequestTimeoutException,
+        TransactionAbortedException {
   private static final long serialVersionUID = 1L;
 
   private final ErrorCode code;

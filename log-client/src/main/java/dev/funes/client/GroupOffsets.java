@@ -1,6 +1,10 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.StoredOffset;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +42,60 @@ record GroupOffsets(Admin admin, ReadPositions positions, @Nullable String group
             .toList());
   }
 
+  /** Returns the positions that differ from the offsets that this member knows to be committed. */
+  Map<TopicPartition, Long> uncommitted() {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    for (ReadPosition position : positions.all()) {
+      position.settle();
+      if (position.isUncommitted()) {
+        offsets.put(position.partition, position.offset());
+      }
+    }
+    return offsets;
+  }
+
+  void markCommitted(TopicPartition partition, long offset) {
+    positions.of(partition).committed(offset);
+  }
+
+  /**
+   * Returns offsets for a transaction.
+   *
+   * @param nextOffsets null for the current positions
+   */
+  ConsumerOffsets forTransaction(
+      @Nullable Membership member, @Nullable Map<TopicPartition, Long> nextOffsets) {
+    String name = groupName();
+    List<CommittedOffset> offsets = new ArrayList<>();
+    if (nextOffsets == null) {
+      positions.resolve();
+      positions.all().forEach(ReadPosition::settle);
+      offsets.addAll(positions.toCommit());
+    } else {
+      nextOffsets.forEach((partition, next) -> offsets.add(CommittedOffset.of(partition, next)));
+    }
+    Map<TopicPartition, StoredOffset> messages = new HashMap<>();
+    for (StoredOffset each : positions.withTopicIds(offsets)) {
+      messages.put(new TopicPartition(each.getTopic(), each.getPartition()), each);
+    }
+    return member == null
+        ? new ConsumerOffsets(name, false, "", 0, messages)
+        : new ConsumerOffsets(
+            name, true, member.session().memberId(), member.commits().generation(), messages);
+  }
+
+  /** Returns the offsets of the assigned partitions, once no transaction can change them. */
+  Map<TopicPartition, Long> stable() {
+    return byPartition(admin.stableOffsets(groupName(), positions.partitions()));
+  }
+
   Map<TopicPartition, Long> committed() {
+    return byPartition(admin.committedOffsets(groupName()));
+  }
+
+  private static Map<TopicPartition, Long> byPartition(List<CommittedOffset> list) {
     Map<TopicPartition, Long> offsets = new TreeMap<>();
-    for (CommittedOffset committed : admin.committedOffsets(groupName())) {
+    for (CommittedOffset committed : list) {
       offsets.put(committed.partition(), committed.offset());
     }
     return offsets;

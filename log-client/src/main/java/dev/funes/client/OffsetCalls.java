@@ -3,6 +3,7 @@ package dev.funes.client;
 import dev.funes.proto.v1.DeleteBookmarkRequest;
 import dev.funes.proto.v1.DeleteBookmarkResponse;
 import dev.funes.proto.v1.DeleteOffsetsRequest;
+import dev.funes.proto.v1.FetchOffsetsResponse;
 import dev.funes.proto.v1.ListBookmarksRequest;
 import dev.funes.proto.v1.OffsetHistoryRequest;
 import dev.funes.proto.v1.OffsetHistoryResponse;
@@ -14,6 +15,7 @@ import dev.funes.proto.v1.ResetOffsetsResponse;
 import dev.funes.proto.v1.StoredOffset;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 
 /** What is asked about stored offsets and their memory. Thread-safe; the caller blocks. */
 final class OffsetCalls {
@@ -25,6 +27,31 @@ final class OffsetCalls {
 
   List<CommittedOffset> committed(String group, Collection<String> topics) {
     return committed(OffsetMessages.fetch(group, topics).build());
+  }
+
+  /**
+   * Returns the committed offsets of these partitions' topics. Retries while an open transaction
+   * holds an offset of one of the partitions.
+   */
+  List<CommittedOffset> stable(String group, Set<TopicPartition> partitions) {
+    List<String> topics = partitions.stream().map(TopicPartition::topic).distinct().toList();
+    FetchOffsetsResponse response =
+        calls.callUntil(
+            OffsetServiceGrpc.getFetchOffsetsMethod(),
+            OffsetMessages.fetch(group, topics).build(),
+            fetched ->
+                fetched.getPendingList().stream()
+                    .map(each -> new TopicPartition(each.getTopic(), each.getPartition()))
+                    .filter(partitions::contains)
+                    .findFirst()
+                    .map(partition -> pending(group, partition)));
+    return response.getOffsetsList().stream().map(FromProto::committed).toList();
+  }
+
+  private static Failure pending(String group, TopicPartition partition) {
+    String message =
+        "an open transaction holds the offset of group %s in %s".formatted(group, partition);
+    return new Failure(ErrorCode.UNAVAILABLE, message, "", 0, true, false, 0, null, null);
   }
 
   List<CommittedOffset> committedAt(String group, OffsetsAt at, Collection<String> topics) {

@@ -225,6 +225,7 @@ final class PartitionSender {
 
   private static boolean mayRenumber(ProducerBatch batch, Failure failure) {
     return batch.renumberings < RENUMBERINGS_MAX
+        && (batch.identity == null || !batch.identity.isTransactional())
         && switch (failure.code()) {
           case UNKNOWN_PRODUCER -> true; // Had it been written, the producer would be known.
           case OUT_OF_ORDER_SEQUENCE -> !batch.maybeWritten;

@@ -134,6 +134,9 @@ final class ProduceStream {
             .setTopic(batch.partition.topic())
             .setPartition(batch.partition.partition())
             .setBatch(UnsafeByteOperations.unsafeWrap(batch.bytes()));
+    if (batch.identity != null && batch.identity.isTransactional()) {
+      last.setTransactionalId(batch.identity.transactionalId());
+    }
   }
 
   /** Nothing more follows for the moment. */
@@ -162,6 +165,13 @@ final class ProduceStream {
     requests.clear();
     inFlightBytes = 0;
     return taken;
+  }
+
+  /** Ignores the responses to all requests so far, and forgets the waiting partitions. */
+  void forgetRequests() {
+    requests.clear();
+    inFlightBytes = 0;
+    waiting.clear();
   }
 
   /** Notes a throttle notice: the node is alive, and the quota delays these partitions. */

@@ -45,6 +45,7 @@ public final class Producer implements AutoCloseable {
 
   private final ClientConfig config;
   private final Connections connections;
+  private final UnaryCalls calls;
   private final TopicRoutes routes;
   private final Sender sender;
   private final AtomicAppends appends;
@@ -52,20 +53,20 @@ public final class Producer implements AutoCloseable {
   private Producer(ClientConfig config, Connections connections) {
     this.config = config;
     this.connections = connections;
-    UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
+    this.calls = new UnaryCalls(connections, config.requestTimeout());
     this.routes = new TopicRoutes(TopicLookup.over(connections, config), config.deliveryTimeout());
     this.sender =
         new Sender(
             config,
             connections,
             routes,
-            () -> allocateIdentity(calls),
+            this::allocateIdentity,
             connections::channel,
             System::nanoTime);
     sender.buffer().growUpTo(config.batchBytes()); // Until the cluster has said what it takes.
     this.appends =
         new AtomicAppends(
-            config, new AppendCalls(config, connections, routes, () -> allocateIdentity(calls)));
+            config, new AppendCalls(config, connections, routes, this::allocateIdentity));
   }
 
   /** Creates a producer. It connects when the first record is sent. */
@@ -82,17 +83,24 @@ public final class Producer implements AutoCloseable {
     return producer;
   }
 
+  Sender sender() {
+    return sender;
+  }
+
+  UnaryCalls calls() {
+    return calls;
+  }
+
   private @Nullable String awaited() {
     return trouble().map(why -> "the cluster to accept records: " + why.getMessage()).orElse(null);
   }
 
-  private ProducerIdentity allocateIdentity(UnaryCalls calls) {
+  private ProducerIdentity allocateIdentity() {
     AllocateProducerIdResponse given =
         calls.call(
             LogServiceGrpc.getAllocateProducerIdMethod(),
             AllocateProducerIdRequest.getDefaultInstance());
-    int limit = given.getBatchBytesMax();
-    sender.buffer().growUpTo(limit > 0 ? limit : Integer.MAX_VALUE);
+    sender.buffer().limitBatches(given.getBatchBytesMax());
     return new ProducerIdentity(given.getProducerId(), (short) given.getProducerEpoch());
   }
 

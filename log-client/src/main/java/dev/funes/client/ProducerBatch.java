@@ -100,7 +100,12 @@ final class ProducerBatch {
     identity = newIdentity;
     baseSequence = sequence;
     RecordBatchBuilder used = builder;
-    if (used != null) {
+    if (used != null && newIdentity.isTransactional()) {
+      bytes =
+          RecordBatch.at(used.build(), 0)
+              .withTransaction(newIdentity.producerId(), newIdentity.epoch(), sequence);
+      builder = null;
+    } else if (used != null) {
       bytes = used.producer(newIdentity.producerId(), newIdentity.epoch(), sequence).build();
       builder = null;
     } else {

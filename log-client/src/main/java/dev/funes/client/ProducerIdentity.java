@@ -1,4 +1,16 @@
 package dev.funes.client;
 
-/** The name under which a producer counts its batches, handed out by the cluster. */
-record ProducerIdentity(long producerId, short epoch) {}
+/**
+ * The producer id and epoch under which a producer numbers its batches.
+ *
+ * @param transactionalId empty unless the batches belong to a transaction
+ */
+record ProducerIdentity(long producerId, short epoch, String transactionalId) {
+  ProducerIdentity(long producerId, short epoch) {
+    this(producerId, epoch, "");
+  }
+
+  boolean isTransactional() {
+    return !transactionalId.isEmpty();
+  }
+}

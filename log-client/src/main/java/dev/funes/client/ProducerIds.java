@@ -18,6 +18,7 @@ final class ProducerIds {
   private final Runnable onGiven;
   private final Consumer<FunesException> onRejected;
   private @Nullable ProducerIdentity newest;
+  private boolean assigned;
   private boolean asking;
   private boolean rejected;
   private long askedNanos;
@@ -44,7 +45,7 @@ final class ProducerIds {
     if (newest != null && !newest.equals(abandoned)) {
       return newest;
     }
-    if (!asking && (!rejected || now - askedNanos >= RETRY_NANOS)) {
+    if (!assigned && !asking && (!rejected || now - askedNanos >= RETRY_NANOS)) {
       asking = true;
       askedNanos = now;
       Thread thread = new Thread(this::ask, "funes-producer-id");
@@ -52,6 +53,12 @@ final class ProducerIds {
       thread.start();
     }
     return null;
+  }
+
+  /** Uses only this identity, and allocates none from now on. With null, batches wait. */
+  void assign(@Nullable ProducerIdentity identity) {
+    assigned = true;
+    newest = identity;
   }
 
   /** For how long the cluster has not answered; 0 when it is not asked. */

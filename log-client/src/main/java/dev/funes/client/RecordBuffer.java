@@ -68,6 +68,11 @@ final class RecordBuffer {
     growUpTo(Integer.MAX_VALUE);
   }
 
+  /** Applies the cluster's limit on the size of a batch; 0 if the node did not report one. */
+  void limitBatches(int bytesMax) {
+    growUpTo(bytesMax > 0 ? bytesMax : Integer.MAX_VALUE);
+  }
+
   /** Batches that are begun from now on do not grow beyond this size, header included. */
   void growUpTo(int bytes) {
     lock.lock();
@@ -395,6 +400,21 @@ final class RecordBuffer {
     }
     wakeSender.run();
     return hurried;
+  }
+
+  /** Empties every lane, and returns all unsettled batches for the caller to settle. */
+  List<ProducerBatch> takeAll() {
+    lock.lock();
+    try {
+      if (unsettled.isEmpty()) {
+        return List.of();
+      }
+      lanes.clear();
+      signalled.clear();
+      return List.copyOf(unsettled);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Takes no more records; returns what is not settled. */

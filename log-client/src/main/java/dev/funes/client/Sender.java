@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +38,7 @@ final class Sender implements ProduceStream.Events {
   private final ConcurrentLinkedQueue<Runnable> events = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private final AtomicLong throttleNotices = new AtomicLong();
+  private final CompletableFuture<@Nullable Void> terminated = new CompletableFuture<>();
   private volatile boolean stopped;
   private final SendFailures failures = new SendFailures();
 
@@ -108,6 +110,27 @@ final class Sender implements ProduceStream.Events {
     }
   }
 
+  /**
+   * Fails all unsettled batches with the reason, and numbers later ones from 0 under the identity
+   * of a transaction. With null, later batches wait. The result completes when that is done, or
+   * when the sender has stopped.
+   */
+  CompletableFuture<?> restart(@Nullable ProducerIdentity identity, FunesException reason) {
+    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    post(
+        () -> {
+          streams.open().forEach(ProduceStream::forgetRequests);
+          partitions.clear();
+          active.clear();
+          queue.clear();
+          failures.clear();
+          ids.assign(identity);
+          buffer.takeAll().forEach(batch -> settle(batch, reason));
+          done.complete(null);
+        });
+    return CompletableFuture.anyOf(done, terminated);
+  }
+
   @Override
   public void responded(ProduceStream stream, ProduceResponse response) {
     post(() -> handle(stream, response));
@@ -155,6 +178,7 @@ final class Sender implements ProduceStream.Events {
       for (ProducerBatch batch : buffer.close()) {
         settle(batch, reason);
       }
+      terminated.complete(null);
     }
   }
 

@@ -35,6 +35,11 @@ final class SenderQueue {
     }
   }
 
+  void clear() {
+    now.clear();
+    later.clear();
+  }
+
   /** The next one to look at; null when there is none yet. */
   @Nullable PartitionSender poll(long nowNanos) {
     PartitionSender next = now.poll();

@@ -4,6 +4,8 @@
  * <ul>
  *   <li>{@link dev.funes.client.Producer} writes records.
  *   <li>{@link dev.funes.client.Consumer} reads records and commits offsets.
+ *   <li>{@link dev.funes.client.TransactionalProducer} writes records and offsets atomically, and
+ *       {@link dev.funes.client.Pipeline} consumes, transforms and produces exactly once.
  *   <li>{@link dev.funes.client.Admin} manages topics, consumer groups and the cluster.
  *   <li>{@link dev.funes.client.Replay} reads a fixed range in a repeatable order, and {@link
  *       dev.funes.client.ReplayCopy} copies it to a topic.
