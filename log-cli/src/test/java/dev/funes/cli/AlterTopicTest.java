@@ -13,6 +13,7 @@ import dev.funes.client.ProducerRecord;
 import dev.funes.client.Subscription;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,7 +74,7 @@ class AlterTopicTest {
             "flush.ms=5")
         .succeeded();
     assertThat(cli.run("topic", "describe", "tuned").succeeded().text())
-        .contains("cleanup.policy=compact, flush.ms=5 (cleanup.policy turns retention off)");
+        .contains("compacted, retention forever", "min-dirty-ratio 0.5, flush.ms=5");
     assertThat(
             cli.run("topic", "alter", "tuned", "--delete-config", "flush.ms", "--config", "no=1")
                 .err())
@@ -87,6 +88,79 @@ class AlterTopicTest {
             .text();
     assertThat(json.replaceAll("\\s", ""))
         .contains("\"configs\":{\"flush.ms\":\"5\",\"retention.ms\":\"3600000\"}");
+  }
+
+  @Test
+  void compactAloneTurnsRetentionOffAndNoCompactLeavesItOff() {
+    assertThat(cli.run("topic", "create", "prices", "--compact").succeeded().lines())
+        .containsExactly("created compacted topic prices with 1 partition");
+    assertThat(cli.run("topic", "list").succeeded().text())
+        .contains("compacted, retention forever, retention-bytes unbounded, segment-bytes 64");
+    assertThat(json("describe", "prices"))
+        .contains("\"segmentBytes\":67108864", "\"configs\":{\"cleanup.policy\":\"compact\"}");
+    assertThat(cli.run("topic", "alter", "prices", "--retention", "1h").succeeded().err())
+        .contains("turns retention off");
+
+    assertThat(json("alter", "prices", "--no-compact"))
+        .contains(
+            "\"cleanupPolicy\":\"delete\"", "\"retentionMillis\":-1", "\"segmentBytes\":268435456");
+  }
+
+  @Test
+  void compactWithARetentionOptionAppliesOnlyThatLimit() {
+    assertThat(json("create", "sessions", "--compact", "--retention-bytes", "1GiB"))
+        .contains(
+            "\"cleanupPolicy\":\"compact,delete\"",
+            "\"retentionMillis\":-1,\"retentionBytes\":1073741824");
+    assertThat(json("alter", "sessions", "--no-compact"))
+        .contains("\"cleanupPolicy\":\"delete\"", "\"retentionBytes\":1073741824");
+    assertThat(json("alter", "sessions", "--compact", "--segment-bytes", "256MiB"))
+        .contains("\"cleanupPolicy\":\"compact\"", "\"segmentBytes\":268435456");
+  }
+
+  @Test
+  void compactionOptionsAndConfigsAreTheSameValues() {
+    assertThat(
+            json(
+                "create",
+                "stock",
+                "--compact",
+                "--tombstone-retention",
+                "1m",
+                "--min-compaction-lag",
+                "2s",
+                "--max-compaction-lag",
+                "3s",
+                "--min-dirty-ratio",
+                "0.25"))
+        .contains(
+            "\"delete.retention.ms\":\"60000\"",
+            "\"min.compaction.lag.ms\":\"2000\"",
+            "\"max.compaction.lag.ms\":\"3000\"",
+            "\"min.cleanable.dirty.ratio\":\"0.25\"");
+    assertThat(json("alter", "stock", "--config", "delete.retention.ms=5"))
+        .contains("\"tombstoneRetentionMillis\":5,", "\"minDirtyRatio\":0.25");
+
+    assertThat(cli.run("topic", "alter", "stock", "--min-compaction-lag", "4s").err())
+        .contains("min.compaction.lag.ms (4000) must not exceed max.compaction.lag.ms (3000)");
+    assertThat(cli.run("topic", "alter", "stock", "--config", "max.compaction.lag.ms=1").err())
+        .contains("must not exceed");
+    assertThat(cli.run("topic", "alter", "stock", "--max-compaction-lag", "0s").err())
+        .contains("max_compaction_lag_millis must be at least 1");
+    assertThat(cli.run("topic", "alter", "stock", "--min-dirty-ratio", "NaN").err())
+        .contains("--min-dirty-ratio must be from 0 to 1");
+    assertThat(cli.run("topic", "alter", "stock", "--compact", "--no-compact").err())
+        .contains("not both");
+    assertThat(cli.run("topic", "create", "plain", "--min-dirty-ratio", "0.1").err())
+        .contains("require --compact");
+    assertThat(json("alter", "stock", "--max-compaction-lag", "forever"))
+        .contains("\"minCompactionLagMillis\":2000,\"maxCompactionLagMillis\":-1");
+  }
+
+  private String json(String command, String... arguments) {
+    List<String> line = new ArrayList<>(List.of("topic", command, "--format", "json"));
+    line.addAll(List.of(arguments));
+    return cli.run(line.toArray(String[]::new)).succeeded().text().replaceAll("\\s", "");
   }
 
   private static ProducerRecord record(Integer partition, String key) {

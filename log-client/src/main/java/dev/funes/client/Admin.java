@@ -76,7 +76,18 @@ public final class Admin implements AutoCloseable {
   /** Like {@link #createTopic}, and also returns the topic configs. */
   public TopicDetails createTopicWithDetails(
       String name, int partitionCount, TopicSettings settings) {
-    return topics.create(name, partitionCount, settings);
+    return createTopic(name, partitionCount, settings, CleanupSettings.DEFAULTS);
+  }
+
+  /**
+   * Creates a topic with a cleanup policy or compaction settings.
+   *
+   * @throws FunesException as {@link #createTopic(String, int, TopicSettings)} does; also
+   *     INVALID_ARGUMENT if {@code cleanup} has a value and the cluster is below feature level 3
+   */
+  public TopicDetails createTopic(
+      String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
+    return topics.create(name, partitionCount, settings, cleanup);
   }
 
   /** Returns all topics, sorted by name. */
@@ -129,7 +140,18 @@ public final class Admin implements AutoCloseable {
 
   /** Like {@link #alterTopic}, and also returns the topic configs. */
   public TopicDetails alterTopicWithDetails(String name, TopicSettings settings) {
-    return topics.alter(name, settings);
+    return alterTopic(name, settings, CleanupSettings.DEFAULTS);
+  }
+
+  /**
+   * Changes a topic's settings and cleanup settings atomically. Null values are left unchanged. A
+   * policy with retention applies the topic's retention settings at once, also their defaults.
+   *
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid value, or if {@code
+   *     cleanup} has a value and the cluster is below feature level 3
+   */
+  public TopicDetails alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
+    return topics.alter(name, settings, cleanup);
   }
 
   /**

@@ -40,7 +40,7 @@ final class FromProto {
             topic.getTopicId(),
             topic.getPartitionCount(),
             settings(topic.getSettings()));
-    return new TopicDetails(info, topic.getConfigsMap());
+    return new TopicDetails(info, topic.getConfigsMap(), CleanupMessages.of(topic));
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {

@@ -4,12 +4,16 @@ import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
+import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.CreateTopicResponse;
 import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.DeleteTopicResponse;
+import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.ListTopicsRequest;
+import dev.funes.proto.v1.Topic;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
@@ -19,28 +23,35 @@ import java.util.Map;
 
 /** What is asked about topics. Thread-safe; the caller blocks. */
 final class TopicCalls {
+  private static final int COMPACTION_FEATURE_LEVEL = 3;
+
   private final UnaryCalls calls;
 
   TopicCalls(UnaryCalls calls) {
     this.calls = calls;
   }
 
-  TopicDetails create(String name, int partitionCount, TopicSettings settings) {
-    CreateTopicRequest request =
+  TopicDetails create(
+      String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
+    CreateTopicRequest.Builder request =
         CreateTopicRequest.newBuilder()
             .setName(name)
             .setPartitionCount(partitionCount)
-            .setSettings(ToProto.settings(settings))
-            .build();
+            .setSettings(ToProto.settings(settings));
+    if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
+      requireCompaction();
+      request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
     UnaryCalls.Result<CreateTopicResponse> result =
-        calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request, true);
+        calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
-      return FromProto.topic(result.value().getTopic());
+      return changed(result.value().getTopic(), request.hasCleanup());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
       TopicDetails existing = find(name).topic();
-      if (existing.info().partitionCount() == partitionCount) {
+      if (existing.info().partitionCount() == partitionCount
+          && (cleanup.policy() == null || cleanup.policy() == existing.cleanup().policy())) {
         return existing;
       }
     }
@@ -72,16 +83,49 @@ final class TopicCalls {
             DescribeTopicRequest.newBuilder().setName(name).setLocal(local).build()));
   }
 
-  TopicDetails alter(String name, TopicSettings settings) {
-    return FromProto.topic(
-        calls
-            .call(
-                TopicServiceGrpc.getAlterTopicMethod(),
-                AlterTopicRequest.newBuilder()
-                    .setName(name)
-                    .setSettings(ToProto.settings(settings))
-                    .build())
-            .getTopic());
+  TopicDetails alter(String name, TopicSettings settings, CleanupSettings cleanup) {
+    AlterTopicRequest.Builder request =
+        AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
+    if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
+      requireCompaction();
+      request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    return changed(
+        calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic(),
+        request.hasCleanup());
+  }
+
+  /** An older node would ignore the cleanup settings and apply the rest of the request. */
+  private void requireCompaction() {
+    DescribeClusterResponse cluster =
+        calls.call(
+            ClusterServiceGrpc.getDescribeClusterMethod(),
+            DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
+    if (cluster.getNodesList().stream()
+        .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
+        .anyMatch(node -> node.getSupportedFeatureLevel() < COMPACTION_FEATURE_LEVEL)) {
+      throw unsupported("node " + cluster.getNodeId() + " runs a release without compaction");
+    }
+  }
+
+  /** The request may have reached another node than the one that requireCompaction asked. */
+  private static TopicDetails changed(Topic topic, boolean sentCleanup) {
+    if (sentCleanup && !topic.hasCleanup()) {
+      throw unsupported(
+          "a node that runs a release without compaction applied the request for topic "
+              + topic.getName()
+              + ", except for the cleanup settings");
+    }
+    return FromProto.topic(topic);
+  }
+
+  private static FunesException unsupported(String problem) {
+    return new FunesException(
+        ErrorCode.INVALID_ARGUMENT,
+        problem + "; upgrade every node, then run 'funes cluster upgrade'",
+        "feature_level",
+        0,
+        null);
   }
 
   TopicDetails alterConfigs(String name, Map<String, String> set, Collection<String> delete) {

@@ -8,8 +8,10 @@ import java.util.TreeMap;
 public final class TopicDetails {
   private final TopicInfo info;
   private final Map<String, String> configs;
+  private final CleanupSettings cleanup;
 
-  TopicDetails(TopicInfo info, Map<String, String> configs) {
+  TopicDetails(TopicInfo info, Map<String, String> configs, CleanupSettings cleanup) {
+    this.cleanup = cleanup;
     this.info = info;
     this.configs = Collections.unmodifiableMap(new TreeMap<>(configs));
   }
@@ -17,6 +19,15 @@ public final class TopicDetails {
   /** Returns the topic's name, id, partition count and settings. */
   public TopicInfo info() {
     return info;
+  }
+
+  /**
+   * Returns the topic's cleanup policy and compaction settings. A node of a release without
+   * compaction reports only the policy, as {@link CleanupPolicy#DELETE} or {@link
+   * CleanupPolicy#NONE}.
+   */
+  public CleanupSettings cleanup() {
+    return cleanup;
   }
 
   /** Returns the configs that were set explicitly, by Kafka's names and ordered by name. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param retentionBytes how many bytes are kept per partition, or -1 for no limit, which is the
  *     default
  * @param segmentBytes the size at which a new segment is started, from 1 MiB to 1 GiB; the default
- *     is 256 MiB
+ *     is 256 MiB, or 64 MiB while the topic is compacted
  * @param segmentMillis the age at which a new segment is started, at least 1,000; the default is 7
  *     days
  */

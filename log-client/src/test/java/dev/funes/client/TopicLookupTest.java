@@ -22,7 +22,9 @@ class TopicLookupTest {
 
   private static DescribedTopic topic(String name) {
     return new DescribedTopic(
-        new TopicDetails(new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), Map.of()), List.of());
+        new TopicDetails(
+            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), Map.of(), CleanupSettings.DEFAULTS),
+        List.of());
   }
 
   private static TopicLookup lookup(TopicLookup.Question question) {

@@ -63,25 +63,40 @@ public record Topic(
     return number >= 0 && number < partitionCount;
   }
 
+  /** The stored settings, with the default segment size of a compacted topic where it applies. */
+  public LogSettings reportedSettings() {
+    boolean hasOwnSize =
+        configs.containsKey(TopicConfig.SEGMENT_BYTES.key())
+            || settings.segmentBytes() != LogSettings.SEGMENT_BYTES_DEFAULT;
+    return hasOwnSize || !isCompacted()
+        ? settings
+        : new LogSettings(
+            TopicConfigs.COMPACTED_SEGMENT_BYTES_DEFAULT,
+            settings.segmentMillis(),
+            settings.retentionMillis(),
+            settings.retentionBytes());
+  }
+
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
+    LogSettings reported = reportedSettings();
     return hasRetention()
-        ? settings.cappedByRetention()
+        ? reported.cappedByRetention()
         : new LogSettings(
-            settings.segmentBytes(),
-            settings.segmentMillis(),
+            reported.segmentBytes(),
+            reported.segmentMillis(),
             LogSettings.UNLIMITED,
             LogSettings.UNLIMITED);
   }
 
   /** False if {@code cleanup.policy} lacks {@code delete}, which turns retention off. */
   public boolean hasRetention() {
-    return hasPolicy("delete");
+    return TopicConfigs.hasPolicy(configs, "delete");
   }
 
   /** True if {@code cleanup.policy} contains {@code compact}. */
   public boolean isCompacted() {
-    return hasPolicy("compact");
+    return TopicConfigs.hasPolicy(configs, "compact");
   }
 
   /** {@code delete.retention.ms}: how long compaction keeps a tombstone. */
@@ -135,11 +150,6 @@ public record Topic(
   /** This topic with other settings and configs. */
   public Topic with(LogSettings newSettings, Map<String, String> newConfigs) {
     return new Topic(name, topicId, partitionCount, newSettings, newConfigs);
-  }
-
-  private boolean hasPolicy(String item) {
-    String policy = configs.get(TopicConfig.CLEANUP_POLICY.key());
-    return policy == null ? item.equals("delete") : ConfigRule.items(policy).contains(item);
   }
 
   private String valueOf(TopicConfig config) {

@@ -27,8 +27,18 @@ public enum TopicConfig {
       listOf("compact", "delete"),
       "delete",
       "log.cleanup.policy",
-      "Retention applies only if the list contains delete. Funes does not compact yet, so compact"
-          + " alone keeps every record."),
+      "With compact, a record is removed once a later record has the same key. Retention applies"
+          + " only if the list contains delete."),
+  DELETE_RETENTION_MS(
+      longFrom(0),
+      86_400_000,
+      "log.cleaner.delete.retention.ms",
+      "How long a compacted topic keeps a tombstone after the first compaction that reached it."),
+  MAX_COMPACTION_LAG_MS(
+      longFrom(1),
+      Long.MAX_VALUE,
+      "log.cleaner.max.compaction.lag.ms",
+      "The age of an uncompacted record at which a partition is compacted, whatever its dirty ratio."),
   MAX_MESSAGE_BYTES(
       intFrom(0),
       null,
@@ -39,6 +49,16 @@ public enum TopicConfig {
       "CreateTime",
       "log.message.timestamp.type",
       "Whether records have the producer's timestamp or the time at which the leader took them."),
+  MIN_CLEANABLE_DIRTY_RATIO(
+      ratio(),
+      0.5,
+      "log.cleaner.min.cleanable.ratio",
+      "The share of a partition's bytes that must be uncompacted for compaction to start."),
+  MIN_COMPACTION_LAG_MS(
+      longFrom(0),
+      0,
+      "log.cleaner.min.compaction.lag.ms",
+      "How long after its append a record is safe from compaction."),
   RETENTION_BYTES(
       longFrom(LogSettings.UNLIMITED),
       LogSettings.UNLIMITED,
@@ -53,7 +73,7 @@ public enum TopicConfig {
       intRange(LogSettings.SEGMENT_BYTES_MIN, LogSettings.SEGMENT_BYTES_MAX),
       LogSettings.SEGMENT_BYTES_DEFAULT,
       "log.segment.bytes",
-      "The size at which a new segment is started."),
+      "The size at which a new segment is started. The default is 64 MiB for a compacted topic."),
   SEGMENT_MS(
       longFrom(LogSettings.SEGMENT_MILLIS_MIN),
       LogSettings.SEGMENT_MILLIS_DEFAULT,
@@ -65,7 +85,6 @@ public enum TopicConfig {
   COMPRESSION_LZ4_LEVEL(intRange(1, 17), 9),
   COMPRESSION_TYPE(oneOf("producer", "uncompressed", "gzip", "lz4", "snappy", "zstd"), "producer"),
   COMPRESSION_ZSTD_LEVEL(intRange(-131_072, 22), 3),
-  DELETE_RETENTION_MS(longFrom(0), 86_400_000),
   FILE_DELETE_DELAY_MS(longFrom(0), 60_000),
   FLUSH_MESSAGES(longFrom(1), Long.MAX_VALUE),
   FLUSH_MS(longFrom(0), Long.MAX_VALUE),
@@ -74,11 +93,8 @@ public enum TopicConfig {
   LEADER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
   LOCAL_RETENTION_BYTES(longFrom(-2), -2),
   LOCAL_RETENTION_MS(longFrom(-2), -2),
-  MAX_COMPACTION_LAG_MS(longFrom(1), Long.MAX_VALUE),
   MESSAGE_TIMESTAMP_AFTER_MAX_MS(longFrom(0), Long.MAX_VALUE),
   MESSAGE_TIMESTAMP_BEFORE_MAX_MS(longFrom(0), Long.MAX_VALUE),
-  MIN_CLEANABLE_DIRTY_RATIO(ratio(), 0.5),
-  MIN_COMPACTION_LAG_MS(longFrom(0), 0),
   MIN_INSYNC_REPLICAS(intFrom(1), 1),
   PREALLOCATE(bool(), false),
   REMOTE_LOG_COPY_DISABLE(bool(), false),
@@ -156,6 +172,13 @@ public enum TopicConfig {
   /** Null if there is none, or if it depends on the node. */
   public @Nullable String defaultValue() {
     return defaultValue;
+  }
+
+  /** Like {@link #defaultValue()}, for a topic with these explicit configs. */
+  public @Nullable String defaultValue(Map<String, String> explicit) {
+    return this == SEGMENT_BYTES && TopicConfigs.hasPolicy(explicit, "compact")
+        ? Integer.toString(TopicConfigs.COMPACTED_SEGMENT_BYTES_DEFAULT)
+        : defaultValue;
   }
 
   /** The name of Kafka's broker config for the default; null if this config has no effect. */

@@ -20,6 +20,9 @@ public final class TopicConfigs {
           defaultOf(RETENTION_MS),
           defaultOf(RETENTION_BYTES));
 
+  /** Smaller than for other topics, because checkpoints wait while a segment is rewritten. */
+  static final int COMPACTED_SEGMENT_BYTES_DEFAULT = 64 << 20;
+
   private TopicConfigs() {}
 
   public static Map<String, String> of(LogSettings settings) {
@@ -48,6 +51,12 @@ public final class TopicConfigs {
   /** True if the config names a field of {@link LogSettings}. */
   public static boolean isSetting(String key) {
     return of(DEFAULT_SETTINGS).containsKey(key);
+  }
+
+  /** True if the {@code cleanup.policy} of a topic with these configs contains the item. */
+  static boolean hasPolicy(Map<String, String> configs, String item) {
+    String policy = configs.get(TopicConfig.CLEANUP_POLICY.key());
+    return policy == null ? item.equals("delete") : ConfigRule.items(policy).contains(item);
   }
 
   private static long defaultOf(TopicConfig config) {

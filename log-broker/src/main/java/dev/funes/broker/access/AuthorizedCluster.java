@@ -122,9 +122,12 @@ final class AuthorizedCluster implements ClusterApi {
         DescribeClusterResponse.newBuilder()
             .setClusterId(described.getClusterId())
             .setNodeId(described.getNodeId());
-    described
-        .getNodesList()
-        .forEach(node -> response.addNodesBuilder().setAddress(node.getAddress()));
+    for (Node node : described.getNodesList()) {
+      Node.Builder shown = response.addNodesBuilder().setAddress(node.getAddress());
+      if (node.getAddress().getNodeId() == described.getNodeId()) {
+        shown.setSupportedFeatureLevel(node.getSupportedFeatureLevel());
+      }
+    }
     return response.build();
   }
 

@@ -6,6 +6,7 @@ import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
+import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.ConfigChange;
 import dev.funes.proto.v1.CreateTopicRequest;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class ConfigRequests {
   /** The configs of a new topic, including those that the request gives as settings. */
   static Map<String, String> of(CreateTopicRequest request) {
     Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
+    configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
     request
         .getConfigsMap()
         .forEach(
@@ -36,6 +38,15 @@ final class ConfigRequests {
                 throw invalid(key + " is given both as a setting and as a config");
               }
             });
+    requireOrderedLags(Map.of(), new Changes(configs, List.of()));
+    return configs;
+  }
+
+  /** The configs that the request gives as settings. */
+  static Map<String, String> of(AlterTopicRequest request, Topic topic) {
+    Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
+    configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
+    requireOrderedLags(topic.configs(), new Changes(configs, List.of()));
     return configs;
   }
 
@@ -61,7 +72,28 @@ final class ConfigRequests {
           .filter(key -> !set.containsKey(key) && !remove.contains(key))
           .forEach(remove::add);
     }
-    return new Changes(set, remove);
+    Changes changes = new Changes(set, remove);
+    requireOrderedLags(topic.configs(), changes);
+    return changes;
+  }
+
+  /**
+   * Checks only a change that sets a lag, so that lags stored in the wrong order block no other.
+   */
+  private static void requireOrderedLags(Map<String, String> current, Changes changes) {
+    String minKey = TopicConfig.MIN_COMPACTION_LAG_MS.key();
+    String maxKey = TopicConfig.MAX_COMPACTION_LAG_MS.key();
+    if (!changes.set().containsKey(minKey) && !changes.set().containsKey(maxKey)) {
+      return;
+    }
+    Map<String, String> after = new HashMap<>(current);
+    changes.remove().forEach(after::remove);
+    after.putAll(changes.set());
+    String min = after.get(minKey);
+    String max = after.get(maxKey);
+    if (min != null && max != null && Long.parseLong(min) > Long.parseLong(max)) {
+      throw invalid("%s (%s) must not exceed %s (%s)".formatted(minKey, min, maxKey, max));
+    }
   }
 
   private static String editList(Topic topic, TopicConfig config, String append, String subtract) {

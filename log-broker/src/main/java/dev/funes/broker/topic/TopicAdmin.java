@@ -76,7 +76,7 @@ public final class TopicAdmin implements TopicApi {
       configs.keySet().stream().filter(TopicConfigs::isSetting).forEach(forward::removeConfigs);
     }
     return change(
-            proposals.create(request.getName(), partitions, configs, request.getDryRun()),
+            proposals.create(request, partitions, configs),
             context,
             TopicAdmin::created,
             forward.build(),

@@ -13,6 +13,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.Replica;
 import java.util.List;
@@ -39,18 +40,21 @@ final class TopicProposals {
   }
 
   CompletableFuture<TopicOutcome> create(
-      String name, int partitions, Map<String, String> configs, boolean dryRun) {
+      CreateTopicRequest request, int partitions, Map<String, String> configs) {
+    String name = request.getName();
+    boolean dryRun = request.getDryRun();
     LogSettings settings = TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs);
     String other =
         configs.keySet().stream()
             .filter(key -> !TopicConfigs.isSetting(key))
             .findAny()
             .orElse(null);
-    CompletableFuture<?> allowed =
-        other == null
-            ? completedFuture(0)
-            : features.require(FeatureLevel.KAFKA, "the topic config " + other);
-    return allowed
+    return requireCompaction(request.hasCleanup())
+        .thenCompose(
+            _ ->
+                other == null
+                    ? completedFuture(null)
+                    : features.require(FeatureLevel.KAFKA, "the topic config " + other))
         .thenCompose(_ -> dryRun ? barriers.view() : completedFuture(replica.view()))
         .thenCompose(
             _ -> {
@@ -74,14 +78,8 @@ final class TopicProposals {
   }
 
   CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
-    return inTurn(
-        request.getName(),
-        topic -> {
-          Map<String, String> given = TopicSettingsMapping.toConfigs(request.getSettings());
-          return isUpgraded()
-              ? replica.metadata().configureTopic(topic, given, List.of(), false)
-              : replica.alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
-        });
+    return requireCompaction(request.hasCleanup())
+        .thenCompose(_ -> inTurn(request.getName(), topic -> alter(topic, request)));
   }
 
   CompletableFuture<TopicOutcome> alterConfigs(AlterTopicConfigsRequest request) {
@@ -104,6 +102,20 @@ final class TopicProposals {
                   ? replica.metadata().deleteTopic(name, topicId)
                   : replica.deleteTopic(name);
             });
+  }
+
+  private CompletableFuture<TopicOutcome> alter(Topic topic, AlterTopicRequest request) {
+    Map<String, String> given = ConfigRequests.of(request, topic);
+    return isUpgraded()
+        ? replica.metadata().configureTopic(topic, given, List.of(), false)
+        : replica.alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
+  }
+
+  /** The same values are accepted as configs below this level, because Kafka's tools need that. */
+  private CompletableFuture<Void> requireCompaction(boolean hasCleanupSettings) {
+    return hasCleanupSettings
+        ? features.require(FeatureLevel.COMPACTION, "compaction")
+        : completedFuture(null);
   }
 
   private CompletableFuture<TopicOutcome> configure(Topic topic, AlterTopicConfigsRequest request) {

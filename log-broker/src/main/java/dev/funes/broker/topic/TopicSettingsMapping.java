@@ -66,7 +66,8 @@ final class TopicSettingsMapping {
         .setName(topic.name())
         .setTopicId(topic.topicId())
         .setPartitionCount(topic.partitionCount())
-        .setSettings(toProto(topic.settings()))
+        .setSettings(toProto(topic.reportedSettings()))
+        .setCleanup(CleanupMapping.toProto(topic))
         .putAllConfigs(topic.explicitConfigs())
         .build();
   }

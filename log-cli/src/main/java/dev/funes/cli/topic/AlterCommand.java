@@ -6,6 +6,8 @@ import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Topics;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupPolicy;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
@@ -32,6 +34,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes topic alter orders --retention 30d",
+      "  funes topic alter prices --compact --tombstone-retention 1h",
       "  funes topic alter orders --partitions 12",
       "  funes topic alter orders --config max.message.bytes=65536",
       "  funes topic alter audit --retention forever --retention-bytes unbounded"
@@ -41,6 +44,14 @@ final class AlterCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
+  @Mixin private CleanupOptions compaction;
+
+  @Option(
+      names = "--no-compact",
+      description =
+          "Stop compacting. If retention was off, it stays off, except for the --retention or"
+              + " --retention-bytes given with it.")
+  private boolean noCompact;
 
   @Parameters(paramLabel = "TOPIC", description = "The topic.")
   private String name;
@@ -69,36 +80,57 @@ final class AlterCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     TopicSettings changes = settings.settings();
+    if (noCompact && compaction.compact()) {
+      throw new ParameterException(spec.commandLine(), "use --compact or --no-compact, not both");
+    }
+    CleanupSettings cleanup = compaction.cleanup(changes);
+    boolean hasSettings =
+        noCompact
+            || !changes.equals(TopicSettings.DEFAULTS)
+            || !cleanup.equals(CleanupSettings.DEFAULTS);
     long kinds =
-        Stream.of(!changes.equals(TopicSettings.DEFAULTS), partitions != null, hasConfigs())
-            .filter(given -> given)
-            .count();
+        Stream.of(hasSettings, partitions != null, hasConfigs()).filter(given -> given).count();
     if (kinds == 0) {
       throw new ParameterException(
           spec.commandLine(),
           "nothing to change: specify --retention, --retention-bytes, --segment-bytes,"
-              + " --segment-age, --partitions, --config or --delete-config");
+              + " --segment-age, --compact, --no-compact, a compaction setting, --partitions, --config or --delete-config");
     }
     if (kinds > 1) { // Each kind is a request of its own, so one could fail after another is done.
       throw new ParameterException(
           spec.commandLine(), "change settings, configs and --partitions in separate commands");
     }
     try (Admin admin = connection.admin()) {
-      TopicDetails topic = alter(admin, changes);
+      TopicDetails topic = alter(admin, changes, cleanup);
       PrintWriter out = spec.commandLine().getOut();
       switch (format.value()) {
         case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
         case TABLE -> out.println(topic.info().name() + ": " + summary(topic));
       }
       out.flush();
-      if (partitions != null) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(
-            "note: keys now map to different partitions, so new records of a key may be read before its older ones");
-        err.flush();
-      }
+      explain(topic, changes);
     }
     return ExitCode.OK;
+  }
+
+  /** Points out effects that the user may not expect. */
+  private void explain(TopicDetails topic, TopicSettings changes) {
+    PrintWriter err = spec.commandLine().getErr();
+    if (partitions != null) {
+      err.println(
+          "note: keys now map to different partitions, so new records of a key may be read before its older ones");
+      if (TopicSummary.isCompacted(topic)) {
+        err.println("note: compaction does not remove a key's records from its previous partition");
+      }
+    }
+    if (SettingOptions.limitsRetention(changes) && !TopicSummary.hasRetention(topic)) {
+      err.println(
+          "note: the cleanup policy turns retention off; repeat the command with --compact or --no-compact to turn it on");
+    }
+    if (compaction.hasTuning() && !TopicSummary.isCompacted(topic)) {
+      err.println("note: the topic is not compacted; add --compact for these settings to apply");
+    }
+    err.flush();
   }
 
   private boolean hasConfigs() {
@@ -111,14 +143,22 @@ final class AlterCommand implements Callable<Integer> {
         : topic.info().partitionCount() + " partitions";
   }
 
-  private TopicDetails alter(Admin admin, TopicSettings changes) {
+  private TopicDetails alter(Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     try {
       if (partitions != null) {
         return admin.addPartitions(name, partitions);
       }
+      if (noCompact) {
+        // Otherwise the default retention would delete the latest records of old keys at once.
+        boolean hadRetention = TopicSummary.hasRetention(admin.topicWithDetails(name));
+        return admin.alterTopic(
+            name,
+            hadRetention ? changes : SettingOptions.withoutOtherLimits(changes),
+            cleanup.withPolicy(CleanupPolicy.DELETE));
+      }
       return hasConfigs()
           ? admin.alterTopicConfigs(name, configs, deletedConfigs)
-          : admin.alterTopicWithDetails(name, changes);
+          : admin.alterTopic(name, compaction.settings(changes), cleanup);
     } catch (FunesException e) {
       throw Topics.explain(admin, name, e);
     }

@@ -6,9 +6,11 @@ import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes topic create orders --partitions 6",
       "  funes topic create audit --retention forever --if-not-exists",
+      "  funes topic create prices --compact",
       "  funes topic create clicks -p 12 --retention 2d --retention-bytes 10GiB"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -33,6 +36,7 @@ final class CreateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
+  @Mixin private CleanupOptions compaction;
 
   @Parameters(
       paramLabel = "TOPIC",
@@ -57,11 +61,19 @@ final class CreateCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--partitions must be at least 1, was " + partitions);
     }
+    if (compaction.hasTuning() && !compaction.compact()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--tombstone-retention, --min-compaction-lag, --max-compaction-lag and --min-dirty-ratio"
+              + " require --compact");
+    }
+    TopicSettings given = settings.settings();
+    CleanupSettings cleanup = compaction.cleanup(given);
     try (Admin admin = connection.admin()) {
       TopicDetails topic;
       String done = "created";
       try {
-        topic = admin.createTopicWithDetails(name, partitions, settings.settings());
+        topic = admin.createTopic(name, partitions, compaction.settings(given), cleanup);
       } catch (FunesException e) {
         if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
           throw e;
@@ -70,6 +82,13 @@ final class CreateCommand implements Callable<Integer> {
         done = "found existing";
       }
       print(topic, done);
+      if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(
+            "note: the existing topic is not compacted; run 'funes topic alter %s --compact'"
+                .formatted(name));
+        err.flush();
+      }
     }
     return ExitCode.OK;
   }
@@ -80,14 +99,22 @@ final class CreateCommand implements Callable<Integer> {
       case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
       case TABLE ->
           out.println(
-              "%s topic %s with %d partition%s"
+              "%s %stopic %s with %d partition%s"
                   .formatted(
                       done,
+                      TopicSummary.isCompacted(topic) ? "compacted " : "",
                       topic.info().name(),
                       topic.info().partitionCount(),
                       topic.info().partitionCount() == 1 ? "" : "s"));
     }
     out.flush();
-    Hints.say(spec, "echo hello | funes produce " + name + "; funes consume " + name + " -e");
+    String produce = "echo hello | funes produce " + name;
+    Hints.say(
+        spec,
+        produce
+            + (TopicSummary.isCompacted(topic) ? " --key greeting" : "")
+            + "; funes consume "
+            + name
+            + " -e");
   }
 }

@@ -1,5 +1,7 @@
 package dev.funes.cli.topic;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.SizeConverter;
 import dev.funes.cli.format.Sizes;
@@ -36,7 +38,7 @@ final class SettingOptions {
       converter = SizeConverter.class,
       description =
           "Segment file size, 1MiB to 1GiB; capped at a quarter of --retention-bytes."
-              + " Default for a new topic: 256MiB.")
+              + " Default for a new topic: 256MiB, or 64MiB with --compact.")
   private @Nullable Long segmentBytes;
 
   @Option(
@@ -50,9 +52,7 @@ final class SettingOptions {
   /** What was given; the rest is left to the cluster. */
   TopicSettings settings() {
     return new TopicSettings(
-        retention == null
-            ? null
-            : Long.valueOf(retention.equals(FOREVER) ? NO_BOUND : millis("--retention", retention)),
+        retention == null ? null : Long.valueOf(millisOrForever("--retention", retention)),
         retentionBytes == null
             ? null
             : Long.valueOf(
@@ -63,7 +63,24 @@ final class SettingOptions {
         segmentAge == null ? null : millis("--segment-age", segmentAge));
   }
 
-  private static long millis(String option, String text) {
+  /** True if the settings give a retention time or size other than forever and unbounded. */
+  static boolean limitsRetention(TopicSettings settings) {
+    return requireNonNullElse(settings.retentionMillis(), NO_BOUND) != NO_BOUND
+        || requireNonNullElse(settings.retentionBytes(), NO_BOUND) != NO_BOUND;
+  }
+
+  /** The settings with no limit for a retention time or size that they do not give. */
+  static TopicSettings withoutOtherLimits(TopicSettings settings) {
+    return settings
+        .withRetentionMillis(requireNonNullElse(settings.retentionMillis(), NO_BOUND))
+        .withRetentionBytes(requireNonNullElse(settings.retentionBytes(), NO_BOUND));
+  }
+
+  static long millisOrForever(String option, String text) {
+    return text.equals(FOREVER) ? NO_BOUND : millis(option, text);
+  }
+
+  static long millis(String option, String text) {
     return OptionValues.parse(option, text, Times::parseDuration).toMillis();
   }
 
@@ -77,7 +94,7 @@ final class SettingOptions {
             duration(settings.segmentMillis()));
   }
 
-  private static String duration(@Nullable Long millis) {
+  static String duration(@Nullable Long millis) {
     return millis == null ? "-" : millis < 0 ? FOREVER : Times.printDuration(millis);
   }
 

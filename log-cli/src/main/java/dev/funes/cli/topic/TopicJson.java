@@ -2,6 +2,7 @@ package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
@@ -21,10 +22,27 @@ final class TopicJson {
     JsonOut.number("retentionBytes", settings.retentionBytes(), json);
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
+    write(details.cleanup(), json);
     json.writeObjectFieldStart("configs");
     for (var config : details.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());
     }
     json.writeEndObject();
+  }
+
+  private static void write(CleanupSettings cleanup, JsonGenerator json) throws IOException {
+    json.writeStringField(
+        "cleanupPolicy",
+        switch (cleanup.policy()) {
+          case DELETE -> "delete";
+          case COMPACT -> "compact";
+          case COMPACT_AND_DELETE -> "compact,delete";
+          case NONE -> "";
+          case null -> null;
+        });
+    JsonOut.number("tombstoneRetentionMillis", cleanup.tombstoneRetentionMillis(), json);
+    JsonOut.number("minCompactionLagMillis", cleanup.minCompactionLagMillis(), json);
+    JsonOut.number("maxCompactionLagMillis", cleanup.maxCompactionLagMillis(), json);
+    json.writeObjectField("minDirtyRatio", cleanup.minDirtyRatio());
   }
 }

@@ -1,28 +1,62 @@
 package dev.funes.cli.topic;
 
+import dev.funes.client.CleanupPolicy;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicSettings;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** A topic's settings and configs as one line of text. */
 final class TopicSummary {
   private static final Set<String> SHOWN_AS_SETTINGS =
       Set.of("retention.ms", "retention.bytes", "segment.bytes", "segment.ms");
+  private static final Set<String> SHOWN_IF_COMPACTED =
+      Set.of(
+          "cleanup.policy",
+          "delete.retention.ms",
+          "min.compaction.lag.ms",
+          "max.compaction.lag.ms",
+          "min.cleanable.dirty.ratio");
 
   private TopicSummary() {}
 
+  /** Shows the retention that applies, which is none if the cleanup policy turns it off. */
   static String of(TopicDetails topic) {
-    StringBuilder line = new StringBuilder(SettingOptions.describe(topic.info().settings()));
-    topic
-        .configs()
-        .forEach(
-            (key, value) -> {
-              if (!SHOWN_AS_SETTINGS.contains(key)) {
-                line.append(", ").append(key).append('=').append(value);
-              }
-            });
-    if (!topic.configs().getOrDefault("cleanup.policy", "delete").contains("delete")) {
-      line.append(" (cleanup.policy turns retention off)");
+    TopicSettings settings = topic.info().settings();
+    StringBuilder line = new StringBuilder(isCompacted(topic) ? "compacted, " : "");
+    line.append(
+        SettingOptions.describe(
+            hasRetention(topic)
+                ? settings
+                : settings.withRetentionMillis(-1).withRetentionBytes(-1)));
+    Map<String, String> others = new TreeMap<>(topic.configs());
+    others.keySet().removeAll(SHOWN_AS_SETTINGS);
+    if (isCompacted(topic)) {
+      line.append(compaction(topic.cleanup()));
+      others.keySet().removeAll(SHOWN_IF_COMPACTED);
     }
+    others.forEach((key, value) -> line.append(", ").append(key).append('=').append(value));
     return line.toString();
+  }
+
+  static boolean isCompacted(TopicDetails topic) {
+    CleanupPolicy policy = topic.cleanup().policy();
+    return policy != null && policy.compacts();
+  }
+
+  static boolean hasRetention(TopicDetails topic) {
+    CleanupPolicy policy = topic.cleanup().policy();
+    return policy == null || policy.hasRetention();
+  }
+
+  private static String compaction(CleanupSettings cleanup) {
+    return ", tombstone-retention %s, min-compaction-lag %s, max-compaction-lag %s, min-dirty-ratio %s"
+        .formatted(
+            SettingOptions.duration(cleanup.tombstoneRetentionMillis()),
+            SettingOptions.duration(cleanup.minCompactionLagMillis()),
+            SettingOptions.duration(cleanup.maxCompactionLagMillis()),
+            cleanup.minDirtyRatio());
   }
 }

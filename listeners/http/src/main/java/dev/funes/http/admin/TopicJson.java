@@ -107,16 +107,18 @@ final class TopicJson {
     static List<Config> of(Map<String, String> explicit) {
       return Stream.of(TopicConfig.values())
           .filter(config -> config.brokerKey() != null || explicit.containsKey(config.key()))
-          .map(config -> of(config, explicit.get(config.key())))
+          .map(config -> of(config, explicit))
           .sorted(Comparator.comparing(Config::name))
           .toList();
     }
 
-    private static Config of(TopicConfig config, @Nullable String value) {
+    private static Config of(TopicConfig config, Map<String, String> explicit) {
+      String value = explicit.get(config.key());
+      String defaultValue = config.defaultValue(explicit);
       return new Config(
           config.key(),
-          value == null ? config.defaultValue() : value,
-          config.defaultValue(),
+          value == null ? defaultValue : value,
+          defaultValue,
           value != null,
           config.description());
     }
