@@ -80,13 +80,18 @@ public record Topic(
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
     LogSettings reported = reportedSettings();
-    return hasRetention()
-        ? reported.cappedByRetention()
-        : new LogSettings(
+    // Compaction leaves the last segment alone until it has reached its maximum age.
+    long segmentMillis =
+        isCompacted()
+            ? Math.clamp(
+                maxCompactionLagMillis(), LogSettings.SEGMENT_MILLIS_MIN, reported.segmentMillis())
+            : reported.segmentMillis();
+    return new LogSettings(
             reported.segmentBytes(),
-            reported.segmentMillis(),
-            LogSettings.UNLIMITED,
-            LogSettings.UNLIMITED);
+            segmentMillis,
+            hasRetention() ? reported.retentionMillis() : LogSettings.UNLIMITED,
+            hasRetention() ? reported.retentionBytes() : LogSettings.UNLIMITED)
+        .cappedByRetention();
   }
 
   /** False if {@code cleanup.policy} lacks {@code delete}, which turns retention off. */

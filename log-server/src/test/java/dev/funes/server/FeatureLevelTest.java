@@ -15,6 +15,8 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupPolicy;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.CommittedOffset;
@@ -22,6 +24,7 @@ import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SecurityAdmin;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.FeatureLevel;
@@ -99,6 +102,27 @@ class FeatureLevelTest {
       } finally {
         channel.shutdownNow();
       }
+    }
+  }
+
+  @Test
+  void compactionIsRejectedUntilTheLevelIsRaised() throws Exception {
+    CleanupSettings compact = CleanupSettings.of(CleanupPolicy.COMPACT);
+    TopicSettings hour = TopicSettings.DEFAULTS.withRetentionMillis(3_600_000);
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      TopicInfo plain = admin.createTopic("plain", 1, TopicSettings.DEFAULTS);
+
+      String message = "compaction requires feature level 3";
+      assertThatThrownBy(() -> admin.createTopic("prices", 1, hour, compact))
+          .hasMessageContaining(message);
+      assertThatThrownBy(() -> admin.alterTopic("plain", hour, compact))
+          .hasMessageContaining(message);
+      assertThat(admin.listTopics()).containsExactly(plain);
+
+      admin.upgradeCluster(false);
+      assertThat(admin.alterTopic("plain", hour, compact).cleanup().policy())
+          .isEqualTo(CleanupPolicy.COMPACT);
     }
   }
 
