@@ -10,10 +10,20 @@ import java.nio.ByteBuffer;
  * <p>Thread-safe.
  */
 public final class BatchValidator {
-  private static final int KNOWN_ATTRIBUTES = BatchLayout.CODEC_MASK;
+  private static final int KNOWN_ATTRIBUTES =
+      BatchLayout.CODEC_MASK | BatchLayout.TRANSACTIONAL_BIT;
 
   private final int recordBytesMax;
   private final int batchBytesMax;
+
+  /**
+   * What the request and the topic demand of a batch.
+   *
+   * @param transactional true if the batch must be transactional, false if it must not be
+   * @param requiresKeys true if every record must have a key
+   * @param correctMaxTimestamp see {@link #validateAndCorrect}
+   */
+  public record Rules(boolean transactional, boolean requiresKeys, boolean correctMaxTimestamp) {}
 
   /** The result of validating a batch. */
   public sealed interface Validation {
@@ -37,7 +47,9 @@ public final class BatchValidator {
     BATCH_TOO_LARGE,
     RECORD_TOO_LARGE,
     /** A well-formed batch of a kind that clients may not produce. */
-    UNSUPPORTED
+    UNSUPPORTED,
+    /** A record has no key, although the rules require one. */
+    MISSING_KEY
   }
 
   /**
@@ -72,7 +84,7 @@ public final class BatchValidator {
    * Validates the single batch between the buffer's position and limit. The buffer is not modified.
    */
   public Validation validate(ByteBuffer batch) {
-    return validate(batch, false);
+    return validate(batch, new Rules(false, false, false));
   }
 
   /**
@@ -80,10 +92,11 @@ public final class BatchValidator {
    * place, as Kafka does. Some Kafka clients leave that field unset. The buffer must be writable.
    */
   public Validation validateAndCorrect(ByteBuffer batch) {
-    return validate(batch, true);
+    return validate(batch, new Rules(false, false, true));
   }
 
-  private Validation validate(ByteBuffer batch, boolean correctMaxTimestamp) {
+  /** Like {@link #validate(ByteBuffer)}, with the given rules. Control batches are never valid. */
+  public Validation validate(ByteBuffer batch, Rules rules) {
     if (batch.remaining() > batchBytesMax) {
       return new Validation.Invalid(
           Reason.BATCH_TOO_LARGE,
@@ -98,14 +111,14 @@ public final class BatchValidator {
             "batch.length",
             "expected one batch of " + batch.remaining() + " bytes, was " + view.sizeBytes());
       }
-      Validation header = header(view);
-      return header instanceof Validation.Valid ? records(view, correctMaxTimestamp) : header;
+      Validation header = header(view, rules.transactional());
+      return header instanceof Validation.Valid ? records(view, rules) : header;
     } catch (InvalidBatchException e) {
       return corrupt(e.field(), String.valueOf(e.getMessage()));
     }
   }
 
-  private static Validation header(RecordBatch batch) {
+  private static Validation header(RecordBatch batch, boolean transactional) {
     if (batch.magic() != BatchLayout.CURRENT_MAGIC) {
       return unsupported("batch.magic", "expected 2, was " + batch.magic());
     }
@@ -116,12 +129,20 @@ public final class BatchValidator {
       return unsupported(
           "batch.attributes", "unknown codec " + (batch.attributes() & BatchLayout.CODEC_MASK));
     }
-    if (batch.isControl() || batch.isTransactional()) {
-      return unsupported("batch.attributes", "control and transactional batches are not supported");
+    if (batch.isControl()) {
+      return unsupported("batch.attributes", "a client may not write a control batch");
+    }
+    if (batch.isTransactional() != transactional) {
+      return unsupported(
+          "batch.attributes",
+          transactional
+              ? "the request has a transactional id, but the batch is not transactional"
+              : "the batch is transactional, but the request has no transactional id");
     }
     if ((batch.attributes() & ~KNOWN_ATTRIBUTES) != 0) {
       return unsupported(
-          "batch.attributes", "only the codec bits may be set, was " + batch.attributes());
+          "batch.attributes",
+          "only the codec and transactional bits may be set, was " + batch.attributes());
     }
     if (batch.recordCount() < 1 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
       return corrupt(
@@ -134,6 +155,9 @@ public final class BatchValidator {
     if (batch.producerId() < BatchLayout.NONE) {
       return corrupt("batch.producerId", "expected -1 or more, was " + batch.producerId());
     }
+    if (transactional && batch.producerId() < 0) {
+      return corrupt("batch.producerId", "a transactional batch needs a producer id");
+    }
     if (batch.producerId() >= 0 && batch.producerEpoch() < 0) {
       return corrupt("batch.producerEpoch", "expected 0 or more, was " + batch.producerEpoch());
     }
@@ -143,16 +167,22 @@ public final class BatchValidator {
     return new Validation.Valid(batch);
   }
 
-  private Validation records(RecordBatch batch, boolean correctMaxTimestamp) {
-    long tooLarge =
-        RecordReader.walk(
-            batch, recordBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX, correctMaxTimestamp);
-    if (tooLarge >= 0) {
+  private Validation records(RecordBatch batch, Rules rules) {
+    long found =
+        RecordReader.walk(batch, recordBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX, rules);
+    if (found >= 0) {
       return new Validation.Invalid(
           Reason.RECORD_TOO_LARGE,
           "record.length",
-          "a record has " + tooLarge + " bytes; the limit is " + recordBytesMax,
+          "a record has " + found + " bytes; the limit is " + recordBytesMax,
           recordBytesMax);
+    }
+    if (found == RecordReader.MISSING_KEY) {
+      return new Validation.Invalid(
+          Reason.MISSING_KEY,
+          "record.key",
+          "the topic is compacted, so every record needs a key; the batch was not written",
+          0);
     }
     return new Validation.Valid(batch);
   }

@@ -14,6 +14,9 @@ final class RecordReader {
 
   private static final int FIRST_LIST_CAPACITY = 1024;
 
+  /** A result of {@link #walk}. */
+  static final long MISSING_KEY = -2;
+
   private final RecordBatch batch;
   private final RecordInput in;
   private final boolean hasAppendTime;
@@ -21,6 +24,8 @@ final class RecordReader {
 
   /** Where the record that is being read ends, in consumed bytes. */
   private long end;
+
+  private boolean skippedNullKey;
 
   private int lastDelta = -1;
 
@@ -84,14 +89,11 @@ final class RecordReader {
    * Checks every record without keeping anything of it. Offset deltas must be 0, 1, 2 and so on,
    * and the greatest timestamp must be the one in the header.
    *
-   * @param correctMaxTimestamp true to correct a wrong maximum timestamp in place
-   * @return the size of the first record above the limit, or -1 when there is none
+   * @return the size of the first record above the limit, {@link #MISSING_KEY} if a record lacks a
+   *     required key, or else -1
    */
   static long walk(
-      RecordBatch batch,
-      int recordBytesMax,
-      int uncompressedBytesMax,
-      boolean correctMaxTimestamp) {
+      RecordBatch batch, int recordBytesMax, int uncompressedBytesMax, BatchValidator.Rules rules) {
     int count = checkedCount(batch, uncompressedBytesMax);
     long maxTimestamp = Long.MIN_VALUE;
     try (RecordInput in = RecordInput.open(batch, uncompressedBytesMax)) {
@@ -102,11 +104,14 @@ final class RecordReader {
           return length;
         }
         maxTimestamp = Math.max(maxTimestamp, reader.skip(i));
+        if (reader.skippedNullKey && rules.requiresKeys()) {
+          return MISSING_KEY;
+        }
       }
       in.expectEnd();
     }
     if (maxTimestamp != batch.maxTimestamp()) {
-      if (correctMaxTimestamp) {
+      if (rules.correctMaxTimestamp()) {
         batch.overwriteMaxTimestamp(maxTimestamp);
         return -1;
       }
@@ -201,7 +206,9 @@ final class RecordReader {
       throw new InvalidBatchException(
           "record.offsetDelta", "expected " + expectedDelta + ", was " + delta);
     }
-    in.skip(length("record.key", true));
+    int keyLength = in.varint();
+    skippedNullKey = keyLength == -1;
+    in.skip(skippedNullKey ? 0 : checkedLength(keyLength, "record.key"));
     in.skip(length("record.value", true));
     int headerCount = headerCount();
     for (int i = 0; i < headerCount; i++) {

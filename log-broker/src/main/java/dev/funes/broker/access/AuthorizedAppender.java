@@ -6,14 +6,19 @@ import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionClaim;
 import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Requires WRITE for each append. A stream can carry several topics, so it ends only when its
- * credential is revoked or its principal can no longer write to any topic.
+ * Requires WRITE on the topic of each append, and on its transactional id if it has one. A stream
+ * can carry several topics, so it ends only when its credential is revoked or its principal can no
+ * longer write to any topic.
  */
 final class AuthorizedAppender implements Appender {
   private final Appender appender;
@@ -34,14 +39,22 @@ final class AuthorizedAppender implements Appender {
   public CompletableFuture<AppendResult> append(
       RequestContext context, AppendRequest request, Runnable queued) {
     Need need = Need.onTopic(Operation.WRITE, request.topic());
-    if (guard.allows(context, need)) {
+    TransactionClaim claim = request.transaction();
+    Need onId =
+        claim == null
+            ? null
+            : new Need(
+                Operation.WRITE,
+                new Resource(ResourceType.TRANSACTIONAL_ID, claim.transactionalId()),
+                "");
+    if (guard.allows(context, need) && (onId == null || guard.allows(context, onId))) {
       return allowed(context, request, queued);
     }
     // The request stays in memory during the read barrier, so it counts as in flight.
     context.connection().quota().begin(request.sizeBytes());
     return guard
         .authorizer()
-        .require(context, need.operation(), need.resource())
+        .require(context, guard.all(context, onId == null ? List.of(need) : List.of(onId, need)))
         .handle((_, failure) -> Optional.ofNullable(failure).map(Errors::from))
         .thenCompose(
             denial -> {

@@ -2,26 +2,21 @@ package dev.funes.broker.log;
 
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
-import dev.funes.broker.AppendResult.Appended;
 import dev.funes.broker.AppendResult.Failed;
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
-import dev.funes.record.RecordBatch;
-import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Outcome;
 import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -39,6 +34,7 @@ final class RoutingAppender implements Appender {
   private final ProducerIds producerIds;
   private final ConnectionQuota quota;
   private final AppendForwarder forwarder;
+  private final LeaderAppender local;
   private volatile int lastBytes;
 
   RoutingAppender(LogContext log, ProducerIds producerIds, RequestContext opener) {
@@ -46,12 +42,14 @@ final class RoutingAppender implements Appender {
     this.log = log;
     this.quota = opener.connection().quota();
     this.forwarder = new AppendForwarder(log, opener.peers());
+    this.local = new LeaderAppender(log);
   }
 
   @Override
   public CompletableFuture<AppendResult> append(
       RequestContext context, AppendRequest received, Runnable queued) {
-    boolean checksOwner = ProducerIds.needsOwnerCheck(context);
+    // The coordinator checks that a transactional batch has the producer id of its claim.
+    boolean checksOwner = received.transaction() == null && ProducerIds.needsOwnerCheck(context);
     AppendRequest request = checksOwner ? received.withCachedBatch() : received;
     int bytes = request.sizeBytes() + REQUEST_OVERHEAD_BYTES;
     lastBytes = bytes;
@@ -121,71 +119,22 @@ final class RoutingAppender implements Appender {
     if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
       return forwarder.forward(request, group, leader);
     }
-    ByteBuffer batch = validBatch(request);
+    ByteBuffer batch = validBatch(request, topic);
     if (!log.leaders().isSelf(leader)) {
       throw new BrokerException(Errors.notLeader(log.replica().placement(), leader));
     }
-    requireWithinTopicLimit(topic, batch);
-    long expected = expectedOffset(request);
-    OptionalLong appendTime =
-        topic.usesLogAppendTime() ? OptionalLong.of(log.clock().millis()) : OptionalLong.empty();
-    if (appendTime.isPresent()) {
-      // A copy, because a listener may submit the same buffer again.
-      batch = RecordBatch.at(batch, batch.position()).copyWithAppendTime(appendTime.getAsLong());
-    }
-    return log.replica()
-        .append(topic, request.partition(), batch, expected, request.anotherFollows())
-        .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case Outcome.Appended(long baseOffset, boolean duplicate) ->
-                      new Appended(
-                          baseOffset,
-                          duplicate,
-                          Optional.empty(),
-                          duplicate ? OptionalLong.empty() : appendTime);
-                  case Outcome.Conflict(long endOffset) ->
-                      new Failed(
-                          Errors.offsetConflict(
-                              topic.name(), request.partition(), endOffset, expected));
-                  default ->
-                      new Failed(
-                          OutcomeMapping.error(log.replica().placement(), topic.name(), outcome));
-                });
+    return local.append(request, topic, batch);
   }
 
-  private ByteBuffer validBatch(AppendRequest request) {
+  private ByteBuffer validBatch(AppendRequest request, Topic topic) {
     ByteBuffer batch = request.batch().get();
-    Validation validation =
-        request.correctMaxTimestamp()
-            ? log.validator().validateAndCorrect(batch)
-            : log.validator().validate(batch);
-    return switch (validation) {
+    boolean requiresKeys =
+        topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;
+    Rules rules =
+        new Rules(request.transaction() != null, requiresKeys, request.correctMaxTimestamp());
+    return switch (log.validator().validate(batch, rules)) {
       case Validation.Valid _ -> batch;
       case Validation.Invalid invalid -> throw new BrokerException(OutcomeMapping.error(invalid));
     };
-  }
-
-  private static void requireWithinTopicLimit(Topic topic, ByteBuffer batch) {
-    int limit = topic.batchBytesMax();
-    if (batch.remaining() > limit) {
-      String message =
-          "the batch has %d bytes; the limit of topic %s is %d (max.message.bytes)"
-              .formatted(batch.remaining(), topic.name(), limit);
-      throw new BrokerException(
-          Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
-    }
-  }
-
-  private static long expectedOffset(AppendRequest request) {
-    if (request.expectedOffset().isEmpty()) {
-      return Command.Append.ANY_OFFSET;
-    }
-    long expected = request.expectedOffset().getAsLong();
-    if (expected < 0) {
-      throw new BrokerException(
-          Errors.invalid("expected_offset", "expected_offset must be 0 or more, was " + expected));
-    }
-    return expected;
   }
 }

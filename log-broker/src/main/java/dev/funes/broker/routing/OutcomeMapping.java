@@ -97,7 +97,6 @@ public final class OutcomeMapping {
     };
   }
 
-  /** Returns the error for a batch that failed validation. */
   private static BrokerError error(String group, Outcome.ClassicRejection rejection) {
     return switch (rejection) {
       case HAS_MEMBERS ->
@@ -112,10 +111,12 @@ public final class OutcomeMapping {
     };
   }
 
+  /** Returns the error for a batch that failed validation. */
   public static BrokerError error(BatchValidator.Validation.Invalid invalid) {
     ErrorCode code =
         switch (invalid.reason()) {
           case CORRUPT, UNSUPPORTED -> ErrorCode.CORRUPT_BATCH;
+          case MISSING_KEY -> ErrorCode.INVALID_ARGUMENT;
           case BATCH_TOO_LARGE -> ErrorCode.BATCH_TOO_LARGE;
           case RECORD_TOO_LARGE -> ErrorCode.RECORD_TOO_LARGE;
         };

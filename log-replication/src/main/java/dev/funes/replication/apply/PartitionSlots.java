@@ -2,6 +2,7 @@ package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
+import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.state.Rows;
 import dev.funes.transaction.AbortedRows;
 import dev.funes.transaction.AbortedTransaction;
@@ -42,7 +43,7 @@ public final class PartitionSlots {
   }
 
   /** Loads the state from the database. */
-  public PartitionSlots(Rows rows) {
+  PartitionSlots(Rows rows) {
     this.rows = rows;
     SlotRows.forEachTransactional(rows, id -> obtain(id).hasMarkers = true);
     partitions.forEach((id, each) -> each.lastAbortOffset = AbortedRows.lastMarkerOffset(rows, id));
@@ -69,6 +70,12 @@ public final class PartitionSlots {
         : partition.open.values().stream()
             .sorted(Comparator.comparingLong(Open::producerId))
             .toList();
+  }
+
+  /** Returns true if the command would append a marker if it were applied now. */
+  public boolean writesMarker(CloseSlot close) {
+    Open slot = open(close.partition(), close.end().producerId());
+    return slot != null && slot.hasRecords() && slot.number() <= close.end().number();
   }
 
   /** Becomes true before the partition's first transactional batch is visible. */

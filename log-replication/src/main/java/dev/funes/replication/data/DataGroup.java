@@ -14,6 +14,7 @@ import dev.funes.replication.apply.PartitionSlots;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DropPartition;
+import dev.funes.replication.command.Command.OpenSlot;
 import dev.funes.replication.command.Command.PutPartition;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Busy;
@@ -70,6 +71,7 @@ public final class DataGroup {
             id.toString(),
             new DirectAppends(
                 partition -> state.partitions().partition(partition),
+                close -> state.slots().writesMarker(close),
                 () -> raft.leaderTerm(id),
                 (command, data) -> raft.submit(id, command, data),
                 limits.directAppendBytes()),
@@ -135,7 +137,7 @@ public final class DataGroup {
   }
 
   private PartitionSlots slots() {
-    return new PartitionSlots(state.keyed().rows());
+    return state.slots();
   }
 
   /** Bytes of commands that wait or are in flight. */
@@ -170,9 +172,18 @@ public final class DataGroup {
    * @param oneFollows as for {@link dev.funes.replication.node.Replica#append}
    */
   public CompletableFuture<Outcome> append(Append append, boolean oneFollows) {
-    PartitionId partition = append.partition();
+    return proposeTo(append.partition(), append, oneFollows);
+  }
+
+  /** Opens a slot, creating the partition like {@link #append}. A batch must follow at once. */
+  public CompletableFuture<Outcome> open(OpenSlot open) {
+    return proposeTo(open.partition(), open, true);
+  }
+
+  private CompletableFuture<Outcome> proposeTo(
+      PartitionId partition, Command command, boolean oneFollows) {
     if (!state.leads() || log(partition) != null) {
-      return propose(append, oneFollows);
+      return propose(command, oneFollows);
     }
     synchronized (placing) {
       ClusterView view = views.get();
@@ -185,9 +196,9 @@ public final class DataGroup {
         // This node will hear of the topic soon: the caller has, so it is committed.
         return CompletableFuture.completedFuture(new Busy(Batcher.BUSY_RETRY_MILLIS));
       }
-      // Its outcome is that of the append behind it.
+      // Its outcome is that of the command behind it.
       var _ = propose(new PutPartition(partition, topic.name(), topic.partitionSettings()));
-      return propose(append);
+      return propose(command);
     }
   }
 

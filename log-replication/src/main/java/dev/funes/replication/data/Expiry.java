@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 
 /**
  * What the leader of a data raft group lets go when its time has come, by its own clock: segments
- * past retention, silent producers, stored offsets of deleted topics, and what {@link GroupExpiry}
- * finds. It only proposes; every replica then does the same. Runs on the upkeep thread; what did
- * not come through comes again with the next round.
+ * past retention, silent producers, closed slots, stored offsets of deleted topics, and what {@link
+ * GroupExpiry} finds. It only proposes; every replica then does the same. Runs on the upkeep
+ * thread; what did not come through comes again with the next round.
  */
 final class Expiry {
 
@@ -38,6 +38,7 @@ final class Expiry {
   private final InstantSource clock;
   private final ReplicaLimits limits;
   private final GroupExpiry groups;
+  private final SlotExpiry slots;
   private long producersLookedAtMillis;
   private long topicsLookedAt = -1;
   private long offsetsLookedAtMillis;
@@ -47,6 +48,7 @@ final class Expiry {
     this.views = views;
     this.clock = clock;
     this.limits = limits;
+    this.slots = new SlotExpiry(limits.producerExpiryMillis());
     this.groups = new GroupExpiry(group::state, this::propose, clock, limits.groups());
   }
 
@@ -54,6 +56,7 @@ final class Expiry {
     if (group.leads()) {
       trim();
       expireProducers();
+      expireSlots();
       forgetOffsetsOfDeletedTopics();
       groups.run();
     }
@@ -87,6 +90,13 @@ final class Expiry {
             });
     if (due.get()) {
       propose(new ExpireProducers(beforeMillis));
+    }
+  }
+
+  private void expireSlots() {
+    Command due = slots.due(group.state().rows(), clock.millis());
+    if (due != null) {
+      propose(due);
     }
   }
 

@@ -4,12 +4,15 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.AppendPlace;
 import dev.funes.raft.Submission;
 import dev.funes.record.InvalidBatchException;
+import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.OfPartition;
 import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Entry;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Reply;
@@ -25,16 +28,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Has large batches written once, directly into their segments, and not into the Raft log first.
  *
  * <p>The leader says where they go, and so has to know at which offset their partition will end
- * when it comes to them. It does as long as all that is under way to the partition are appends.
- * Otherwise batches go through the Raft log, until nothing is under way. If one of them is refused
- * after all, those under way behind it are, too, and their producers send them again. Small ones
- * always go through the Raft log.
+ * when it comes to them. It does as long as all that is under way to the partition are appends, or
+ * markers that are certain to be written. Otherwise batches go through the Raft log, until nothing
+ * is under way. If one of them is refused after all, those under way behind it are, too, and their
+ * producers send them again. Small ones always go through the Raft log.
  *
  * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
  * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
@@ -50,7 +54,11 @@ public final class DirectAppends implements Proposals {
     CompletableFuture<Submission> submit(ByteBuffer command, List<ByteBuffer> data);
   }
 
+  /** Only its size and record count matter. */
+  private static final ByteBuffer ANY_MARKER = Marker.of(0, (short) 0, true, 0);
+
   private final Function<PartitionId, @Nullable Partition> partitions;
+  private final Predicate<CloseSlot> writesMarker;
   private final LongSupplier leaderTerm;
   private final RaftLog log;
   private final int bytesMin;
@@ -68,15 +76,19 @@ public final class DirectAppends implements Proposals {
   private final AtomicLong applied = new AtomicLong(); // the last known to be, and all before it
 
   /**
+   * @param writesMarker true if the command's slot has records now. If a repeated command writes no
+   *     marker after all, the direct batches behind it are rejected
    * @param leaderTerm see {@link dev.funes.raft.node.RaftNode#leaderTerm}
    * @param bytesMin see {@link dev.funes.replication.ReplicaLimits#directAppendBytes}
    */
   public DirectAppends(
       Function<PartitionId, @Nullable Partition> partitions,
+      Predicate<CloseSlot> writesMarker,
       LongSupplier leaderTerm,
       RaftLog log,
       int bytesMin) {
     this.partitions = partitions;
+    this.writesMarker = writesMarker;
     this.leaderTerm = leaderTerm;
     this.log = log;
     this.bytesMin = bytesMin;
@@ -97,6 +109,7 @@ public final class DirectAppends implements Proposals {
     private final List<RecordBatch> headers = new ArrayList<>();
     private int bytes;
     private boolean appendsOnly = true;
+    private boolean hasMarker;
 
     void add(ByteBuffer batch) {
       try {
@@ -138,7 +151,9 @@ public final class DirectAppends implements Proposals {
       End end = ends.computeIfAbsent(id, _ -> new End());
       look(end, id, term);
       boolean fits = fits(end, share, entry.timeMillis());
-      end.direct = end.partition != null && share.isWhole() && share.bytes >= bytesMin;
+      // Apply writes a marker wherever the log ends, which may not be where direct batches go.
+      end.direct =
+          end.partition != null && share.isWhole() && !share.hasMarker && share.bytes >= bytesMin;
       if (end.direct) {
         long firstSegment = firstBegun.computeIfAbsent(id, _ -> end.offset);
         if (!fits || end.place == null || end.place.segment() < firstSegment) {
@@ -193,9 +208,14 @@ public final class DirectAppends implements Proposals {
         if (command instanceof Append(_, ByteBuffer batch, long expected)
             && expected == Append.ANY_OFFSET) {
           share.add(batch);
+        } else if (command instanceof CloseSlot close && writesMarker.test(close)) {
+          share.add(ANY_MARKER);
+          share.hasMarker = true;
         } else {
           share.appendsOnly = false;
         }
+      } else if (command instanceof SwapSegments swap && swap.expected().reachesEnd()) {
+        shares.computeIfAbsent(swap.partition(), _ -> new Share()).appendsOnly = false;
       }
     }
     return shares;

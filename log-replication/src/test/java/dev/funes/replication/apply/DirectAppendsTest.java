@@ -95,7 +95,11 @@ class DirectAppendsTest {
     follower = new StateHarness(directory.resolve("follower"), 300_000);
     direct =
         new DirectAppends(
-            id -> leader.state.partitions().partition(id), () -> term, this::enterLog, 1);
+            id -> leader.state.partitions().partition(id),
+            close -> leader.state.slots().writesMarker(close),
+            () -> term,
+            this::enterLog,
+            1);
   }
 
   private CompletableFuture<Submission> enterLog(ByteBuffer command, List<ByteBuffer> data) {

@@ -6,6 +6,7 @@ import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.LeaderHint;
+import dev.funes.broker.TransactionClaim;
 import dev.funes.proto.ByteViews;
 import dev.funes.proto.v1.Appended;
 import dev.funes.proto.v1.ProduceRequest;
@@ -28,7 +29,10 @@ public final class ProduceMessages {
             : OptionalLong.empty(),
         request.getOneFollows(),
         request.getSerializedSize(),
-        /* correctMaxTimestamp= */ false);
+        /* correctMaxTimestamp= */ false,
+        request.getTransactionalId().isEmpty()
+            ? null
+            : new TransactionClaim(request.getTransactionalId(), /* adds= */ true));
   }
 
   public static AppendResult decode(ProduceResponse response) {
@@ -54,6 +58,13 @@ public final class ProduceMessages {
             .setOneFollows(request.anotherFollows())
             .setForwarded(true);
     request.expectedOffset().ifPresent(message::setExpectedOffset);
+    TransactionClaim claim = request.transaction();
+    if (claim != null) {
+      if (!claim.adds()) {
+        throw new IllegalArgumentException("a forwarded batch always adds its partition");
+      }
+      message.setTransactionalId(claim.transactionalId());
+    }
     return message.build();
   }
 

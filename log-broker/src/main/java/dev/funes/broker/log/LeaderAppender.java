@@ -1,0 +1,155 @@
+package dev.funes.broker.log;
+
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.AppendResult.Appended;
+import dev.funes.broker.AppendResult.Failed;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.TransactionClaim;
+import dev.funes.broker.TransactionalProducer;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.transaction.PartitionSlot;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/**
+ * Proposes the valid batches of one connection to the Raft groups that this node leads. It opens a
+ * slot for a transactional batch that has none. One thread at a time appends.
+ */
+final class LeaderAppender {
+  private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
+  private static final long SLOT_RETRY_MILLIS = 10;
+
+  private final LogContext log;
+  private final HeldBatches held;
+  private final SlotOpener slots;
+
+  LeaderAppender(LogContext log) {
+    this.log = log;
+    this.held = new HeldBatches(log.executor());
+    this.slots = new SlotOpener(log.enlister(), log.executor());
+  }
+
+  /** When this returns, no later batch of the connection can overtake this one in its partition. */
+  CompletableFuture<AppendResult> append(AppendRequest request, Topic topic, ByteBuffer valid) {
+    requireWithinTopicLimit(topic, valid);
+    long expected = expectedOffset(request);
+    OptionalLong appendTime =
+        topic.usesLogAppendTime() ? OptionalLong.of(log.clock().millis()) : OptionalLong.empty();
+    // A copy, because a listener may submit the same buffer again.
+    ByteBuffer batch =
+        appendTime.isPresent()
+            ? RecordBatch.at(valid, valid.position()).copyWithAppendTime(appendTime.getAsLong())
+            : valid;
+    return propose(request, topic, batch, expected)
+        .thenApply(
+            outcome ->
+                switch (outcome) {
+                  case Outcome.Appended(long baseOffset, boolean duplicate) ->
+                      new Appended(
+                          baseOffset,
+                          duplicate,
+                          Optional.empty(),
+                          duplicate ? OptionalLong.empty() : appendTime);
+                  case Outcome.Conflict(long endOffset) ->
+                      new Failed(
+                          Errors.offsetConflict(
+                              topic.name(), request.partition(), endOffset, expected));
+                  default -> new Failed(error(request, topic, batch, outcome));
+                });
+  }
+
+  private CompletableFuture<Outcome> propose(
+      AppendRequest request, Topic topic, ByteBuffer batch, long expected) {
+    int partition = request.partition();
+    PartitionId id = topic.partition(partition);
+    TransactionClaim claim = request.transaction();
+    CompletableFuture<?> ready = claim == null ? READY : slot(id, claim, batch);
+    return ready.state() == Future.State.SUCCESS && !held.holds(id)
+        ? log.replica().append(topic, partition, batch, expected, request.anotherFollows())
+        : held.hold(
+            id, ready, () -> log.replica().append(topic, partition, batch, expected, false));
+  }
+
+  private CompletableFuture<?> slot(PartitionId id, TransactionClaim claim, ByteBuffer batch) {
+    DataGroup group = log.replica().dataGroup(log.topics().raftGroup(id));
+    if (group == null) {
+      throw new BrokerException(Errors.notLeader(log.replica().placement(), null));
+    }
+    TransactionalProducer producer = producer(claim, batch);
+    return isOpen(group, id, producer)
+        ? READY
+        : slots.open(id, producer, claim.adds(), group::open);
+  }
+
+  /** The id must match, because the principal was authorized only for the id that it claims. */
+  private static boolean isOpen(DataGroup group, PartitionId id, TransactionalProducer producer) {
+    PartitionSlot.Open slot = group.openSlot(id, producer.producerId());
+    return slot != null
+        && slot.epoch() == producer.epoch()
+        && slot.transactionalId().equals(producer.transactionalId());
+  }
+
+  /**
+   * A partition does not know why a slot is not open. The producer's retry reaches the coordinator,
+   * which tells a timeout from a newer instance, or lets the slot open after all.
+   */
+  private BrokerError error(AppendRequest request, Topic topic, ByteBuffer batch, Outcome outcome) {
+    TransactionClaim claim = request.transaction();
+    if (claim != null
+        && (outcome instanceof Outcome.NoOpenSlot
+            || (outcome instanceof Outcome.Fenced
+                && !isOpen(topic.partition(request.partition()), producer(claim, batch))))) {
+      return Errors.retry(
+          "the batch was not written because its transaction is not open in the partition",
+          SLOT_RETRY_MILLIS);
+    }
+    return OutcomeMapping.error(log.replica().placement(), topic.name(), outcome);
+  }
+
+  private boolean isOpen(PartitionId id, TransactionalProducer producer) {
+    DataGroup group = log.replica().dataGroup(log.topics().raftGroup(id));
+    return group != null && isOpen(group, id, producer);
+  }
+
+  private static TransactionalProducer producer(TransactionClaim claim, ByteBuffer batch) {
+    RecordBatch header = RecordBatch.headerAt(batch, batch.position());
+    return new TransactionalProducer(
+        claim.transactionalId(), header.producerId(), header.producerEpoch());
+  }
+
+  private static void requireWithinTopicLimit(Topic topic, ByteBuffer batch) {
+    int limit = topic.batchBytesMax();
+    if (batch.remaining() > limit) {
+      String message =
+          "the batch has %d bytes; the limit of topic %s is %d (max.message.bytes)"
+              .formatted(batch.remaining(), topic.name(), limit);
+      throw new BrokerException(
+          Errors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
+    }
+  }
+
+  private static long expectedOffset(AppendRequest request) {
+    if (request.expectedOffset().isEmpty()) {
+      return Command.Append.ANY_OFFSET;
+    }
+    long expected = request.expectedOffset().getAsLong();
+    if (expected < 0) {
+      throw new BrokerException(
+          Errors.invalid("expected_offset", "expected_offset must be 0 or more, was " + expected));
+    }
+    return expected;
+  }
+}
