@@ -1,6 +1,8 @@
 package dev.funes.broker;
 
+import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
+import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
@@ -38,8 +40,26 @@ public record FetchResult(
   /** Data, or the reason why the partition has no more. */
   public sealed interface Content {}
 
-  /** A copy of complete batches. The first may begin before the requested offset. */
-  public record Batches(ByteBuffer bytes) implements Content {}
+  /**
+   * A copy of complete batches. The first may begin before the requested offset, or after it if
+   * compaction has left a gap.
+   */
+  public record Batches(ByteBuffer bytes) implements Content {
+    /** Counts the records without markers, from the headers; 0 if a header is corrupt. */
+    public long recordCount() {
+      long records = 0;
+      try {
+        for (int position = bytes.position(); position < bytes.limit(); ) {
+          RecordBatch batch = RecordBatch.at(bytes, position);
+          records += batch.isControl() ? 0 : Math.max(0, batch.recordCount());
+          position += batch.sizeBytes();
+        }
+      } catch (InvalidBatchException e) {
+        return 0; // The client reports the corruption.
+      }
+      return records;
+    }
+  }
 
   /**
    * Complete batches in a segment file, which is open until the {@link Poll} is closed. Only a poll

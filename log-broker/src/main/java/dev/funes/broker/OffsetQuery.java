@@ -35,6 +35,19 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
   public record Unread(long offset) implements Position {}
 
   /**
+   * The offset that lies this many records after another, or before it if the number is negative,
+   * but not outside the log. The result has a timestamp only if a record has exactly that offset.
+   *
+   * @param offset 0 or more
+   */
+  public record Shift(long offset, long records) implements Position {
+    /** The result in an unlimited log without gaps. */
+    public long withoutGaps() {
+      return records > Long.MAX_VALUE - offset ? Long.MAX_VALUE : Math.max(0, offset + records);
+    }
+  }
+
+  /**
    * The first record with the largest timestamp, or else the end offset. Never forwarded, because
    * the gRPC API has no such query.
    */
@@ -62,6 +75,10 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
   /** The committed records that a consumer at this offset has yet to read. */
   public static OffsetQuery unread(String topic, int partition, long offset) {
     return new OffsetQuery(topic, partition, new Unread(offset), Isolation.READ_COMMITTED);
+  }
+
+  public static OffsetQuery shift(String topic, int partition, long offset, long records) {
+    return new OffsetQuery(topic, partition, new Shift(offset, records));
   }
 
   public OffsetQuery with(Isolation other) {

@@ -6,7 +6,7 @@ public final class CorruptSegmentException extends RuntimeException {
 
   private final transient Corruption corruption;
 
-  CorruptSegmentException(Corruption corruption) {
+  public CorruptSegmentException(Corruption corruption) {
     super(corruption.toString());
     this.corruption = corruption;
   }

@@ -147,7 +147,8 @@ final class LongPoll implements Poll {
     opened = true;
     Map<RaftGroupId, CompletableFuture<Boolean>> barriers = new HashMap<>();
     for (PollSpec.Partition each : spec.partitions()) {
-      PolledPartition partition = new PolledPartition(replica, each, this::onAppend);
+      PolledPartition partition =
+          new PolledPartition(replica, each, spec.isolation(), this::onAppend);
       partitions.add(partition);
       RaftGroupId group = partition.open();
       if (group != null) {

@@ -5,6 +5,9 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
+import dev.funes.broker.Isolation;
+import dev.funes.broker.routing.HiddenBatches;
+import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.broker.routing.Topics;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -16,9 +19,9 @@ import dev.funes.log.PartitionLog;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,8 @@ final class PartitionReader {
   private long offset;
   private long until;
   private final Elsewhere elsewhere;
-  private @Nullable PartitionLog log;
+  private final Isolation isolation;
+  private @Nullable IsolatedLog isolated;
   private @Nullable Rest rest;
   private boolean done;
 
@@ -59,7 +63,13 @@ final class PartitionReader {
    * @param elsewhere where to read on when the replica here is damaged or gone
    */
   PartitionReader(
-      Replica replica, FetchRange range, PartitionId id, Runnable wake, Elsewhere elsewhere) {
+      Replica replica,
+      FetchRange range,
+      PartitionId id,
+      Isolation isolation,
+      Runnable wake,
+      Elsewhere elsewhere) {
+    this.isolation = isolation;
     this.replica = replica;
     this.range = range;
     this.id = id;
@@ -100,10 +110,25 @@ final class PartitionReader {
   @Nullable FetchResult next(int bytesMax, boolean decoded, @Nullable Filter filter) {
     return read(
         bytesMax,
-        found ->
-            decoded
-                ? records(found.bytes(), found.nextOffset(), bytesMax, filter)
-                : batches(found.bytes(), found.nextOffset()));
+        found -> {
+          HiddenBatches hidden = hidden(found);
+          if (hidden == null) {
+            return null;
+          }
+          return decoded ? records(found, hidden, bytesMax, filter) : batches(found, hidden);
+        });
+  }
+
+  /**
+   * Finds the markers and aborted batches among those that {@link #read} has just passed on.
+   * Returns null if they must be read again, and then wakes the reader.
+   */
+  @Nullable HiddenBatches hidden(PartitionLog.Fetch.Batches found) {
+    HiddenBatches hidden = isolated == null ? null : isolated.hidden(found, offset);
+    if (hidden == null) {
+      wake.run();
+    }
+    return hidden;
   }
 
   /**
@@ -120,16 +145,16 @@ final class PartitionReader {
     if (Topics.isDeleted(replica.view(), id.topicId())) {
       return fail(Errors.unknownTopic(range.topic()));
     }
-    PartitionLog open = openLog();
+    IsolatedLog open = openLog();
     if (open == null) {
       // Not made yet: its creation wakes the stream. Or its raft group went to other nodes.
       return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
-      return resultOf(open.fetch(offset, bytesMax), consumer);
+      return resultOf(open.fetch(offset, until, bytesMax), consumer);
     } catch (IllegalStateException closed) {
       if (replica.log(id) != null) {
-        if (!open.isClosed()) {
+        if (!open.log().isClosed()) {
           wake.run(); // Only a segment has gone: what is left can be read at once.
         }
         return null; // Else a newer copy takes its place, and wakes the stream.
@@ -137,9 +162,9 @@ final class PartitionReader {
       return isHere()
           ? fail(Errors.unknownTopic(range.topic())) // dropped while it was read
           : continueElsewhere(MOVED);
-    } catch (UncheckedIOException e) {
-      new LogScrub(open).distrust(); // The next look at it is a careful one.
-      replica.scrubber().suspect(id, open, offset);
+    } catch (UncheckedIOException | InvalidBatchException e) {
+      new LogScrub(open.log()).distrust(); // The next look at it is a careful one.
+      replica.scrubber().suspect(id, open.log(), offset);
       return continueElsewhere(
           Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     }
@@ -148,9 +173,13 @@ final class PartitionReader {
   /** Lets go of the log. */
   void close() {
     done = true;
-    if (log != null) {
-      log.removeListener(wake);
-      log = null;
+    release();
+  }
+
+  private void release() {
+    if (isolated != null) {
+      isolated.log().removeListener(wake);
+      isolated = null;
     }
   }
 
@@ -169,8 +198,8 @@ final class PartitionReader {
 
   /** Nobody gets damaged batches: another replica has the right ones, or will, when it is asked. */
   private @Nullable FetchResult handleCorruption(Corruption corruption) {
-    if (log != null) {
-      replica.scrubber().suspect(id, log, corruption.offset());
+    if (isolated != null) {
+      replica.scrubber().suspect(id, isolated.log(), corruption.offset());
     }
     return continueElsewhere(Errors.corrupt(corruption));
   }
@@ -192,13 +221,10 @@ final class PartitionReader {
     return null;
   }
 
-  private FetchResult batches(ByteBuffer bytes, long nextOffset) {
-    ByteBuffer wanted = nextOffset <= until ? bytes : before(bytes, until);
-    // The mapping may close before the listener has written the response.
-    byte[] copy = new byte[wanted.remaining()];
-    wanted.get(wanted.position(), copy);
-    FetchResult response = result(new FetchResult.Batches(ByteBuffer.wrap(copy)));
-    offset = nextOffset;
+  private FetchResult batches(PartitionLog.Fetch.Batches found, HiddenBatches hidden) {
+    // A copy, because the mapping may close before the listener has written the response.
+    FetchResult response = result(new FetchResult.Batches(hidden.copyWithout(found.bytes())));
+    offset = found.nextOffset();
     return response;
   }
 
@@ -207,15 +233,21 @@ final class PartitionReader {
    * in the log may be a thousand times as large here.
    */
   private @Nullable FetchResult records(
-      ByteBuffer bytes, long nextOffset, int bytesMax, @Nullable Filter filter) {
+      PartitionLog.Fetch.Batches found,
+      HiddenBatches hidden,
+      int bytesMax,
+      @Nullable Filter filter) {
     RecordChunk chunk =
         new RecordChunk(
             new RecordChunk.Wanted(range.topic(), range.partition(), offset, until, filter),
             bytesMax,
             System::nanoTime);
-    long reached = nextOffset;
+    long reached = found.nextOffset();
     try {
-      for (RecordBatch batch : RecordBatch.split(bytes)) {
+      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
+        if (hidden.contains(batch)) {
+          continue;
+        }
         batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, chunk);
         if (chunk.isFull()) {
           reached = chunk.nextOffset();
@@ -224,9 +256,9 @@ final class PartitionReader {
       }
     } catch (InvalidBatchException | FilterCostException e) {
       if (chunk.nextOffset() == offset) {
-        if (e instanceof InvalidBatchException && log != null && doubted != offset) {
+        if (e instanceof InvalidBatchException && isolated != null && doubted != offset) {
           doubted = offset;
-          new LogScrub(log).distrust();
+          new LogScrub(isolated.log()).distrust();
           wake.run(); // The next look at it is a careful one.
           return null;
         }
@@ -251,27 +283,19 @@ final class PartitionReader {
         : Errors.of(ErrorCode.CORRUPT_BATCH, "at offset " + offset + ": " + e.getMessage());
   }
 
-  /** The batches that begin before an offset. */
-  private static ByteBuffer before(ByteBuffer batches, long until) {
-    int end = batches.position();
-    while (end < batches.limit() && RecordBatch.at(batches, end).baseOffset() < until) {
-      end += RecordBatch.sizeBytesAt(batches, end);
+  private @Nullable IsolatedLog openLog() {
+    if (isolated != null && isolated.log().isClosed() && !isolated.log().equals(replica.log(id))) {
+      release();
     }
-    return batches.slice(batches.position(), end - batches.position());
-  }
-
-  private @Nullable PartitionLog openLog() {
-    if (log != null && log.isClosed() && replica.log(id) != log) {
-      log.removeListener(wake);
-      log = null;
-    }
-    if (log == null) {
-      log = replica.log(id);
-      if (log != null) {
+    if (isolated == null) {
+      DataGroup group = replica.dataGroup(replica.placement().raftGroupOf(id));
+      PartitionLog log = group == null ? null : group.log(id);
+      if (group != null && log != null) {
+        isolated = IsolatedLog.of(group, id, log, isolation);
         log.addListener(wake);
       }
     }
-    return log;
+    return isolated;
   }
 
   /** Whether this node has a replica of the raft group that the partition belongs to. */
@@ -286,13 +310,19 @@ final class PartitionReader {
   }
 
   FetchResult result(FetchResult.Content content) {
-    PartitionLog open = openLog();
+    return result(content, List.of());
+  }
+
+  FetchResult result(FetchResult.Content content, List<FetchResult.Aborted> aborted) {
+    IsolatedLog reading = openLog();
+    PartitionLog open = reading == null ? null : reading.log();
     FetchResult.Source source =
         open == null
             ? FetchResult.Source.UNKNOWN
             : new FetchResult.Source(
                 open.logStartOffset(), open.stableOffset(), open.endOffset(), isLedElsewhere());
-    return new FetchResult(range.topic(), range.partition(), id.topicId(), source, content);
+    return new FetchResult(
+        range.topic(), range.partition(), id.topicId(), source, content, aborted);
   }
 
   private boolean isLedElsewhere() {
@@ -300,9 +330,15 @@ final class PartitionReader {
     return leader != null && !leader.equals(replica.self());
   }
 
-  /** Where the replica here ends; 0 when the partition is not here yet. */
+  /** The end offset of the local replica; 0 if the partition is not here yet. */
   long localEnd() {
-    PartitionLog open = openLog();
-    return open == null ? 0 : open.endOffset();
+    IsolatedLog open = openLog();
+    return open == null ? 0 : open.log().endOffset();
+  }
+
+  /** Like {@link #localEnd}, but the stable offset when reading committed. */
+  long readableEnd() {
+    IsolatedLog open = openLog();
+    return open == null ? 0 : open.end();
   }
 }

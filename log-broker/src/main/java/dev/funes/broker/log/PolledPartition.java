@@ -5,7 +5,9 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.PollSpec;
+import dev.funes.broker.routing.HiddenBatches;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -28,6 +30,7 @@ final class PolledPartition {
   private final Replica replica;
   private final FetchRange range;
   private final int bytesMax;
+  private final Isolation isolation;
   private final Runnable wake;
   private @Nullable PartitionReader reader;
   private @Nullable DataGroup group;
@@ -38,7 +41,12 @@ final class PolledPartition {
   private int availableBytes;
   private boolean full;
 
-  PolledPartition(Replica replica, PollSpec.Partition spec, Consumer<PolledPartition> onAppend) {
+  PolledPartition(
+      Replica replica,
+      PollSpec.Partition spec,
+      Isolation isolation,
+      Consumer<PolledPartition> onAppend) {
+    this.isolation = isolation;
     this.replica = replica;
     this.range =
         new FetchRange(spec.topic(), spec.partition(), spec.offset(), FetchRange.NO_END, 0);
@@ -67,7 +75,7 @@ final class PolledPartition {
       return fail(NOT_LEADER);
     }
     group = found;
-    reader = new PartitionReader(replica, range, id, wake, _ -> null);
+    reader = new PartitionReader(replica, range, id, isolation, wake, _ -> null);
     PartitionLog log = found.log(id); // Null until the first append.
     if (log == null
         ? range.offset() == 0
@@ -96,7 +104,7 @@ final class PolledPartition {
             bytesMax,
             batches -> {
               availableBytes = batches.bytes().remaining();
-              full = batches.nextOffset() < open.localEnd();
+              full = batches.nextOffset() < open.readableEnd();
               return null;
             });
     return availableBytes - before;
@@ -122,22 +130,28 @@ final class PolledPartition {
         open.read(
             limit,
             batches -> {
-              int size = batches.bytes().remaining();
-              if (size > limit && !atLeastOne) {
-                return null;
-              }
-              if (spec.fromFiles() && size >= PollSpec.FILE_BYTES_MIN) {
-                BatchLocation location = batches.location();
-                int records = (int) (batches.nextOffset() - batches.firstOffset());
-                return open.result(
-                    new FetchResult.FileBatches(
-                        location.open(), location.position(), size, records));
-              }
-              // The mapping may close before the listener has written the response.
-              ByteBuffer copy = spec.buffers().apply(size).put(batches.bytes()).flip();
-              return open.result(new FetchResult.Batches(copy));
+              HiddenBatches hidden =
+                  batches.bytes().remaining() > limit && !atLeastOne ? null : open.hidden(batches);
+              return hidden == null
+                  ? null
+                  : open.result(content(batches, hidden, spec), hidden.aborted());
             });
     return result == null ? withoutBatches() : result;
+  }
+
+  private static FetchResult.Content content(
+      PartitionLog.Fetch.Batches batches, HiddenBatches hidden, PollSpec spec) {
+    int size = batches.bytes().remaining();
+    if (!spec.fromFiles() || size < PollSpec.FILE_BYTES_MIN) {
+      // The mapping may close before the listener has written the response.
+      return new FetchResult.Batches(spec.buffers().apply(size).put(batches.bytes()).flip());
+    }
+    BatchLocation location = batches.location();
+    long records =
+        hidden.mayExist() || location.generation() != 0
+            ? new FetchResult.Batches(batches.bytes()).recordCount()
+            : batches.nextOffset() - batches.firstOffset();
+    return new FetchResult.FileBatches(location.open(), location.position(), size, (int) records);
   }
 
   FetchResult withoutBatches() {

@@ -8,6 +8,7 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSpec;
+import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.broker.RequestContext;
@@ -48,6 +49,9 @@ final class RoutingFetch implements FetchSession {
 
     record Remote(FetchRange range, NodeId node) implements Source {}
   }
+
+  /** Where a partition ends on its leader: for this fetch, and with any open transactions. */
+  private record Ends(long readable, long log) {}
 
   private final LogContext log;
   private final RequestContext context;
@@ -163,22 +167,23 @@ final class RoutingFetch implements FetchSession {
       return CompletableFuture.completedFuture(remote(range, group));
     }
 
-    PartitionReader part = new PartitionReader(replica, range, id, pump.waker(), this::elsewhere);
+    PartitionReader part =
+        new PartitionReader(replica, range, id, spec.isolation(), pump.waker(), this::elsewhere);
     if (spec.follow() && range.offset() <= part.localEnd()) {
       return CompletableFuture.completedFuture(new Source.Local(part));
     }
     // The local replica may lag behind acknowledged writes, so ask the leader for the end offset.
-    return end(range, LEADER_TRIES_MAX)
+    return ends(range, LEADER_TRIES_MAX)
         .handle(
-            (end, failure) -> {
+            (ends, failure) -> {
               if (failure != null) {
                 return new Source.Known(part.fail(Errors.from(failure)));
               }
-              if (range.offset() > end) {
+              if (range.offset() > ends.log) {
                 return new Source.Known(part.outOfRange());
               }
               if (!spec.follow()) {
-                part.stopAt(end);
+                part.stopAt(ends.readable);
               }
               return new Source.Local(part);
             });
@@ -208,14 +213,19 @@ final class RoutingFetch implements FetchSession {
         : new Source.Remote(range, node);
   }
 
-  private CompletableFuture<Long> end(FetchRange range, int tries) {
+  private CompletableFuture<Ends> ends(FetchRange range, int tries) {
+    List<OffsetQuery> queries =
+        List.of(
+            OffsetQuery.end(range.topic(), range.partition(), spec.isolation()),
+            OffsetQuery.latest(range.topic(), range.partition()));
     return log.offsets()
-        .end(range.topic(), range.partition(), context.peers())
+        .list(queries, false, context.peers())
+        .thenApply(found -> new Ends(found.getFirst().offset(), found.getLast().offset()))
         .exceptionallyCompose(
             failure ->
                 tries > 1 && isRetriable(Errors.from(failure).code())
                     ? CompletableFuture.runAsync(() -> {}, later)
-                        .thenCompose(_ -> end(range, tries - 1))
+                        .thenCompose(_ -> ends(range, tries - 1))
                     : CompletableFuture.failedFuture(failure));
   }
 

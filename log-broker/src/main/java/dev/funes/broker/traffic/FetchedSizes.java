@@ -1,9 +1,7 @@
 package dev.funes.broker.traffic;
 
 import dev.funes.broker.FetchResult;
-import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
-import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +12,7 @@ final class FetchedSizes {
 
   static long records(FetchResult.Content content) {
     return switch (content) {
-      case FetchResult.Batches(ByteBuffer batches) -> records(batches);
+      case FetchResult.Batches batches -> batches.recordCount();
       case FetchResult.FileBatches batches -> batches.recordCount();
       case FetchResult.Records records -> records.records().size();
       default -> 0;
@@ -29,25 +27,6 @@ final class FetchedSizes {
       case FetchResult.Records records -> bytes(records.records());
       default -> 0;
     };
-  }
-
-  /** Offsets are consecutive, so the first and the last batch determine the count. */
-  private static long records(ByteBuffer batches) {
-    if (!batches.hasRemaining()) {
-      return 0;
-    }
-    try {
-      int last = batches.position();
-      for (long next = last;
-          next < batches.limit();
-          next += RecordBatch.sizeBytesAt(batches, last)) {
-        last = (int) next;
-      }
-      long firstOffset = RecordBatch.headerAt(batches, batches.position()).baseOffset();
-      return Math.max(0, RecordBatch.headerAt(batches, last).nextOffset() - firstOffset);
-    } catch (InvalidBatchException e) {
-      return 0; // The client reports the corruption.
-    }
   }
 
   private static long bytes(List<LogRecord> records) {

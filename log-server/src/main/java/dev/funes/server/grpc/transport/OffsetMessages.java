@@ -1,6 +1,8 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetMessages {
   private OffsetMessages() {}
 
-  /** Returns null if the message has no position; throws for an unknown isolation. */
+  /** Returns null if the message has no position; throws if it is invalid. */
   public static @Nullable OffsetQuery decode(ListOffsetsPartition message) {
     String topic = message.getTopic();
     int partition = message.getPartition();
@@ -25,16 +27,25 @@ public final class OffsetMessages {
       case LATEST -> OffsetQuery.end(topic, partition, isolation);
       case TIMESTAMP_MILLIS ->
           OffsetQuery.atTime(topic, partition, message.getTimestampMillis()).with(isolation);
-      case OFFSET ->
-          new OffsetQuery(
-              topic,
-              partition,
-              message.getCountRecords()
-                  ? new OffsetQuery.Unread(message.getOffset())
-                  : new OffsetQuery.AtOffset(message.getOffset()),
-              isolation);
+      case OFFSET -> new OffsetQuery(topic, partition, offsetPosition(message), isolation);
       case POSITION_NOT_SET -> null;
     };
+  }
+
+  private static OffsetQuery.Position offsetPosition(ListOffsetsPartition message) {
+    long offset = message.getOffset();
+    if (!message.hasShiftFrom()) {
+      return message.getCountRecords()
+          ? new OffsetQuery.Unread(offset)
+          : new OffsetQuery.AtOffset(offset);
+    }
+    if (offset < 0 || message.getShiftFrom() < 0 || message.getCountRecords()) {
+      throw new BrokerException(
+          Errors.invalid(
+              "shift_from",
+              "shift_from and offset must be 0 or more, and cannot be used with count_records"));
+    }
+    return new OffsetQuery.Shift(message.getShiftFrom(), offset - message.getShiftFrom());
   }
 
   public static OffsetResult decode(ListedOffset message) {
@@ -65,6 +76,9 @@ public final class OffsetMessages {
       case OffsetQuery.Unread(long offset) -> message.setOffset(offset).setCountRecords(true);
       case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
       case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
+      // An older node ignores shift_from. Its logs have no gaps, so its result is the same.
+      case OffsetQuery.Shift shift ->
+          message.setOffset(shift.withoutGaps()).setShiftFrom(shift.offset());
       case OffsetQuery.MaxTimestamp() ->
           throw new IllegalArgumentException(
               "a query for the largest timestamp cannot be forwarded");

@@ -1,0 +1,83 @@
+package dev.funes.broker.routing;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.OffsetResult.Failed;
+import dev.funes.broker.OffsetResult.Found;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.CorruptSegmentException;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import java.io.UncheckedIOException;
+import java.util.OptionalLong;
+
+/** Looks up offsets in this node's replicas. Thread-safe. */
+final class LocalOffsets {
+  private final Replica replica;
+
+  LocalOffsets(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** Never throws: the other queries of a request still need their results. */
+  OffsetResult lookUp(OffsetQuery query) {
+    try {
+      return inPartition(query);
+    } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
+      return new Failed(
+          Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
+    } catch (RuntimeException e) {
+      return new Failed(Errors.from(e));
+    }
+  }
+
+  private OffsetResult inPartition(OffsetQuery query) {
+    Topic topic = replica.view().topic(query.topic());
+    if (topic == null || !topic.hasPartition(query.partition())) {
+      return new Failed(Errors.unknownTopic(query.topic()));
+    }
+    PartitionId id = topic.partition(query.partition());
+    DataGroup group = replica.dataGroup(replica.placement().raftGroupOf(id));
+    if (group == null) {
+      return new Failed(Errors.unavailable("this node no longer has a replica of the partition"));
+    }
+    PartitionLog log = group.log(id);
+    if (log == null) { // Nothing was ever written.
+      return query.position() instanceof OffsetQuery.Unread
+          ? new Found(0, OptionalLong.empty(), OptionalLong.of(0))
+          : new Found(0);
+    }
+    try {
+      return find(IsolatedLog.of(group, id, log, query.isolation()), query.position());
+    } catch (CorruptSegmentException e) {
+      // A retry succeeds once this replica is repaired or another one leads.
+      replica.scrubber().suspect(id, log, e.corruption().offset());
+      return new Failed(Errors.corrupt(e.corruption()));
+    }
+  }
+
+  static Found find(IsolatedLog log, OffsetQuery.Position position) {
+    return switch (position) {
+      case OffsetQuery.Earliest() -> new Found(log.log().logStartOffset());
+      case OffsetQuery.Latest() -> new Found(log.log().endOffset());
+      case OffsetQuery.Stable() -> new Found(log.log().stableOffset());
+      case OffsetQuery.AtTime(long millis) -> RecordSearch.atTime(log, millis);
+      case OffsetQuery.MaxTimestamp() -> RecordSearch.withMaxTimestamp(log);
+      case OffsetQuery.AtOffset(long offset) -> RecordSearch.atOffset(log, offset);
+      case OffsetQuery.Unread(long offset) -> {
+        long end = log.end();
+        Found first = RecordSearch.atOffset(log, offset);
+        long records = RecordCounts.between(log, first.offset(), end);
+        yield new Found(first.offset(), first.timestampMillis(), OptionalLong.of(records));
+      }
+      case OffsetQuery.Shift(long offset, long records) -> {
+        long shifted = RecordCounts.shift(log, offset, records);
+        Found first = RecordSearch.atOffset(log, shifted);
+        yield first.offset() == shifted ? first : new Found(shifted);
+      }
+    };
+  }
+}

@@ -1,0 +1,72 @@
+package dev.funes.broker.routing;
+
+import dev.funes.broker.OffsetResult.Found;
+import dev.funes.log.PartitionLog.TimestampHit;
+import dev.funes.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the first record that a reader would get. Without one, the result is the reader's end. */
+final class RecordSearch {
+  /** How much one lookup reads in order to pass aborted records. */
+  static final long SCAN_BYTES_MAX = 16 << 20;
+
+  private RecordSearch() {}
+
+  /**
+   * After too many aborted records, returns the offset that it has reached, without a timestamp.
+   */
+  static Found atOffset(IsolatedLog log, long offset) {
+    return first(log, offset, Long.MIN_VALUE);
+  }
+
+  /** After too many aborted records, returns the first of them. Reading from there is correct. */
+  static Found atTime(IsolatedLog log, long timestampMillis) {
+    long end = log.end(); // First, so that no record that the search missed lies before it.
+    Found stored = found(log.log().findByTimestamp(timestampMillis), end);
+    if (stored.timestampMillis().isEmpty() || !log.mayHideRecords()) {
+      return stored;
+    }
+    Found visible = first(log, stored.offset(), timestampMillis);
+    return visible.timestampMillis().isPresent() || visible.offset() >= end ? visible : stored;
+  }
+
+  /** May return an aborted record, as Kafka does. */
+  static Found withMaxTimestamp(IsolatedLog log) {
+    return found(log.log().findMaxTimestamp(), log.end());
+  }
+
+  private static Found found(@Nullable TimestampHit hit, long end) {
+    return hit == null || hit.offset() >= end
+        ? new Found(end)
+        : new Found(hit.offset(), OptionalLong.of(hit.timestampMillis()));
+  }
+
+  private static Found first(IsolatedLog log, long offset, long timestampMillisMin) {
+    long from = Math.max(offset, log.log().logStartOffset());
+    List<Found> first = new ArrayList<>(1);
+    long reached =
+        log.scan(
+            from,
+            log.end(),
+            SCAN_BYTES_MAX,
+            (batch, hidden) -> {
+              if (!hidden && batch.maxTimestamp() >= timestampMillisMin) {
+                // One record at a time: a few compressed bytes can expand to many records.
+                batch.forEachWhile(
+                    RecordBatch.UNCOMPRESSED_BYTES_MAX,
+                    each -> {
+                      if (each.offset() >= from && each.timestampMillis() >= timestampMillisMin) {
+                        first.add(
+                            new Found(each.offset(), OptionalLong.of(each.timestampMillis())));
+                      }
+                      return first.isEmpty();
+                    });
+              }
+              return first.isEmpty();
+            });
+    return first.isEmpty() ? new Found(reached) : first.getFirst();
+  }
+}
