@@ -668,9 +668,17 @@
   <profiles>
     <!-- Runs only the tests tagged "slow": several processes, long seeded runs, overload. -->
     <profile>
+      <!-- Used by system-tests/src/test/kafka-ecosystem/run. -->
+      <id>ecosystem</id>
+      <properties>
+        <funes.test.tags>ecosystem</funes.test.tags>
+        <surefire.reportNameSuffix>ecosystem</surefire.reportNameSuffix>
+      </properties>
+    </profile>
+    <profile>
       <id>slow</id>
       <properties>
-        <funes.test.tags>slow</funes.test.tags>
+        <funes.test.tags>slow &amp; !ecosystem</funes.test.tags>
         <!-- A class may have tests in both tiers, and each tier keeps its report. -->
         <surefire.reportNameSuffix>slow</surefire.reportNameSuffix>
       </properties>

@@ -23,10 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Nodes that run as processes of their own, from the distribution that was built last. */
-final class RealNodes implements AutoCloseable {
+public final class RealNodes implements AutoCloseable {
   private final Path directory;
   private final Path config;
   private final List<Integer> ports = new ArrayList<>();
+  private final List<Integer> kafkaPorts;
   private final Map<Integer, Process> processes = new HashMap<>();
 
   /**
@@ -34,6 +35,12 @@ final class RealNodes implements AutoCloseable {
    * @param settings more lines of the configuration
    */
   RealNodes(Path directory, List<Path> data, String settings) throws IOException {
+    this(directory, data, settings, List.of());
+  }
+
+  private RealNodes(Path directory, List<Path> data, String settings, List<Integer> kafkaPorts)
+      throws IOException {
+    this.kafkaPorts = kafkaPorts;
     this.directory = directory;
     // Every node has the same file; which directory is whose is told by links.
     for (int i = 0; i < data.size(); i++) {
@@ -46,29 +53,42 @@ final class RealNodes implements AutoCloseable {
     for (int i = 0; i < data.size(); i++) {
       ports.add(free.get(2 * i));
       yaml.append(
-          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d}%n"
-              .formatted(i + 1, free.get(2 * i), free.get(2 * i + 1)));
+          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d%s}%n"
+              .formatted(
+                  i + 1,
+                  free.get(2 * i),
+                  free.get(2 * i + 1),
+                  kafkaPorts.isEmpty() ? "" : ", kafka-port: " + kafkaPorts.get(i)));
     }
     this.config = Files.writeString(directory.resolve("cluster.yaml"), yaml);
   }
 
   /** So many nodes, each with a directory of its own there. */
   static RealNodes of(int count, Path directory, String settings) throws IOException {
+    return new RealNodes(directory, directories(count, directory), settings);
+  }
+
+  /** Like {@link #of}, with a Kafka listener on each node. */
+  public static RealNodes withKafka(int count, Path directory) throws IOException {
+    return new RealNodes(directory, directories(count, directory), "", FreePorts.pick(count));
+  }
+
+  private static List<Path> directories(int count, Path directory) throws IOException {
     List<Path> data = new ArrayList<>();
     for (int node = 1; node <= count; node++) {
       data.add(Files.createDirectory(directory.resolve("node-" + node)));
     }
-    return new RealNodes(directory, data, settings);
+    return data;
   }
 
-  void startAll() throws IOException {
+  public void startAll() throws IOException {
     for (int node = 1; node <= ports.size(); node++) {
       start(node, Map.of());
     }
     awaitHealthy();
   }
 
-  void start(int node, Map<String, String> environment) throws IOException {
+  public void start(int node, Map<String, String> environment) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             launcher().toString(),
@@ -96,7 +116,7 @@ final class RealNodes implements AutoCloseable {
     }
   }
 
-  void kill(int node) throws InterruptedException {
+  public void kill(int node) throws InterruptedException {
     process(node).destroyForcibly().waitFor();
   }
 
@@ -147,11 +167,15 @@ final class RealNodes implements AutoCloseable {
     return String.join(",", ports.stream().map(port -> "127.0.0.1:" + port).toList());
   }
 
+  public String kafkaServers() {
+    return String.join(",", kafkaPorts.stream().map(port -> "127.0.0.1:" + port).toList());
+  }
+
   ClientConfig.Builder clients() {
     return ClientConfig.builder().servers(servers());
   }
 
-  void awaitHealthy() {
+  public void awaitHealthy() {
     try (Admin admin = Admin.open(clients().build())) {
       await()
           .atMost(Duration.ofSeconds(90))
