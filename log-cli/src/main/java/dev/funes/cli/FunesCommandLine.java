@@ -27,6 +27,7 @@ import dev.funes.cli.request.RequestCommand;
 import dev.funes.cli.security.SecurityCommand;
 import dev.funes.cli.top.TopCommand;
 import dev.funes.cli.topic.TopicCommand;
+import dev.funes.cli.transaction.TransactionCommand;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -133,6 +134,7 @@ public final class FunesCommandLine {
     commands.put("replay", () -> new ReplayCommand(streams));
     commands.put("group", GroupCommand::new);
     commands.put("offsets", () -> OffsetsCommand.create(streams));
+    commands.put("transaction", TransactionCommand::new);
     commands.put("cluster", ClusterCommand::new);
     commands.put("top", TopCommand::new);
     commands.put("explain", ExplainCommand::new);
@@ -156,7 +158,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
     codes.put(
         Integer.toString(ExitCode.NOT_FOUND),
-        "topic, partition, group, offset, bookmark, user, profile or file not found");
+        "topic, partition, group, offset, bookmark, transactional id, user, profile or file not found");
     codes.put(
         Integer.toString(ExitCode.CONFLICT),
         "conflict: already exists, or in use by another client or operation");

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * TransactionalProducer#begin}, and use it in a try-with-resources statement: {@link #close} aborts
  * it unless it was committed.
  *
- * <p>Any thread may call {@code send}. The other methods are for one thread at a time, and must not
- * be called from a send callback.
+ * <p>Any thread may call {@code send} and {@code flush}. The other methods are for one thread at a
+ * time, and must not be called from a send callback.
  */
 public final class Transaction implements AutoCloseable {
   private enum State {
@@ -25,7 +25,7 @@ public final class Transaction implements AutoCloseable {
   private final Sender sender;
   private final TransactionRecords records;
   private final Map<Consumer, ConsumerOffsets> offsets = new LinkedHashMap<>();
-  private State state = State.OPEN;
+  private volatile State state = State.OPEN;
   // What commit() throws in the states UNKNOWN and ABORTED.
   private @Nullable FunesException outcome;
   private boolean staged;

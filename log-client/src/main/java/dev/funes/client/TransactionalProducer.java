@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * of an application its own id, and keep the id across restarts.
  *
  * <p>A producer runs one transaction at a time. It is not thread-safe, except for {@link
- * Transaction#send} and {@link #trouble}. For consume-transform-produce, see {@link Pipeline}.
+ * Transaction#send}, {@link Transaction#flush} and {@link #trouble}. For consume-transform-produce,
+ * see {@link Pipeline}.
  */
 public final class TransactionalProducer implements AutoCloseable {
   /** The default transaction timeout: 60 seconds. */

@@ -51,6 +51,7 @@ public final class Failures {
               UNKNOWN_MEMBER,
               UNKNOWN_BOOKMARK,
               UNKNOWN_USER,
+              UNKNOWN_TRANSACTIONAL_ID,
               OFFSET_OUT_OF_RANGE ->
               ExitCode.NOT_FOUND;
           case TOPIC_EXISTS,
@@ -63,7 +64,6 @@ public final class Failures {
               GROUP_RESETTING,
               BOOKMARK_EXISTS,
               USER_EXISTS,
-              UNKNOWN_TRANSACTIONAL_ID,
               INVALID_TRANSACTION_STATE,
               TRANSACTION_ABORTED,
               NOTHING_TO_UNDO ->

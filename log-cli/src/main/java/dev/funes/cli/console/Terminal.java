@@ -33,6 +33,11 @@ public final class Terminal {
     return STDIN && STDOUT;
   }
 
+  /** Replaces the characters that a terminal acts on, or that reorder or hide text. */
+  public static String printable(String text) {
+    return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", "?");
+  }
+
   @SuppressWarnings("SystemConsoleNull") // its declared type says that it may be null
   private static boolean isTerminal(String descriptor) {
     Path path = Path.of(descriptor);

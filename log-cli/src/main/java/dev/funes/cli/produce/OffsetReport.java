@@ -27,7 +27,7 @@ final class OffsetReport {
   private final @Nullable ByteSink out; // the thread's own; null when nothing is to be printed
   private final ArrayBlockingQueue<Line> lines = new ArrayBlockingQueue<>(OPEN_MAX);
   private final Thread thread = new Thread(this::print, "funes-report");
-  private boolean broken; // the thread's own
+  private volatile boolean broken;
 
   private OffsetReport(@Nullable ByteSink out) {
     this.out = out;
@@ -77,6 +77,11 @@ final class OffsetReport {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns true if a line could not be written. */
+  boolean isBroken() {
+    return broken;
   }
 
   private void print() {

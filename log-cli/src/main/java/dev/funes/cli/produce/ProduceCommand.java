@@ -1,6 +1,7 @@
 package dev.funes.cli.produce;
 
 import dev.funes.cli.console.Arguments;
+import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -11,8 +12,10 @@ import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.TopicInfo;
+import dev.funes.client.TransactionalProducer;
 import dev.funes.record.Compression;
 import dev.funes.record.Header;
 import java.io.IOException;
@@ -52,7 +55,8 @@ import picocli.CommandLine.Spec;
       "  funes consume orders -e -f json | funes produce copy -f json",
       "  funes produce orders --report json < orders.txt       # print the offsets",
       "  funes produce ledger -p 0 --expect-offset 17 'a=1'    # conditional write",
-      "  funes produce ledger --atomic -K : < transfer.txt     # all lines or none"
+      "  funes produce ledger --atomic -K : < transfer.txt     # all lines or none",
+      "  funes produce orders --transaction --file orders.txt  # the same, any size"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
@@ -119,6 +123,8 @@ public final class ProduceCommand implements Callable<Integer> {
               + " Requires -p and implies --atomic.")
   private @Nullable Long expectedOffset;
 
+  @Mixin private TransactionOptions transaction;
+
   @Option(
       names = "--report",
       paramLabel = "FORMAT",
@@ -149,19 +155,21 @@ public final class ProduceCommand implements Callable<Integer> {
         say("enter one record per line; press Ctrl-D to finish");
       }
       Outgoing outgoing = new Outgoing(info, partition, recordHeaders);
-      Producer producer =
-          Producer.open(
-              connection
-                  .config()
-                  .compression(codec)
-                  .deliveryTimeout(connection.timeout(DELIVERY_TIMEOUT))
-                  // Only a quota can keep the buffer full for longer than the delivery timeout.
-                  .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
-                  .build(),
-              connection.waiting());
+      ClientConfig config =
+          connection
+              .config()
+              .compression(codec)
+              .deliveryTimeout(connection.timeout(DELIVERY_TIMEOUT))
+              // Only a quota can keep the buffer full for longer than the delivery timeout.
+              .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
+              .build();
+      Report report = new Report(topic, input.file(), spec.commandLine().getErr());
+      if (transaction.isRequested()) {
+        return deliverInTransaction(config, source, outgoing, report);
+      }
+      Producer producer = Producer.open(config, connection.waiting());
       OffsetReport offsets =
           reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
-      Report report = new Report(topic, input.file(), spec.commandLine().getErr());
       return atomic || expectedOffset != null
           ? deliverAtomically(producer, source, outgoing, report, offsets)
           : deliver(producer, source, outgoing, report, offsets);
@@ -169,6 +177,11 @@ public final class ProduceCommand implements Callable<Integer> {
   }
 
   private void requireSense() {
+    transaction.validate();
+    if (transaction.isRequested() && (atomic || expectedOffset != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "a transaction cannot be combined with --atomic or --expect-offset");
+    }
     if (expectedOffset != null && partition == null) {
       throw new ParameterException(
           spec.commandLine(), "--expect-offset requires -p, because offsets are per partition");
@@ -225,6 +238,34 @@ public final class ProduceCommand implements Callable<Integer> {
       offsets.close();
       report.done(done, done.records());
       requireReport(done.written());
+    }
+    return ExitCode.OK;
+  }
+
+  private int deliverInTransaction(
+      ClientConfig config, RecordSource source, Outgoing outgoing, Report report)
+      throws IOException {
+    try (HeldReport held = new HeldReport(reportFormat != null)) {
+      TransactionalProducer producer =
+          TransactionalProducer.open(
+              config, transaction.chooseId(), transaction.timeout(), connection.waiting());
+      TransactionDelivery delivery =
+          new TransactionDelivery(producer, outgoing, input.unit(values), report, held);
+      try (Interruption interruption = Interruption.listenUntil(delivery::interrupt)) {
+        Acknowledgements done = delivery.deliver(source, values.isEmpty());
+        if (done == null) {
+          return Interruption.EXIT_CODE;
+        }
+        report.committed(done, interruption.isRequested());
+        try {
+          held.printTo(streams.out());
+        } catch (IOException e) {
+          if (!CheckedOutput.isClosedPipe(e)) {
+            throw new CommandFailure(
+                ExitCode.FAILED, e.getMessage() + "; the transaction was committed", null, e);
+          }
+        }
+      }
     }
     return ExitCode.OK;
   }

@@ -1,5 +1,6 @@
 package dev.funes.cli.produce;
 
+import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Progress;
 import dev.funes.cli.console.Terminal;
 import java.io.PrintWriter;
@@ -59,6 +60,30 @@ final class Report {
   /** The summary after Ctrl-C when the input had not been read to its end. */
   void nothing() {
     say("interrupted: nothing was written, because an atomic write needs the complete input");
+  }
+
+  /** The summary of a committed transaction. After Ctrl-C, scripts get it as well. */
+  void committed(Acknowledgements done, boolean interrupted) {
+    progress.clear();
+    if (interrupted || Terminal.onStandardError()) {
+      say(progress.describe(done.records(), done.bytes()) + " committed");
+    }
+  }
+
+  void aborted() {
+    progress.clear();
+    say("interrupted: the transaction was aborted, and nothing was committed");
+  }
+
+  void interruptedWhileEnding(String transactionalId) {
+    progress.clear();
+    say(
+        "interrupted: the transaction is already ending; if no result follows, check with: funes transaction describe "
+            + Hints.quoted(transactionalId));
+  }
+
+  void clear() {
+    progress.clear();
   }
 
   private void sayUnacknowledged(Acknowledgements done, long sentRecords) {

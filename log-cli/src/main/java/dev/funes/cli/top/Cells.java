@@ -2,14 +2,9 @@ package dev.funes.cli.top;
 
 import org.jline.utils.WCWidth;
 
-/** Makes text safe for a terminal, and measures it in columns. */
+/** Measures, cuts and pads text in terminal columns. */
 final class Cells {
   private Cells() {}
-
-  /** Replaces the characters that a terminal acts on, or that reorder or hide text. */
-  static String printable(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]", "?");
-  }
 
   static int width(String text) {
     return text.codePoints().map(Cells::width).sum();

@@ -1,5 +1,6 @@
 package dev.funes.cli.top;
 
+import dev.funes.cli.console.Terminal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,7 +56,7 @@ final class Grid<T> {
   private Filled fill(Column<T> column, List<T> rows) {
     List<String> cells =
         Stream.concat(Stream.of(column.heading), rows.stream().map(column.cell))
-            .map(Cells::printable)
+            .map(Terminal::printable)
             .toList();
     int width = cells.stream().mapToInt(Cells::width).reduce(column.widthMin, Math::max);
     return new Filled(cells, width, column.widthMin > 0, column.importance);

@@ -1,5 +1,6 @@
 package dev.funes.cli.top;
 
+import dev.funes.cli.console.Terminal;
 import dev.funes.cli.format.Times;
 import dev.funes.client.Activity;
 import dev.funes.client.ActivityRates;
@@ -77,7 +78,7 @@ final class Screen {
   private List<Line> summary(Activity activity, String staleness) {
     List<Line> lines = new ArrayList<>();
     if (!staleness.isEmpty()) {
-      lines.add(new Line(Cells.printable(staleness), Style.WARNING));
+      lines.add(new Line(Terminal.printable(staleness), Style.WARNING));
     }
     List<NodeActivity> nodes = activity.nodes();
     long up = nodes.stream().filter(node -> node.isReachable() || node.isUnsupported()).count();

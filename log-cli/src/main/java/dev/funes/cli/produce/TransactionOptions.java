@@ -1,0 +1,61 @@
+package dev.funes.cli.produce;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.DurationConverter;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.client.TransactionalProducer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code funes produce} for writing the input in a transaction. */
+final class TransactionOptions {
+  @Option(
+      names = "--transaction",
+      description =
+          "Write the entire input in one transaction, across all partitions. Consumers see all"
+              + " records or none. Bad input, a failed record or Ctrl-C aborts it.")
+  private boolean transaction;
+
+  @Option(
+      names = "--transactional-id",
+      paramLabel = "ID",
+      description =
+          "Use this transactional id, and fence any producer that has it. Implies --transaction."
+              + " Default: funes-produce- and a random suffix.")
+  private @Nullable String id;
+
+  @Option(
+      names = "--transaction-timeout",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "Abort the transaction if it is not committed this long after its first record, at most"
+              + " 15m. Implies --transaction. Default: 1m.")
+  private @Nullable Duration timeout;
+
+  boolean isRequested() {
+    return transaction || id != null || timeout != null;
+  }
+
+  void validate() {
+    if (id != null && id.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--transactional-id: must not be empty");
+    }
+    if (timeout().toMillis() < 1 || timeout().compareTo(TransactionalProducer.TIMEOUT_MAX) > 0) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--transaction-timeout: must be between 1ms and 15m");
+    }
+  }
+
+  /** Returns the given id, or a new one on each call. */
+  String chooseId() {
+    return id == null ? "funes-produce-" + UUID.randomUUID() : id;
+  }
+
+  Duration timeout() {
+    return Objects.requireNonNullElse(timeout, TransactionalProducer.TIMEOUT_DEFAULT);
+  }
+}
