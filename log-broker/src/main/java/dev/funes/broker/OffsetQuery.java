@@ -31,8 +31,8 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
   /** The first record at or after an offset, or else the end offset. */
   public record AtOffset(long offset) implements Position {}
 
-  /** Like {@link AtOffset}, and counts the records from there on. */
-  public record Unread(long offset) implements Position {}
+  /** Like {@link AtOffset}, and counts the records from there up to {@code until} or the end. */
+  public record Unread(long offset, long until) implements Position {}
 
   /**
    * The offset that lies this many records after another, or before it if the number is negative,
@@ -72,9 +72,9 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
         : latest(topic, partition);
   }
 
-  /** The committed records that a consumer at this offset has yet to read. */
-  public static OffsetQuery unread(String topic, int partition, long offset) {
-    return new OffsetQuery(topic, partition, new Unread(offset), Isolation.READ_COMMITTED);
+  /** The committed records that a consumer at this offset has yet to read before another. */
+  public static OffsetQuery unread(String topic, int partition, long offset, long until) {
+    return new OffsetQuery(topic, partition, new Unread(offset, until), Isolation.READ_COMMITTED);
   }
 
   public static OffsetQuery shift(String topic, int partition, long offset, long records) {

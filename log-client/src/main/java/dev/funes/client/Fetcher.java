@@ -190,7 +190,7 @@ final class Fetcher implements FetchStream.Events {
                     address,
                     connections.channel(address),
                     read,
-                    positions.request(read, config.fetchResponseBytesMax()),
+                    positions.request(read, config),
                     (int) Math.max(1, ahead),
                     now,
                     this)));

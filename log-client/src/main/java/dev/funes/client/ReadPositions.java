@@ -146,16 +146,16 @@ final class ReadPositions {
   }
 
   private void resolveCommitted() {
-    Set<String> topics = new TreeSet<>();
+    Set<TopicPartition> wanted = new TreeSet<>();
     for (ReadPosition position : positions.values()) {
       if (position.unresolved() instanceof ReadPosition.Unresolved.Committed) {
-        topics.add(position.partition.topic());
+        wanted.add(position.partition);
       }
     }
-    if (topics.isEmpty() || group == null) {
+    if (wanted.isEmpty() || group == null) {
       return;
     }
-    for (CommittedOffset stored : admin.committedOffsets(group, topics)) {
+    for (CommittedOffset stored : admin.stableOffsets(group, wanted)) {
       ReadPosition position = find(stored.partition());
       if (position != null && position.unresolved() instanceof ReadPosition.Unresolved.Committed) {
         position.moveTo(stored.offset());
@@ -244,11 +244,12 @@ final class ReadPositions {
   }
 
   /** Asks for everything of these partitions from their positions on. */
-  FetchRequest request(List<TopicPartition> partitions, int responseBytesMax) {
+  FetchRequest request(List<TopicPartition> partitions, ClientConfig config) {
     FetchRequest.Builder request =
         FetchRequest.newBuilder()
             .setFollow(!bounded)
-            .setResponseBytesMax(responseBytesMax)
+            .setResponseBytesMax(config.fetchResponseBytesMax())
+            .setIsolation(PositionCalls.message(config.isolation()))
             .setFilter(filter)
             .setFormat(
                 filter.isEmpty()

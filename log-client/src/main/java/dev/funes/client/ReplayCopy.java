@@ -50,11 +50,14 @@ public final class ReplayCopy implements AutoCloseable {
     }
     this.recordBytesMax = config.recordBytesMax();
     this.producer = Producer.open(config, waits);
-    this.admin = Admin.open(config, waits);
+    // A conditional append needs the real end offset, and the copy's own records may follow another
+    // producer's open transaction.
+    ClientConfig uncommitted = config.toBuilder().isolation(Isolation.READ_UNCOMMITTED).build();
+    this.admin = Admin.open(uncommitted, waits);
     try {
       TopicInfo target = admin.topic(topic);
       this.topics = new CopyTopics(admin, id, target);
-      CopyTail tail = new CopyTail(config, waits, admin, topics, id);
+      CopyTail tail = new CopyTail(uncommitted, waits, admin, topics, id);
       for (int partition = 0; partition < target.partitionCount(); partition++) {
         lanes.add(new CopyLane(new TopicPartition(topic, partition), id, producer, tail, topics));
       }

@@ -67,8 +67,8 @@ final class LocalOffsets {
       case OffsetQuery.AtTime(long millis) -> RecordSearch.atTime(log, millis);
       case OffsetQuery.MaxTimestamp() -> RecordSearch.withMaxTimestamp(log);
       case OffsetQuery.AtOffset(long offset) -> RecordSearch.atOffset(log, offset);
-      case OffsetQuery.Unread(long offset) -> {
-        long end = log.end();
+      case OffsetQuery.Unread(long offset, long until) -> {
+        long end = Math.min(until, log.end());
         Found first = RecordSearch.atOffset(log, offset);
         long records = RecordCounts.between(log, first.offset(), end);
         yield new Found(first.offset(), first.timestampMillis(), OptionalLong.of(records));

@@ -27,7 +27,7 @@ final class RecordCounts {
   /** Returns the number of records from one offset up to another, or an upper bound. */
   static long between(IsolatedLog log, long from, long to) {
     RecordCounts counts = new RecordCounts(log, COUNT_BYTES_MAX);
-    return counts.count(from, to, counts.aborted(from, to));
+    return from >= to ? 0 : counts.count(from, to, counts.aborted(from, to));
   }
 
   /**

@@ -35,15 +35,15 @@ public final class OffsetMessages {
   private static OffsetQuery.Position offsetPosition(ListOffsetsPartition message) {
     long offset = message.getOffset();
     if (!message.hasShiftFrom()) {
-      return message.getCountRecords()
-          ? new OffsetQuery.Unread(offset)
+      return message.hasCountUntil()
+          ? new OffsetQuery.Unread(offset, message.getCountUntil())
           : new OffsetQuery.AtOffset(offset);
     }
-    if (offset < 0 || message.getShiftFrom() < 0 || message.getCountRecords()) {
+    if (offset < 0 || message.getShiftFrom() < 0 || message.hasCountUntil()) {
       throw new BrokerException(
           Errors.invalid(
               "shift_from",
-              "shift_from and offset must be 0 or more, and cannot be used with count_records"));
+              "shift_from and offset must be 0 or more, and cannot be used with count_until"));
     }
     return new OffsetQuery.Shift(message.getShiftFrom(), offset - message.getShiftFrom());
   }
@@ -73,7 +73,8 @@ public final class OffsetMessages {
               .setIsolation(IsolationMessages.encode(Isolation.READ_UNCOMMITTED));
       case OffsetQuery.Stable() ->
           message.setLatest(true).setIsolation(IsolationMessages.encode(Isolation.READ_COMMITTED));
-      case OffsetQuery.Unread(long offset) -> message.setOffset(offset).setCountRecords(true);
+      case OffsetQuery.Unread(long offset, long until) ->
+          message.setOffset(offset).setCountUntil(until);
       case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
       case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
       // An older node ignores shift_from. Its logs have no gaps, so its result is the same.
