@@ -48,7 +48,7 @@ class FetchStreamTest {
               address,
               connections.channel(address),
               List.of(P0),
-              positions.request(List.of(P0), config.fetchResponseBytesMax()),
+              positions.request(List.of(P0), config),
               1,
               System.nanoTime(),
               responses);

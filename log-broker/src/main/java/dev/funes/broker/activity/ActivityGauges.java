@@ -26,7 +26,7 @@ final class ActivityGauges {
         new GaugeFamily(
             registry,
             "group.lag.records",
-            "Records after the committed offsets; reported by the group's coordinator",
+            "Readable records after the committed offsets; reported by the group's coordinator",
             Double::sum,
             "group",
             "topic");

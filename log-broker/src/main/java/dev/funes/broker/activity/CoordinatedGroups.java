@@ -61,8 +61,8 @@ final class CoordinatedGroups {
     complete |= unread.isEmpty();
   }
 
-  /** Returns, for each group and topic, the positions that need a timestamp. */
-  List<List<TopicProgress.Position>> measure(ClusterView view, PartitionTable current, int round) {
+  /** Returns, for each group and topic, the positions that need a lookup. */
+  List<List<PartitionLag>> measure(ClusterView view, PartitionTable current, int round) {
     settled &= view.version() == viewVersion && current.equals(table);
     viewVersion = view.version();
     table = current;

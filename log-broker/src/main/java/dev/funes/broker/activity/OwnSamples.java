@@ -11,10 +11,12 @@ import dev.funes.proto.v1.GroupsSample;
 import dev.funes.proto.v1.PartitionsSample;
 import dev.funes.proto.v1.SampleNodeRequest;
 import dev.funes.proto.v1.SampleNodeResponse;
+import dev.funes.proto.v1.SparsePartition;
 import dev.funes.proto.v1.TopicSample;
 import dev.funes.proto.v1.TrafficTotals;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +24,10 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
-/** Responds to {@code SampleNode}. It reads only memory. Thread-safe. */
+/**
+ * Responds to {@code SampleNode}. It reads only memory, except for a few batch headers of
+ * partitions with gaps. Thread-safe.
+ */
 final class OwnSamples {
   private record Changed(TrafficTotals totals, long uptimeNanos) {}
 
@@ -139,7 +144,7 @@ final class OwnSamples {
     Map<Long, TopicSample.Builder> topics = new HashMap<>();
     group.groupState().partitions().all().stream()
         .sorted(Comparator.comparingInt(each -> each.id().partition()))
-        .forEach(each -> add(topics, each.id(), each.log()));
+        .forEach(each -> add(topics, group, each.id(), each.log()));
     PartitionsSample.Builder sample =
         PartitionsSample.newBuilder().setRaftGroup(group.id().value()).setAppliedIndex(index);
     topics.forEach((topicId, topic) -> sample.putTopics(topicId, topic.build()));
@@ -148,14 +153,30 @@ final class OwnSamples {
     return built;
   }
 
-  private static void add(Map<Long, TopicSample.Builder> topics, PartitionId id, PartitionLog log) {
+  private static void add(
+      Map<Long, TopicSample.Builder> topics, DataGroup group, PartitionId id, PartitionLog log) {
     long start = log.logStartOffset(); // First, so that it cannot exceed the end offset.
+    long stable = log.stableOffset();
     long end = log.endOffset();
     if (end > 0) {
       TopicSample.Builder topic =
           topics.computeIfAbsent(id.topicId(), _ -> TopicSample.newBuilder());
       topic.addPartitions(id.partition()).addStartOffsets(start).addEndOffsets(end);
       topic.setSizeBytes(topic.getSizeBytes() + log.sizeBytes());
+      long records = storedRecords(log, start, end);
+      if (records < end - start || group.hasMarkers(id)) {
+        topic.putSparse(
+            id.partition(),
+            SparsePartition.newBuilder().setStableOffset(stable).setStoredRecords(records).build());
+      }
+    }
+  }
+
+  private static long storedRecords(PartitionLog log, long start, long end) {
+    try {
+      return log.recordsBetween(start, end).orElse(end - start);
+    } catch (IllegalStateException | UncheckedIOException e) {
+      return end - start; // The log was closed or cannot be read.
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.SparsePartition;
 import dev.funes.proto.v1.TopicSample;
 import java.util.Collections;
 import java.util.Map;
@@ -15,8 +16,16 @@ import org.jspecify.annotations.Nullable;
  * @param samples by Raft group; lacks the Raft groups without a recent report
  */
 record PartitionTable(Placement placement, Map<Integer, PartitionsSample> samples) {
-  /** The log start offset and the end offset of a partition. */
-  record Bounds(long start, long end) {}
+  /**
+   * The offsets of a partition that consumers can read.
+   *
+   * @param end the stable offset
+   * @param records the stored records, also those that consumers do not get
+   * @param dense true if consumers get a record for every offset
+   */
+  record Bounds(long start, long end, long records, boolean dense) {
+    static final Bounds EMPTY = new Bounds(0, 0, 0, true);
+  }
 
   /** The size of one replica of a topic. */
   record Size(long bytes, long records) {}
@@ -29,9 +38,16 @@ record PartitionTable(Placement placement, Map<Integer, PartitionsSample> sample
     }
     TopicSample topic = sample.getTopicsOrDefault(id.topicId(), TopicSample.getDefaultInstance());
     int index = Collections.binarySearch(topic.getPartitionsList(), id.partition());
-    return index < 0
-        ? new Bounds(0, 0)
-        : new Bounds(topic.getStartOffsets(index), topic.getEndOffsets(index));
+    return index < 0 ? Bounds.EMPTY : bounds(topic, index);
+  }
+
+  private static Bounds bounds(TopicSample topic, int index) {
+    long start = topic.getStartOffsets(index);
+    long end = topic.getEndOffsets(index);
+    SparsePartition sparse = topic.getSparseMap().get(topic.getPartitions(index));
+    return sparse == null
+        ? new Bounds(start, end, end - start, true)
+        : new Bounds(start, sparse.getStableOffset(), sparse.getStoredRecords(), false);
   }
 
   /** Returns null if a partition is unknown. */
@@ -49,7 +65,7 @@ record PartitionTable(Placement placement, Map<Integer, PartitionsSample> sample
           sample.getTopicsOrDefault(topic.topicId(), TopicSample.getDefaultInstance());
       bytes += part.getSizeBytes();
       for (int i = 0; i < part.getPartitionsCount(); i++) {
-        records += part.getEndOffsets(i) - part.getStartOffsets(i);
+        records += bounds(part, i).records;
       }
     }
     return new Size(bytes, records);

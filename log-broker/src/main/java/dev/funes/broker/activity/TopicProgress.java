@@ -5,7 +5,6 @@ import dev.funes.proto.v1.LagSample;
 import dev.funes.state.GroupOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,53 +18,12 @@ final class TopicProgress {
   /** How long the last known timestamp stands in for those that have not been looked up. */
   private static final int TIMESTAMP_ROUNDS = 5;
 
-  private static final int RETRY_ROUNDS_MAX = 32;
-
-  /** The group's position in one partition. */
-  static final class Position {
-    final PartitionId id;
-    private long committed;
-    private long firstUnread;
-    private long lag;
-    private int sinceRound;
-    private long timedOffset = -1;
-    private long timestampMillis = -1;
-    private int retryRounds;
-    private int roundsToSkip;
-
-    private Position(PartitionId id, long committed) {
-      this.id = id;
-      this.committed = committed;
-    }
-
-    long firstUnread() {
-      return firstUnread;
-    }
-
-    /** Remembers the timestamp of the record at an offset; negative if it has none. */
-    void timed(long offset, long millis) {
-      timedOffset = offset;
-      timestampMillis = millis;
-      retryRounds = 0;
-    }
-
-    /** Backs off, so that a corrupt batch is not read in every round. */
-    void lookupFailed() {
-      roundsToSkip = retryRounds;
-      retryRounds = Math.min(RETRY_ROUNDS_MAX, 2 * retryRounds + 2);
-    }
-
-    private boolean needsTimestamp() {
-      return lag > 0 && timedOffset != firstUnread;
-    }
-  }
-
   private record Commit(int round, long records) {}
 
   private final long topicId;
   private final int firstRound;
   private final Queue<Commit> commits = new ArrayDeque<>(1);
-  private List<Position> positions = List.of();
+  private List<PartitionLag> positions = List.of();
   private boolean known;
   private long oldestMillis = -1;
   private int oldestRound;
@@ -81,18 +39,17 @@ final class TopicProgress {
    * @param consumed false if a reset moved them, which is not progress
    */
   void update(List<GroupOffset> offsets, boolean consumed, int round) {
-    Map<Integer, Position> before = new HashMap<>();
+    Map<Integer, PartitionLag> before = new HashMap<>();
     positions.forEach(each -> before.put(each.id.partition(), each));
     positions = new ArrayList<>(offsets.size());
     long records = 0;
     for (GroupOffset each : offsets) {
       long offset = each.offset().offset();
-      Position position = before.get(each.partition());
+      PartitionLag position = before.get(each.partition());
       if (position == null) {
-        position = new Position(new PartitionId(topicId, each.partition()), offset);
+        position = new PartitionLag(new PartitionId(topicId, each.partition()), offset);
       }
-      records += Math.max(0, offset - position.committed);
-      position.committed = offset;
+      records += Math.max(0, position.commit(offset));
       positions.add(position);
     }
     if (consumed && records > 0) {
@@ -101,30 +58,22 @@ final class TopicProgress {
   }
 
   /**
-   * Computes the lag of each partition. Returns the positions whose first unread record has no
-   * known timestamp, with the one that is probably the oldest first.
+   * Computes the lag of each partition. Returns the positions that need a lookup, with the one that
+   * is probably the oldest first.
    */
-  List<Position> measure(PartitionTable table, int round) {
+  List<PartitionLag> measure(PartitionTable table, int round) {
     known = true;
-    for (Position position : positions) {
+    for (PartitionLag position : positions) {
       PartitionTable.Bounds bounds = table.bounds(position.id);
       if (bounds == null) {
         known = false;
         return List.of();
       }
-      long firstUnread = Math.max(position.committed, bounds.start());
-      if (firstUnread != position.firstUnread || position.lag == 0) {
-        position.sinceRound = round;
-      }
-      position.firstUnread = firstUnread;
-      position.roundsToSkip = Math.max(0, position.roundsToSkip - 1);
-      position.lag = Math.max(0, bounds.end() - firstUnread);
+      position.measure(bounds, round);
     }
     return positions.stream()
-        .filter(each -> each.needsTimestamp() && each.roundsToSkip == 0)
-        .sorted(
-            Comparator.<Position>comparingInt(each -> each.sinceRound)
-                .thenComparingLong(each -> -each.lag))
+        .filter(PartitionLag::isLookupDue)
+        .sorted(PartitionLag.OLDEST_FIRST)
         .toList();
   }
 
@@ -141,11 +90,9 @@ final class TopicProgress {
     }
     long lag = 0;
     long oldest = Long.MAX_VALUE;
-    for (Position position : positions) {
-      lag += position.lag;
-      if (position.lag > 0 && !position.needsTimestamp() && position.timestampMillis >= 0) {
-        oldest = Math.min(oldest, position.timestampMillis);
-      }
+    for (PartitionLag position : positions) {
+      lag += position.records();
+      oldest = Math.min(oldest, position.oldestMillis().orElse(Long.MAX_VALUE));
     }
     if (oldest != Long.MAX_VALUE) {
       oldestMillis = oldest;
@@ -163,6 +110,6 @@ final class TopicProgress {
   boolean isSettled(int round) {
     return round > firstRound
         && commits.isEmpty()
-        && (!known || positions.stream().noneMatch(Position::needsTimestamp));
+        && (!known || positions.stream().noneMatch(PartitionLag::needsLookup));
   }
 }

@@ -12,15 +12,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the timestamps of first unread records on the partition leaders. A position remembers
- * its result, so a group that has stopped causes no further reads. Only the sampling thread calls
- * it.
+ * Looks up the timestamps of first unread records, and counts unread records where there are gaps,
+ * on the partition leaders. A position remembers its result, so a group that has stopped causes no
+ * further reads. Only the sampling thread calls it.
  */
 final class UnreadTimestamps {
   static final int LOOKUPS_MAX = 250;
   private static final int WAIT_MILLIS_MAX = 400;
 
-  private record Lookup(TopicProgress.Position position, long offset) {}
+  private record Lookup(PartitionLag position, PartitionLag.Unread unread) {}
 
   private final Function<List<OffsetQuery>, CompletableFuture<List<OffsetResult>>> offsets;
   private List<Lookup> lookups = List.of();
@@ -36,19 +36,18 @@ final class UnreadTimestamps {
    *
    * @param wanted for each group and topic, its positions in order of priority
    */
-  void lookUp(ClusterView view, List<List<TopicProgress.Position>> wanted) {
+  void lookUp(ClusterView view, List<List<PartitionLag>> wanted) {
     collect();
     if (inFlight != null || wanted.isEmpty()) {
       return;
     }
     List<OffsetQuery> queries = new ArrayList<>();
     lookups = new ArrayList<>();
-    for (TopicProgress.Position position : choose(wanted)) {
+    for (PartitionLag position : choose(wanted)) {
       Topic topic = view.topic(position.id.topicId());
       if (topic != null) {
-        long offset = position.firstUnread();
-        queries.add(OffsetQuery.atOffset(topic.name(), position.id.partition(), offset));
-        lookups.add(new Lookup(position, offset));
+        queries.add(position.unread().query(topic.name(), position.id.partition()));
+        lookups.add(new Lookup(position, position.unread()));
       }
     }
     inFlight = offsets.apply(queries);
@@ -57,11 +56,11 @@ final class UnreadTimestamps {
   }
 
   /** Takes the first of every list, then the second, and so on. The lists take turns at leading. */
-  private List<TopicProgress.Position> choose(List<List<TopicProgress.Position>> wanted) {
-    List<List<TopicProgress.Position>> lists = new ArrayList<>(wanted);
+  private List<PartitionLag> choose(List<List<PartitionLag>> wanted) {
+    List<List<PartitionLag>> lists = new ArrayList<>(wanted);
     turn = (turn + LOOKUPS_MAX) % lists.size();
     Collections.rotate(lists, -turn);
-    List<TopicProgress.Position> chosen = new ArrayList<>();
+    List<PartitionLag> chosen = new ArrayList<>();
     for (int rank = 0; !lists.isEmpty() && chosen.size() < LOOKUPS_MAX; rank++) {
       int taken = rank;
       lists.stream()
@@ -80,7 +79,7 @@ final class UnreadTimestamps {
     for (int i = 0; i < results.size(); i++) {
       Lookup lookup = lookups.get(i);
       if (results.get(i) instanceof OffsetResult.Found found) {
-        lookup.position.timed(lookup.offset, found.timestampMillis().orElse(-1));
+        lookup.position.lookedUp(lookup.unread, found);
       } else {
         lookup.position.lookupFailed();
       }

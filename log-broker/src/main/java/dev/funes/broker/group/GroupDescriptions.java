@@ -145,7 +145,8 @@ final class GroupDescriptions {
       queries.add(
           stored == null
               ? latest
-              : OffsetQuery.atOffset(row.topic.name(), row.partition, stored.offset()));
+              : OffsetQuery.unread(
+                  row.topic.name(), row.partition, stored.offset(), Long.MAX_VALUE));
     }
     return queries;
   }
@@ -198,7 +199,8 @@ final class GroupDescriptions {
 
   private void setLag(GroupPartition.Builder partition, OffsetResult next) {
     long from = Math.max(partition.getStoredOffset(), partition.getLogStartOffset());
-    long lag = Math.max(0, partition.getEndOffset() - from);
+    long offsets = Math.max(0, partition.getEndOffset() - from);
+    long lag = next instanceof OffsetResult.Found found ? found.records().orElse(offsets) : offsets;
     partition.setLagRecords(lag);
     if (lag == 0) {
       partition.setLagMillis(0);

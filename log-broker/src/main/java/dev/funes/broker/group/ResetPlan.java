@@ -1,5 +1,6 @@
 package dev.funes.broker.group;
 
+import dev.funes.broker.OffsetQuery;
 import dev.funes.cluster.Topic;
 import dev.funes.group.OffsetTarget;
 import dev.funes.proto.v1.ResetOffset;
@@ -45,6 +46,9 @@ record ResetPlan(OffsetCause cause, long undoneId, List<Move> moves) {
 
     /** There, or where the log begins or ends when it is not within. */
     record Near(long offset) implements Aim {}
+
+    /** A number of records after an offset, or before it. */
+    record Shift(OffsetQuery.Shift shift) implements Aim {}
 
     /** There, whatever the log is like; null: nowhere. */
     record Exactly(@Nullable Long offset) implements Aim {}

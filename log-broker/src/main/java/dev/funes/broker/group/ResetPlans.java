@@ -2,6 +2,7 @@ package dev.funes.broker.group;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
@@ -97,13 +98,11 @@ final class ResetPlans {
     List<OffsetQuery> queries = new ArrayList<>();
     for (Target target : targets) {
       String topic = target.topic().name();
-      OffsetQuery latest = OffsetQuery.latest(topic, target.partition());
       queries.add(OffsetQuery.earliest(topic, target.partition()));
-      queries.add(latest);
+      queries.add(OffsetQuery.latest(topic, target.partition()));
       queries.add(
-          target.aim() instanceof Aim.AtTime(long millis)
-              ? OffsetQuery.atTime(topic, target.partition(), millis)
-              : latest);
+          new OffsetQuery(
+              topic, target.partition(), position(target.aim()), Isolation.READ_COMMITTED));
     }
     return lookup
         .list(queries, false, peers)
@@ -116,6 +115,15 @@ final class ResetPlans {
               }
               return moves;
             });
+  }
+
+  /** The end is the stable offset, so that the group gets all or none of an open transaction. */
+  private static OffsetQuery.Position position(Aim aim) {
+    return switch (aim) {
+      case Aim.AtTime(long millis) -> new OffsetQuery.AtTime(millis);
+      case Aim.Shift(OffsetQuery.Shift shift) -> shift;
+      case Aim.Start _, Aim.End _, Aim.Near _, Aim.Exactly _ -> new OffsetQuery.Stable();
+    };
   }
 
   private static Move move(Target target, List<OffsetResult> found) {
@@ -132,8 +140,15 @@ final class ResetPlans {
     }
     switch (target.aim()) {
       case Aim.Start() -> response.setToOffset(start);
-      case Aim.End() -> response.setToOffset(end);
-      case Aim.AtTime(long _) ->
+      case Aim.Shift(OffsetQuery.Shift shift) -> {
+        // A group that reads uncommitted may be past the stable offset, and must not move back.
+        long least = shift.records() >= 0 ? shift.offset() : 0;
+        response.setToOffset(Math.clamp(Math.max(least, found.get(2).offset()), start, end));
+        if (shift.withoutGaps() < start || shift.withoutGaps() > end) {
+          response.setAskedOffset(shift.withoutGaps());
+        }
+      }
+      case Aim.End _, Aim.AtTime _ ->
           response.setToOffset(Math.clamp(found.get(2).offset(), start, end));
       case Aim.Near(long offset) -> {
         response.setToOffset(Math.clamp(offset, start, end));

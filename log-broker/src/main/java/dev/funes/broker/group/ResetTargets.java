@@ -3,6 +3,7 @@ package dev.funes.broker.group;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.group.ResetPlan.Aim;
 import dev.funes.broker.group.ResetPlan.Target;
 import dev.funes.broker.routing.Topics;
@@ -101,9 +102,7 @@ final class ResetTargets {
           "shift_by requires a committed offset, and partition %d of %s has none"
               .formatted(partition.partition(), states.topicName(partition.topicId())));
     }
-    long by = request.getShiftBy();
-    return new Aim.Near(
-        by > 0 && from > Long.MAX_VALUE - by ? Long.MAX_VALUE : Math.max(0, from + by));
+    return new Aim.Shift(new OffsetQuery.Shift(from, request.getShiftBy()));
   }
 
   private List<Target> bookmarked() {

@@ -40,6 +40,9 @@ final class RecordCounts {
     long end = log.end();
     long from = Math.clamp(offset, start, end);
     long outside = Math.abs(offset - from);
+    if (outside > 0 && (offset > end) == (records > 0)) {
+      return from; // It moves further away from the log.
+    }
     RecordCounts counts = new RecordCounts(log, RecordSearch.SCAN_BYTES_MAX);
     return records >= 0
         ? counts.forward(from, records - outside, end)

@@ -115,7 +115,7 @@ final class TopicProgressTest {
     round++;
     PartitionTable table =
         new PartitionTable(Samples.PLACEMENT, Map.of(1, Samples.partitions(round, start, ends)));
-    List<TopicProgress.Position> wanted = progress.measure(table, round);
+    List<PartitionLag> wanted = progress.measure(table, round);
     timestamps.lookUp(Samples.VIEW, wanted.isEmpty() ? List.of() : List.of(wanted));
     return progress.sample(round);
   }

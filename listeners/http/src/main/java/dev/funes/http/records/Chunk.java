@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.FetchResult;
+import dev.funes.broker.Isolation;
 import dev.funes.record.LogRecord;
 import java.util.List;
 
@@ -12,15 +13,17 @@ import java.util.List;
  * The records of one fetch result.
  *
  * @param nextOffset where the partition continues, after the records that did not match the filter
- * @param endOffset the end offset of the replica that was read
+ * @param endOffset the end offset of the replica that was read, or its stable offset when reading
+ *     committed
  */
 record Chunk(int partition, List<LogRecord> records, long nextOffset, long endOffset) {
   /** Throws a {@link BrokerException} if the result says that the partition cannot be read. */
   static Chunk of(TopicAccess topic, FetchResult result) {
     return switch (result.content()) {
-      case FetchResult.Records(List<LogRecord> records, long next) -> of(result, records, next);
-      case FetchResult.Progress(long next) -> of(result, List.of(), next);
-      case FetchResult.EndReached(long next) -> of(result, List.of(), next);
+      case FetchResult.Records(List<LogRecord> records, long next) ->
+          of(topic, result, records, next);
+      case FetchResult.Progress(long next) -> of(topic, result, List.of(), next);
+      case FetchResult.EndReached(long next) -> of(topic, result, List.of(), next);
       case FetchResult.OutOfRange(long offset) ->
           throw new BrokerException(
               Errors.retry(
@@ -41,7 +44,14 @@ record Chunk(int partition, List<LogRecord> records, long nextOffset, long endOf
     };
   }
 
-  private static Chunk of(FetchResult result, List<LogRecord> records, long nextOffset) {
-    return new Chunk(result.partition(), records, nextOffset, result.source().endOffset());
+  private static Chunk of(
+      TopicAccess topic, FetchResult result, List<LogRecord> records, long nextOffset) {
+    FetchResult.Source source = result.source();
+    boolean committed = topic.isolation() == Isolation.READ_COMMITTED;
+    return new Chunk(
+        result.partition(),
+        records,
+        nextOffset,
+        committed ? source.stableOffset() : source.endOffset());
   }
 }

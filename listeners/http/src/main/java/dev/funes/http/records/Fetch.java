@@ -8,7 +8,6 @@ import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
-import dev.funes.broker.Isolation;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.util.List;
@@ -45,8 +44,7 @@ final class Fetch implements AutoCloseable {
                         topic.topic().topicId()))
             .toList();
     // The spans end where the caller wants, so there is no need to look up the end offsets.
-    FetchSpec spec =
-        new FetchSpec(ranges, true, RESULT_BYTES_MAX, true, filter, Isolation.READ_COMMITTED);
+    FetchSpec spec = new FetchSpec(ranges, true, RESULT_BYTES_MAX, true, filter, topic.isolation());
     session = topic.broker().log().openFetch(topic.request().context(), spec, new Sink());
   }
 

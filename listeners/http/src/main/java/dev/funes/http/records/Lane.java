@@ -1,5 +1,7 @@
 package dev.funes.http.records;
 
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -17,6 +19,7 @@ final class Lane {
   private long high;
   private long unloadedMillis;
   private long windowRecords;
+  private boolean sparse;
 
   Lane(Span span, boolean newestFirst, int windowRecords) {
     this.partition = span.partition();
@@ -38,14 +41,28 @@ final class Lane {
     return low < high;
   }
 
-  /** The offset that is loaded next. */
-  long unloadedOffset() {
-    return newestFirst ? high - 1 : low;
+  /** Asks for the record that is loaded next. */
+  OffsetQuery nextUnloaded(String topic) {
+    return newestFirst
+        ? OffsetQuery.shift(topic, partition, high, -1)
+        : OffsetQuery.atOffset(topic, partition, low);
   }
 
-  /** Sets the timestamp of the record at {@link #unloadedOffset}. */
-  void unloadedMillis(long millis) {
-    unloadedMillis = millis;
+  /**
+   * Takes the result of {@link #nextUnloaded}, and skips the offsets without a record before it.
+   */
+  void skipTo(OffsetResult.Found next) {
+    unloadedMillis = next.timestampMillis().orElse(-1);
+    if (newestFirst) {
+      high = Math.clamp(next.offset() + (next.timestampMillis().isPresent() ? 1 : 0), low, high);
+    } else {
+      low = Math.clamp(next.offset(), low, high);
+    }
+  }
+
+  /** True if the last load had no record for some offsets, because of the filter or of gaps. */
+  boolean isSparse() {
+    return sparse;
   }
 
   /** The timestamp of the next record. If that is not loaded, it may not match the filter. */
@@ -79,6 +96,7 @@ final class Lane {
     } else {
       low = covered.high();
     }
+    sparse = records.size() < covered.high() - covered.low();
     windowRecords = (covered.high() - covered.low()) * (fast ? GROWTH : 1);
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
  * The result of a read.
  *
  * @param more true if the range has records that have not been looked at
- * @param scanned how many records the cursor has passed
+ * @param scanned how many offsets the cursor has passed
  */
 record Page(List<RecordJson> records, Cursor cursor, boolean more, long scanned) {
   static final int RECORDS_MAX = 10_000;

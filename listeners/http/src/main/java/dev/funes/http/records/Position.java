@@ -5,6 +5,7 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.http.web.Problem;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -48,24 +49,27 @@ sealed interface Position {
   /**
    * Returns the offset of this position in each partition.
    *
-   * @param logs the offsets that the partitions have; the results do not lie outside them
+   * @param logs the offsets that the partitions have; a result may lie outside them
    */
   default List<Long> offsets(TopicAccess topic, List<Span> logs) {
-    IntFunction<Long> unbounded =
+    IntFunction<Long> offset =
         switch (this) {
-          case Offset(long offset) -> _ -> offset;
-          case BeforeEnd(long records) -> i -> logs.get(i).high() - records;
-          case Time(long millis) -> {
-            List<OffsetResult.Found> found =
-                topic.offsets(
-                    logs.stream()
-                        .map(log -> OffsetQuery.atTime(topic.name(), log.partition(), millis))
-                        .toList());
-            yield i -> found.get(i).offset();
-          }
+          case Offset(long given) -> _ -> given;
+          case BeforeEnd(long records) when records == 0 -> i -> logs.get(i).high();
+          case BeforeEnd(long records) ->
+              lookUp(
+                  topic,
+                  logs,
+                  log -> OffsetQuery.shift(topic.name(), log.partition(), log.high(), -records));
+          case Time(long millis) ->
+              lookUp(topic, logs, log -> OffsetQuery.atTime(topic.name(), log.partition(), millis));
         };
-    return IntStream.range(0, logs.size())
-        .mapToObj(i -> Math.clamp(unbounded.apply(i), logs.get(i).low(), logs.get(i).high()))
-        .toList();
+    return IntStream.range(0, logs.size()).mapToObj(offset).toList();
+  }
+
+  private static IntFunction<Long> lookUp(
+      TopicAccess topic, List<Span> logs, Function<Span, OffsetQuery> query) {
+    List<OffsetResult.Found> found = topic.offsets(logs.stream().map(query).toList());
+    return i -> found.get(i).offset();
   }
 }

@@ -48,7 +48,8 @@ final class ReadRoute {
         "truncate",
         "cursor",
         "limit",
-        "waitMillis");
+        "waitMillis",
+        "isolation");
     int limit = (int) request.queryLong("limit", 1, Page.RECORDS_MAX, LIMIT_DEFAULT);
     long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
@@ -71,7 +72,7 @@ final class ReadRoute {
 
   /** The headers make a browser save the value, whatever it contains. */
   Response value(Request request) {
-    request.allowQuery();
+    request.allowQuery("isolation");
     int partition =
         (int) Request.number("partition", request.path("partition"), 0, Integer.MAX_VALUE);
     long offset = Request.number("offset", request.path("offset"), 0, Long.MAX_VALUE);
@@ -94,14 +95,30 @@ final class ReadRoute {
     Span log = Selection.logs(topic, List.of(partition)).getFirst();
     if (offset < log.low() || offset >= log.high()) {
       String detail =
-          "partition %d has no record at offset %d; its log start offset is %d and its end offset is %d"
-              .formatted(partition, offset, log.low(), log.high());
+          "partition %d has no record at offset %d; its log start offset is %d and its %s offset is %d"
+              .formatted(
+                  partition,
+                  offset,
+                  log.low(),
+                  isOpenTransaction(topic, log) ? "stable" : "end",
+                  log.high());
       throw new Problem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
     }
     try (Fetch fetch = Fetch.start(topic, List.of(new Span(partition, offset, offset + 1)), "")) {
       long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Request.WAIT_SECONDS_MAX);
-      return Chunk.of(topic, WindowLoad.next(fetch, deadlineNanos)).records().getFirst();
+      List<LogRecord> records = Chunk.of(topic, WindowLoad.next(fetch, deadlineNanos)).records();
+      if (records.isEmpty()) {
+        String detail =
+            "partition %d has no record at offset %d; it was compacted or aborted, or the offset is that of a transaction marker"
+                .formatted(partition, offset);
+        throw new Problem(404, "NOT_FOUND", detail, "offset", 0);
+      }
+      return records.getFirst();
     }
+  }
+
+  private static boolean isOpenTransaction(TopicAccess topic, Span log) {
+    return log.high() < Selection.endOffsets(topic, List.of(log)).getFirst();
   }
 
   private Selection select(TopicAccess topic) {

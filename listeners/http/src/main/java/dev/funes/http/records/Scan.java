@@ -1,6 +1,5 @@
 package dev.funes.http.records;
 
-import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,7 +59,7 @@ final class Scan {
     int window = Math.max(4, Math.min(2 * limit, FIRST_LOAD_RECORDS_MAX) / spans.size());
     for (int i = 0; i < spans.size(); i++) {
       Span span = spans.get(i);
-      long high = Math.min(span.high(), selection.ends().get(i));
+      long high = Math.max(span.low(), Math.min(span.high(), selection.ends().get(i)));
       lanes.add(new Lane(new Span(span.partition(), span.low(), high), newestFirst, window));
     }
     lanes.forEach(this::file);
@@ -123,21 +122,17 @@ final class Scan {
     }
   }
 
+  /** A single lane needs no timestamp, but may have a long gap to skip. */
   private void lookUpTimes() {
-    if (!untimed.isEmpty() && untimed.size() + unloaded.size() + loaded.size() > 1) {
+    boolean gaps = options.filter().isEmpty() && untimed.stream().anyMatch(Lane::isSparse);
+    if (!untimed.isEmpty() && (gaps || untimed.size() + unloaded.size() + loaded.size() > 1)) {
       List<OffsetResult.Found> found =
-          topic.offsets(
-              untimed.stream()
-                  .map(
-                      lane ->
-                          OffsetQuery.atOffset(
-                              topic.name(), lane.partition(), lane.unloadedOffset()))
-                  .toList());
+          topic.offsets(untimed.stream().map(lane -> lane.nextUnloaded(topic.name())).toList());
       for (int i = 0; i < found.size(); i++) {
-        untimed.get(i).unloadedMillis(found.get(i).timestampMillis().orElse(-1));
+        untimed.get(i).skipTo(found.get(i));
       }
     }
-    unloaded.addAll(untimed);
+    untimed.stream().filter(Lane::hasUnloaded).forEach(unloaded::add);
     untimed.clear();
   }
 
@@ -149,14 +144,15 @@ final class Scan {
         unloaded.stream()
             .limit(filtered ? LOAD_LANES_MAX : Math.min(LOAD_LANES_MAX, missing))
             .toList();
-    int recordsMax = filtered ? LOAD_RECORDS_MAX / next.size() : missing;
+    int sparseOffsetsMax = LOAD_RECORDS_MAX / next.size();
     long startNanos = System.nanoTime();
     Map<Integer, Window> windows =
         WindowLoad.load(
             topic,
             options,
             next.stream()
-                .map(lane -> new Window(lane.window(recordsMax), newestFirst, missing))
+                .map(lane -> lane.window(filtered || lane.isSparse() ? sparseOffsetsMax : missing))
+                .map(span -> new Window(span, newestFirst, missing))
                 .toList(),
             LOADED_BYTES_MAX - loadedBytes);
     boolean fast = System.nanoTime() - startNanos < FAST_LOAD_NANOS;

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The records that a read or a tail asks for, as offsets.
  *
  * @param cursor no span begins or ends outside the log, except that it may be open
- * @param ends the end offset of the partition of each span
+ * @param ends the stable offset, or when reading uncommitted the end offset, of the partition of
+ *     each span
  * @param committed the offsets of the request's group, by partition; null without a group
  */
 record Selection(
@@ -75,7 +76,10 @@ record Selection(
     return within(logs, topic, cursor, committed);
   }
 
-  /** Returns the log start offset and the end offset of each partition. */
+  /**
+   * Returns the log start offset and the end offset of each partition, or its stable offset when
+   * reading committed.
+   */
   static List<Span> logs(TopicAccess topic, List<Integer> partitions) {
     // The start is looked up first, so that it cannot be above the end.
     List<OffsetResult.Found> starts =
@@ -83,7 +87,9 @@ record Selection(
             partitions.stream().map(each -> OffsetQuery.earliest(topic.name(), each)).toList());
     List<OffsetResult.Found> ends =
         topic.offsets(
-            partitions.stream().map(each -> OffsetQuery.latest(topic.name(), each)).toList());
+            partitions.stream()
+                .map(each -> OffsetQuery.end(topic.name(), each, topic.isolation()))
+                .toList());
     topic.current(); // The offsets must not be those of a new topic with the same name.
     return IntStream.range(0, partitions.size())
         .mapToObj(i -> new Span(partitions.get(i), starts.get(i).offset(), ends.get(i).offset()))
@@ -92,16 +98,31 @@ record Selection(
 
   private static Selection within(
       List<Span> logs, TopicAccess topic, Cursor cursor, @Nullable Map<Integer, Long> committed) {
+    // An offset beyond the stable offset is valid: it is in an open transaction.
+    boolean beyond =
+        IntStream.range(0, logs.size())
+            .anyMatch(i -> cursor.spans().get(i).low() > logs.get(i).high());
+    List<Long> ends = logs.stream().map(Span::high).toList();
+    List<Long> lowsMax = beyond ? endOffsets(topic, logs) : ends;
     List<Span> spans = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       Span log = logs.get(i);
       Span span = cursor.spans().get(i);
-      long low = Math.clamp(span.low(), log.low(), log.high());
-      long high = cursor.isOpen() ? Span.OPEN : Math.clamp(span.high(), low, log.high());
+      long low = Math.clamp(span.low(), log.low(), lowsMax.get(i));
+      long high = cursor.isOpen() ? Span.OPEN : Math.max(low, Math.min(span.high(), log.high()));
       spans.add(new Span(span.partition(), low, high));
     }
-    return new Selection(
-        topic, cursor.with(spans), logs.stream().map(Span::high).toList(), committed);
+    return new Selection(topic, cursor.with(spans), ends, committed);
+  }
+
+  /** Returns the end offsets, whatever the isolation. */
+  static List<Long> endOffsets(TopicAccess topic, List<Span> logs) {
+    return topic
+        .offsets(
+            logs.stream().map(log -> OffsetQuery.latest(topic.name(), log.partition())).toList())
+        .stream()
+        .map(OffsetResult.Found::offset)
+        .toList();
   }
 
   private static @Nullable Map<Integer, Long> committed(TopicAccess topic, boolean newestFirst) {

@@ -35,7 +35,7 @@ final class TailRoute implements Route.Handler {
 
   @Override
   public Response handle(Request request) {
-    request.allowQuery("partition", "from", "group", "filter", "truncate", "cursor");
+    request.allowQuery("partition", "from", "group", "filter", "truncate", "cursor", "isolation");
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
     RecordOptions options = RecordOptions.of(topic);
     Selection selection = select(topic);

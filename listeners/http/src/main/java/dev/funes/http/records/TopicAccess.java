@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.cluster.Topic;
@@ -46,6 +47,18 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
     return new TopicAccess(broker, request, current());
   }
 
+  /** Returns the isolation that the request asks for; throws a {@link Problem} if it is invalid. */
+  Isolation isolation() {
+    String text = request.query("isolation").orElse("committed");
+    return switch (text) {
+      case "committed", "read_committed" -> Isolation.READ_COMMITTED;
+      case "uncommitted", "read_uncommitted" -> Isolation.READ_UNCOMMITTED;
+      default ->
+          throw Problem.invalid(
+              "isolation", "isolation must be committed or uncommitted, was '" + text + "'");
+    };
+  }
+
   String name() {
     return topic.name();
   }
@@ -64,13 +77,16 @@ record TopicAccess(Broker broker, Request request, Topic topic) {
         Errors.of(ErrorCode.UNKNOWN_TOPIC, "topic " + name() + " was deleted").withField("topic"));
   }
 
-  /** Returns one result per query, and throws if any of them fails. */
+  /**
+   * Returns one result per query, with the request's isolation, and throws if any of them fails.
+   */
   List<OffsetResult.Found> offsets(List<OffsetQuery> queries) {
+    List<OffsetQuery> isolated = queries.stream().map(each -> each.with(isolation())).toList();
     return request.call(
         () ->
             broker
                 .log()
-                .listOffsets(request.context(), queries)
+                .listOffsets(request.context(), isolated)
                 .thenApply(results -> results.stream().map(TopicAccess::found).toList()));
   }
 

@@ -84,6 +84,7 @@ paths:
         - $ref: '#/components/parameters/RecordsGroup'
         - $ref: '#/components/parameters/RecordsFilter'
         - $ref: '#/components/parameters/RecordsTruncate'
+        - $ref: '#/components/parameters/RecordsIsolation'
         - $ref: '#/components/parameters/RecordsCursor'
         - name: limit
           in: query
@@ -125,6 +126,7 @@ paths:
         - $ref: '#/components/parameters/RecordsGroup'
         - $ref: '#/components/parameters/RecordsFilter'
         - $ref: '#/components/parameters/RecordsTruncate'
+        - $ref: '#/components/parameters/RecordsIsolation'
         - $ref: '#/components/parameters/RecordsCursor'
         - name: Last-Event-ID
           in: header
@@ -177,6 +179,13 @@ components:
       in: query
       description: Returns at most this many bytes of each key, value and header value, and adds `keyBytes`, `valueBytes` and `truncated` to each record.
       schema: {type: integer, minimum: 0}
+    RecordsIsolation:
+      name: isolation
+      in: query
+      description: >-
+        With `committed`, aborted records are skipped, and a partition ends at the first record of its
+        oldest open transaction. `uncommitted` returns all records.
+      schema: {type: string, enum: [committed, uncommitted, read_committed, read_uncommitted], default: committed}
     RecordsCursor:
       name: cursor
       in: query
@@ -229,7 +238,7 @@ components:
         records: {type: array, items: {$ref: '#/components/schemas/Record'}}
         more: {type: boolean, description: True if a part of the range has not been read yet.}
         cursor: {type: string, description: Continues after this page.}
-        scanned: {type: integer, format: int64, description: 'How many records this page has passed, including those that did not match the filter.'}
+        scanned: {type: integer, format: int64, description: 'How many offsets this page has passed, including those without a record or a match of the filter.'}
         offsets:
           type: array
           description: Only with `group`. The next offset of each partition where that differs from the committed offset. Commit them after processing the records.
