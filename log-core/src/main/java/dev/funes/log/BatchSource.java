@@ -10,7 +10,8 @@ public interface BatchSource {
    * Whole batches, back to back, the first one with this base offset; at least one. May take as
    * long as asking other nodes takes.
    *
+   * @param generation of the segment; another generation has other bytes at the same offsets
    * @throws IOException says why there is nobody who has them
    */
-  ByteBuffer batchesFrom(long baseOffset) throws IOException, InterruptedException;
+  ByteBuffer batchesFrom(long baseOffset, long generation) throws IOException, InterruptedException;
 }

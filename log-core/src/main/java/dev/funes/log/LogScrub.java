@@ -50,6 +50,12 @@ public final class LogScrub {
     log.view().segments().forEach(segment -> segment.marks().clear());
   }
 
+  /** The generation of a segment; below 0 when it is gone. */
+  public long generation(long baseOffset) {
+    SegmentSnapshot snapshot = snapshot(baseOffset);
+    return snapshot == null ? -1 : snapshot.segment.generation();
+  }
+
   /** Bytes of batches in a segment; 0 when it is gone. */
   public long bytes(long baseOffset) {
     SegmentSnapshot snapshot = snapshot(baseOffset);

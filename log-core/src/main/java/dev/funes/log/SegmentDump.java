@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,7 +46,12 @@ public final class SegmentDump {
      *     segments do, and it may never have been committed
      */
     record Intact(Path file, long position, ByteBuffer batch, boolean inCheckpoint)
-        implements Finding {}
+        implements Finding {
+      /** The generation of its segment; 0 unless compaction has rewritten it. */
+      public long generation() {
+        return SegmentFiles.generation(file);
+      }
+    }
 
     /**
      * Bytes that are no such batch, or a gap before the file; nothing behind them in the file is
@@ -62,7 +70,8 @@ public final class SegmentDump {
    * @param checkpoint the newest one of the node whose files they are: what it lists has to be
    *     there. What lies behind that is shown as far as it goes on, and the rest is unused, for
    *     batches are written before they are committed. Null when there is none to ask, as for a
-   *     copy of a file: then all of it has to be whole
+   *     copy of a file: then all of it has to be whole, and the newest generation of each offset
+   *     counts
    */
   public static void walk(
       Path fileOrDirectory, @Nullable PartitionCheckpoint checkpoint, Consumer<Finding> visitor)
@@ -75,13 +84,23 @@ public final class SegmentDump {
       return;
     }
     long baseOffset = SegmentFiles.baseOffset(fileOrDirectory);
+    long generation = SegmentFiles.generation(fileOrDirectory);
     for (Part part : dump.parts(fileOrDirectory.resolveSibling(""))) {
-      if (part.baseOffset == baseOffset) {
+      if (part.baseOffset == baseOffset && SegmentFiles.generation(part.file) == generation) {
         dump.walk(part);
         return;
       }
     }
-    visitor.accept(new Finding.Unused(fileOrDirectory, 0, Files.size(fileOrDirectory)));
+    if (generation != 0 || checkpoint == null) { // It is newer or older than the log around it.
+      dump.walk(new Part(fileOrDirectory, baseOffset, 0, Long.MAX_VALUE));
+    } else {
+      visitor.accept(new Finding.Unused(fileOrDirectory, 0, Files.size(fileOrDirectory)));
+    }
+  }
+
+  /** Whether a file has the name of a segment. */
+  public static boolean isSegment(Path file) {
+    return SegmentFiles.isLog(file);
   }
 
   /**
@@ -93,26 +112,48 @@ public final class SegmentDump {
   private record Part(Path file, long baseOffset, int listedBytes, long endOffset) {}
 
   private List<Part> parts(Path directory) throws IOException {
-    NavigableMap<Long, Integer> listedBytes = new TreeMap<>();
-    for (Path file : SegmentFiles.logs(directory)) {
-      long baseOffset = SegmentFiles.baseOffset(file);
-      if (checkpoint == null || baseOffset >= checkpoint.endOffset()) {
-        listedBytes.put(baseOffset, 0); // Others were trimmed, and are about to be deleted.
+    NavigableMap<Long, Path> files = new TreeMap<>();
+    Map<Long, Integer> listedBytes = new HashMap<>();
+    if (checkpoint == null) {
+      files.putAll(newestGenerations(directory));
+    } else {
+      for (Path file : SegmentFiles.logs(directory)) {
+        long baseOffset = SegmentFiles.baseOffset(file);
+        // The others are about to be deleted, or were swapped in after the checkpoint.
+        if (baseOffset >= checkpoint.endOffset() && SegmentFiles.generation(file) == 0) {
+          files.put(baseOffset, file);
+        }
       }
-    }
-    if (checkpoint != null) {
       for (SegmentPosition each : checkpoint.segments()) {
+        files.put(each.baseOffset(), SegmentFiles.log(directory, each));
         listedBytes.put(each.baseOffset(), each.positionBytes());
       }
     }
     List<Part> parts = new ArrayList<>();
-    listedBytes.forEach(
-        (baseOffset, bytes) -> {
-          Long next = listedBytes.higherKey(baseOffset);
-          Path file = SegmentFiles.log(directory, baseOffset);
+    files.forEach(
+        (baseOffset, file) -> {
+          Long next = files.higherKey(baseOffset);
+          int bytes = listedBytes.getOrDefault(baseOffset, 0);
           parts.add(new Part(file, baseOffset, bytes, next == null ? Long.MAX_VALUE : next));
         });
     return parts;
+  }
+
+  /** The files by base offset, without those that a later generation has replaced. */
+  private static Map<Long, Path> newestGenerations(Path directory) throws IOException {
+    List<Path> oldestFirst = new ArrayList<>(SegmentFiles.logs(directory));
+    oldestFirst.sort(Comparator.comparingLong(SegmentFiles::generation));
+    NavigableMap<Long, Path> files = new TreeMap<>();
+    for (Path file : oldestFirst) {
+      long baseOffset = SegmentFiles.baseOffset(file);
+      if (SegmentFiles.generation(file) != 0) {
+        long nextOffset =
+            SegmentPrefix.wholeBatches(file, baseOffset, Integer.MAX_VALUE, false).nextOffset();
+        files.subMap(baseOffset, nextOffset).clear();
+      }
+      files.put(baseOffset, file);
+    }
+    return files;
   }
 
   private void walk(Part part) throws IOException {

@@ -17,9 +17,9 @@ final class SegmentFiles {
   private static final String STAGING = ".staged";
   private static final int DIGITS = 20;
 
-  /** The base offset, and for a rewritten segment its generation. */
+  /** The base offset, and for a rewritten segment its generation. Kafka's tools read the offset up to the first dot. */
   private static final Pattern NAME =
-      Pattern.compile("0\\d{19}(-[1-9]\\d{0,17})?\\.(log|index|staged)");
+      Pattern.compile("0\\d{19}(\\.[1-9]\\d{0,17})?\\.(log|index|staged)");
 
   private static final Object[] LENGTH_LOCKS = new Object[64];
 
@@ -47,7 +47,7 @@ final class SegmentFiles {
   }
 
   static String name(long baseOffset, long generation) {
-    return padded(baseOffset) + (generation == 0 ? "" : "-" + generation) + LOG;
+    return padded(baseOffset) + (generation == 0 ? "" : "." + generation) + LOG;
   }
 
   /** The file of a {@link StagedSegment}. */
@@ -85,17 +85,17 @@ final class SegmentFiles {
    * file.
    */
   static long baseOffset(Path log) {
-    String name = log.getFileName().toString();
-    if (!isSegmentFile(name) || !name.endsWith(LOG)) {
+    if (!isLog(log)) {
       throw new IllegalArgumentException(
           log
-              + " is not a segment file name: expected 20 digits followed by .log or -GENERATION.log");
+              + " is not a segment file name: expected 20 digits followed by .log or .GENERATION.log");
     }
-    return Long.parseLong(name.substring(0, DIGITS));
+    return Long.parseLong(stem(log), 0, DIGITS, 10);
   }
 
   static boolean isLog(Path file) {
-    return file.getFileName().toString().endsWith(LOG);
+    String name = String.valueOf(file.getFileName());
+    return name.endsWith(LOG) && isSegmentFile(name);
   }
 
   /** The log files of a directory in offset order, then by generation. */

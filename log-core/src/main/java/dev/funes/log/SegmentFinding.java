@@ -5,7 +5,7 @@ import java.util.List;
 
 /** What was found when a segment was read from its first byte to its last. */
 public sealed interface SegmentFinding {
-  /** It is not there any more: trimmed, dropped, or the log is closed. */
+  /** It is not there any more: trimmed, replaced, dropped, or the log is closed. */
   record Gone() implements SegmentFinding {}
 
   /**

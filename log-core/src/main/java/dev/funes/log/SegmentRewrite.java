@@ -21,6 +21,7 @@ final class SegmentRewrite implements AutoCloseable {
   private final Path path;
   private final FileChannel out;
   private final LeaderEpochs epochs;
+  private final long generation;
   private int end;
   private final Pace pace;
   private final CRC32C headers = new CRC32C();
@@ -39,6 +40,7 @@ final class SegmentRewrite implements AutoCloseable {
   SegmentRewrite(Path path, Segment segment, int end, Pace pace) throws IOException {
     this.path = path;
     this.epochs = segment.epochs();
+    this.generation = segment.generation();
     this.end = end;
     this.pace = pace;
     this.offset = segment.baseOffset();
@@ -108,7 +110,7 @@ final class SegmentRewrite implements AutoCloseable {
       others.removeFirst();
     }
     if (others.isEmpty()) {
-      others.addAll(split(source.batchesFrom(offset)));
+      others.addAll(split(source.batchesFrom(offset, generation)));
     }
     RecordBatch batch = others.removeFirst();
     String problem =

@@ -311,7 +311,7 @@ class DirectWriterTest {
         new LogScrub(log)
             .repair(
                 0,
-                offset -> ((Fetch.Batches) peer.fetch(offset, MIB)).bytes(),
+                (offset, _) -> ((Fetch.Batches) peer.fetch(offset, MIB)).bytes(),
                 parent.resolve("work"),
                 Pace.UNLIMITED);
 

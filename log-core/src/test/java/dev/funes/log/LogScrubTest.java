@@ -30,7 +30,7 @@ class LogScrubTest {
   private static final int SEGMENTS = 4;
   private static final int BATCHES = 40;
   private static final BatchSource NOBODY =
-      offset -> {
+      (offset, generation) -> {
         throw new IOException("there is no other replica");
       };
 
@@ -82,7 +82,7 @@ class LogScrubTest {
     to.append(batch, (int) (end / 50), nowMillis);
   }
 
-  private ByteBuffer fromPeer(long offset) {
+  private ByteBuffer fromPeer(long offset, long generation) {
     return ((Fetch.Batches) peer.fetch(offset, 1 << 16)).bytes();
   }
 
@@ -307,7 +307,7 @@ class LogScrubTest {
   void asksOtherReplicasOnceForManyBatches() throws Exception {
     long base = scrub.segments().getFirst();
     Path file = SegmentFiles.log(parent.resolve("log"), base);
-    ByteBuffer all = fromPeer(base);
+    ByteBuffer all = fromPeer(base, 0);
     int position = 0;
     int corrupt = 0;
     for (RecordBatch batch : RecordBatch.split(all)) {
@@ -319,9 +319,9 @@ class LogScrubTest {
     }
     int[] questions = new int[1];
     BatchSource counted =
-        offset -> {
+        (offset, generation) -> {
           questions[0]++;
-          return fromPeer(offset);
+          return fromPeer(offset, generation);
         };
 
     assertThat(repair(base, counted)).isEqualTo(new SegmentRepair.Done(corrupt, position));
@@ -337,10 +337,10 @@ class LogScrubTest {
     Path file = SegmentFiles.log(parent.resolve("log"), first);
     flip(file, 100);
     BatchSource trims =
-        offset -> {
+        (offset, generation) -> {
           log.trimBefore(scrub.segments().get(1));
           log.deleteRetired(log.checkpoint());
-          return fromPeer(offset);
+          return fromPeer(offset, generation);
         };
     assertThat(repair(first, trims)).isEqualTo(new SegmentRepair.Gone());
     assertThat(file).doesNotExist();
@@ -354,8 +354,8 @@ class LogScrubTest {
     flip(file, 100);
     byte[] corrupt = Files.readAllBytes(file);
     BatchSource otherEpoch =
-        offset -> {
-          ByteBuffer copy = ByteBuffer.allocate(1 << 16).put(fromPeer(offset)).flip();
+        (offset, generation) -> {
+          ByteBuffer copy = ByteBuffer.allocate(1 << 16).put(fromPeer(offset, generation)).flip();
           return copy.putInt(12, 77);
         };
     assertThat(repair(base, otherEpoch))

@@ -108,6 +108,26 @@ class SegmentDumpTest {
   }
 
   @Test
+  void showsOneGenerationWhileTheFilesOfBothExist() throws IOException {
+    PartitionCheckpoint swapped;
+    try (PartitionLog log = PartitionLog.restore(directory, SETTINGS, checkpoint)) {
+      log.append(Batches.of(4, "delta"), EPOCH, 2 * SETTINGS.segmentMillis());
+      Rewrite.of(log, 0, 3, offset -> offset == 2).swapInto(log, 9);
+      swapped = log.checkpoint();
+      log.stage(3).append(ByteBuffer.allocate(10));
+    }
+    Path rewritten = directory.resolve("00000000000000000000.9.log");
+
+    assertThat(findings(checkpoint)).containsExactly("whole 0", "whole 1", "whole 2", "later 3");
+    assertThat(findings(swapped)).containsExactly("whole 0", "whole 2", "whole 3");
+    assertThat(findings(null)).containsExactly("whole 0", "whole 2", "whole 3");
+    assertThat(findings(rewritten, checkpoint)).containsExactly("later 0", "later 2");
+    assertThat(findings(rewritten, swapped)).containsExactly("whole 0", "whole 2");
+    assertThat(findings(segment(0), swapped)).containsExactly("unused at 0");
+    assertThat(findings(segment(0), null)).containsExactly("whole 0", "whole 1");
+  }
+
+  @Test
   void refusesAFileThatIsNoSegment() throws IOException {
     Path other = Files.createFile(directory.resolve("manifest"));
     assertThatThrownBy(() -> SegmentDump.walk(other, null, _ -> {}))

@@ -10,7 +10,9 @@ import dev.funes.cli.format.RecordFormat;
 import dev.funes.cli.format.Times;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
+import dev.funes.record.Filler;
 import dev.funes.record.LogRecord;
+import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.OfflineCheckpoint;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,7 +38,10 @@ import picocli.CommandLine.Spec;
       "The command reads the files directly, whether or not the node is running. It"
           + " exits with code 1 if it finds corruption.",
       "Batches written after the node's latest checkpoint are marked, because they may"
-          + " not be committed."
+          + " not be committed.",
+      "Fillers, which cover offsets that compaction has removed, and the markers that end"
+          + " transactions are listed as batches. --records omits them, but includes the"
+          + " records of aborted transactions."
     },
     footer = {
       "%nExamples:",
@@ -136,6 +142,9 @@ public final class DumpCommand implements Callable<Integer> {
   private static void printRecords(
       Finding.Intact whole, RecordBatch batch, RecordFormat recordFormat, ByteSink sink)
       throws IOException {
+    if (batch.isControl()) {
+      return;
+    }
     PartitionFolder folder = PartitionFolder.of(whole.file());
     for (LogRecord record : batch.records(RECORDS_BYTES_MAX)) {
       recordFormat.write(folder.topic(), folder.partition(), record, sink);
@@ -168,10 +177,13 @@ public final class DumpCommand implements Callable<Integer> {
                 json.writeNumberField("baseSequence", batch.baseSequence());
                 json.writeNumberField("maxTimestamp", batch.maxTimestamp());
                 json.writeBooleanField("inCheckpoint", whole.inCheckpoint());
+                json.writeStringField("kind", kind(batch));
+                json.writeBooleanField("transactional", batch.isTransactional());
+                json.writeNumberField("generation", whole.generation());
               });
       case TABLE ->
           out.println(
-              "%10d - %-10d %7d %9d %9d  %-6s %6d  %-18s  %s"
+              "%10d - %-10d %7d %9d %9d  %-6s %6d  %-18s  %s%s"
                   .formatted(
                       batch.baseOffset(),
                       batch.lastOffset(),
@@ -182,11 +194,38 @@ public final class DumpCommand implements Callable<Integer> {
                       batch.leaderEpoch(),
                       batch.producerId() < 0
                           ? "-"
-                          : "%d/%d #%d"
-                              .formatted(
-                                  batch.producerId(), batch.producerEpoch(), batch.baseSequence()),
-                      Times.printTimestamp(batch.maxTimestamp())));
+                          : batch.isControl()
+                              ? batch.producerId() + "/" + batch.producerEpoch()
+                              : "%d/%d #%d"
+                                  .formatted(
+                                      batch.producerId(),
+                                      batch.producerEpoch(),
+                                      batch.baseSequence()),
+                      Filler.is(batch) ? "-" : Times.printTimestamp(batch.maxTimestamp()),
+                      notes(whole, batch)));
     }
+  }
+
+  private static String kind(RecordBatch batch) {
+    if (batch.isControl()) {
+      return Marker.commits(batch) ? "commit" : "abort";
+    }
+    return Filler.is(batch) ? "filler" : "data";
+  }
+
+  private static String notes(Finding.Intact whole, RecordBatch batch) {
+    List<String> notes = new ArrayList<>();
+    if (batch.isControl()) {
+      notes.add(kind(batch) + " marker");
+    } else if (Filler.is(batch)) {
+      notes.add(kind(batch));
+    } else if (batch.isTransactional()) {
+      notes.add("transactional");
+    }
+    if (whole.generation() != 0) {
+      notes.add("generation " + whole.generation());
+    }
+    return notes.isEmpty() ? "" : "  (" + String.join(", ", notes) + ")";
   }
 
   private void printRest(Path file, long position, String what, String words, PrintWriter out) {

@@ -2,17 +2,15 @@ package dev.funes.cli.offline;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.log.SegmentDump;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds what a node keeps of partitions: folders with segment files in them. */
 final class PartitionDirectories {
-  private static final Pattern SEGMENT_FILE = Pattern.compile("\\d{20}\\.log");
-
   private PartitionDirectories() {}
 
   /** The folders of partitions at or below a folder, in the order of their names. */
@@ -25,12 +23,7 @@ final class PartitionDirectories {
     Path start = Files.isSymbolicLink(directory) ? directory.toRealPath() : directory;
     try (Stream<Path> files = Files.walk(start)) {
       List<Path> found =
-          files
-              .filter(PartitionDirectories::isSegmentFile)
-              .map(Path::getParent)
-              .distinct()
-              .sorted()
-              .toList();
+          files.filter(SegmentDump::isSegment).map(Path::getParent).distinct().sorted().toList();
       if (found.isEmpty()) {
         throw new CommandFailure(
             ExitCode.NOT_FOUND,
@@ -44,9 +37,5 @@ final class PartitionDirectories {
     if (!Files.exists(path)) {
       throw new CommandFailure(ExitCode.NOT_FOUND, "no such file or directory: " + path);
     }
-  }
-
-  static boolean isSegmentFile(Path file) {
-    return SEGMENT_FILE.matcher(String.valueOf(file.getFileName())).matches();
   }
 }

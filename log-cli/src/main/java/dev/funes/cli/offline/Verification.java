@@ -3,6 +3,7 @@ package dev.funes.cli.offline;
 import dev.funes.log.Digest;
 import dev.funes.log.SegmentDump;
 import dev.funes.log.SegmentDump.Finding;
+import dev.funes.record.Filler;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.OfflineCheckpoint;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.Set;
  * What was found in one partition's folder.
  *
  * @param endOffset the offset after the last whole batch
+ * @param rewrittenSegments the segments that compaction has rewritten
+ * @param records data records, including those of aborted transactions
  * @param laterRecords found behind the newest checkpoint, and no part of the other figures
  * @param digest SHA-256, in hexadecimal, over the whole batches in order
  * @param chunks one digest per offset range; empty unless requested
@@ -27,8 +30,11 @@ record Verification(
     long startOffset,
     long endOffset,
     int segments,
+    int rewrittenSegments,
     long batches,
     long records,
+    long fillers,
+    long markers,
     long bytes,
     long laterRecords,
     String digest,
@@ -48,8 +54,11 @@ record Verification(
         collected.startOffset,
         collected.endOffset,
         collected.files.size(),
+        collected.rewrittenSegments,
         collected.batches,
         collected.records,
+        collected.fillers,
+        collected.markers,
         collected.bytes,
         collected.laterRecords,
         Digest.of(collected.sha256).hex(),
@@ -76,6 +85,9 @@ record Verification(
     private long batches;
     private long laterRecords;
     private long records;
+    private long fillers;
+    private long markers;
+    private int rewrittenSegments;
     private long bytes;
 
     Collected(int digestEvery) {
@@ -86,11 +98,14 @@ record Verification(
       switch (finding) {
         case Finding.Intact whole -> {
           RecordBatch batch = RecordBatch.at(whole.batch(), whole.batch().position());
+          int dataRecords = batch.isControl() ? 0 : batch.recordCount();
           if (!whole.inCheckpoint()) {
-            laterRecords += batch.nextOffset() - batch.baseOffset();
+            laterRecords += dataRecords;
             return;
           }
-          files.add(whole.file());
+          if (files.add(whole.file()) && whole.generation() != 0) {
+            rewrittenSegments++;
+          }
           if (batches == 0) {
             startOffset = batch.baseOffset();
           } else if (batch.baseOffset() != endOffset) {
@@ -100,7 +115,9 @@ record Verification(
           }
           endOffset = batch.nextOffset();
           batches++;
-          records += batch.recordCount();
+          records += dataRecords;
+          fillers += Filler.is(batch) ? 1 : 0;
+          markers += batch.isControl() ? 1 : 0;
           bytes += batch.sizeBytes();
           sha256.update(batch.bytes());
           chunks.add(batch);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Check segment files for checksum errors and offset gaps.",
+      "Check segment files for checksum errors and missing batches.",
       "The command changes nothing. It prints a digest for each partition; identical"
           + " replicas have the same digest. It exits with code 1 if it finds corruption.",
       "In a node's data directory, it checks the data in the latest checkpoint. After a"
@@ -101,8 +101,11 @@ public final class VerifyCommand implements Callable<Integer> {
                 json.writeNumberField("startOffset", result.startOffset());
                 json.writeNumberField("endOffset", result.endOffset());
                 json.writeNumberField("segments", result.segments());
+                json.writeNumberField("rewrittenSegments", result.rewrittenSegments());
                 json.writeNumberField("batches", result.batches());
                 json.writeNumberField("records", result.records());
+                json.writeNumberField("fillers", result.fillers());
+                json.writeNumberField("markers", result.markers());
                 json.writeNumberField("bytes", result.bytes());
                 json.writeNumberField("recordsBehindCheckpoint", result.laterRecords());
                 json.writeStringField("sha256", result.digest());
@@ -136,6 +139,15 @@ public final class VerifyCommand implements Callable<Integer> {
                     result.segments() == 1 ? "" : "s",
                     Sizes.print(result.bytes()),
                     result.digest()));
+        if (result.rewrittenSegments() > 0 || result.markers() > 0) {
+          out.println(
+              "        records: %s, compacted segments: %d, fillers: %s, transaction markers: %s"
+                  .formatted(
+                      Sizes.count(result.records()),
+                      result.rewrittenSegments(),
+                      Sizes.count(result.fillers()),
+                      Sizes.count(result.markers())));
+        }
         if (result.laterRecords() > 0) {
           out.println(
               "        skipped %s records after the latest checkpoint; they may be uncommitted"

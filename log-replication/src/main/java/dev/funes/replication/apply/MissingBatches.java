@@ -18,7 +18,8 @@ public final class MissingBatches {
 
   /**
    * Hands them over, once none was added since the call before. A replica that catches up misses
-   * what the others have deleted, and will come to that deletion: this is no damage to report.
+   * what the others have trimmed or compacted, and will reach that trim or swap: this is no
+   * corruption to report.
    */
   public synchronized Set<SegmentId> takeSettled() {
     Set<SegmentId> settled = addedSinceAsked ? Set.of() : Set.copyOf(segments);

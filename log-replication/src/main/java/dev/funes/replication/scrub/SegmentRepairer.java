@@ -45,13 +45,20 @@ final class SegmentRepairer {
   /** What is known of a segment that is damaged. */
   private static final class Case {
     final Target target;
+    final long generation;
     final Set<Long> positions = new HashSet<>();
     String why = "";
     long retryMillis = RETRY_MILLIS_MIN;
     long dueNanos;
 
-    Case(Target target) {
+    Case(Target target, long generation) {
       this.target = target;
+      this.generation = generation;
+    }
+
+    /** Whether the corrupt file has left the log, which needs no repair then. */
+    boolean isObsolete() {
+      return new LogScrub(target.log).generation(target.baseOffset) != generation;
     }
   }
 
@@ -61,7 +68,7 @@ final class SegmentRepairer {
   private final Map<SegmentId, Case> cases = new HashMap<>(); // guarded by this, as all below
   private ReplicaBatches others =
       _ ->
-          _ -> {
+          (_, _) -> {
             throw new IOException("this node does not know the other replicas yet");
           };
   private long scrubbedBytes;
@@ -101,8 +108,9 @@ final class SegmentRepairer {
         cases.values().stream().findFirst().map(each -> each.why).orElse(""));
   }
 
-  /** Damaged segments that it is time to try again. */
+  /** Returns the corrupt segments that are due for a retry, and forgets those that are gone. */
   synchronized List<Target> due() {
+    cases.values().removeIf(Case::isObsolete);
     long now = System.nanoTime();
     return cases.values().stream()
         .filter(each -> each.dueNanos - now <= 0)
@@ -112,6 +120,7 @@ final class SegmentRepairer {
 
   /** Checks a segment and repairs it when it is damaged. */
   void look(Target target, boolean fromDisk) throws IOException, InterruptedException {
+    long generation = new LogScrub(target.log).generation(target.baseOffset);
     switch (check(target, fromDisk)) {
       case SegmentFinding.Gone _ -> over(target, 0, 0);
       case SegmentFinding.Intact(long bytes, boolean indexRebuilt) -> {
@@ -124,7 +133,7 @@ final class SegmentRepairer {
         over(target, bytes, indexRebuilt ? 1 : 0);
       }
       case SegmentFinding.Corrupt corrupt -> {
-        report(target, corrupt);
+        report(target, generation, corrupt);
         repair(target);
       }
     }
@@ -143,14 +152,18 @@ final class SegmentRepairer {
     scrubbedBytes += bytes;
     repairedIndexes += indexes;
     Case known = cases.remove(target.place());
-    if (known != null && bytes > 0) {
+    if (known != null && bytes > 0 && !known.isObsolete()) {
       repairedBatches += known.positions.size(); // It can be read again, whatever it was.
     }
   }
 
-  private synchronized void report(Target target, SegmentFinding.Corrupt corrupt) {
+  private synchronized void report(Target target, long generation, SegmentFinding.Corrupt corrupt) {
     scrubbedBytes += corrupt.bytes();
-    Case known = cases.computeIfAbsent(target.place(), _ -> new Case(target));
+    Case known =
+        cases.merge(
+            target.place(),
+            new Case(target, generation),
+            (old, fresh) -> old.isObsolete() ? fresh : old);
     int news = 0;
     for (Corruption corruption : corrupt.corruptions()) {
       if (known.positions.add(corruption.position())) {

@@ -32,10 +32,19 @@ final class PeerBatches implements ReplicaBatches {
 
   @Override
   public BatchSource of(PartitionId partition) {
-    return offset -> read(partition, offset);
+    return (offset, generation) ->
+        read(
+            partition,
+            ReadStoredBatchesRequest.newBuilder()
+                .setTopicId(partition.topicId())
+                .setPartition(partition.partition())
+                .setOffset(offset)
+                .setGeneration(generation)
+                .setBytesMax(BYTES_MAX)
+                .build());
   }
 
-  private ByteBuffer read(PartitionId partition, long offset)
+  private ByteBuffer read(PartitionId partition, ReadStoredBatchesRequest request)
       throws IOException, InterruptedException {
     List<NodeId> others =
         new ArrayList<>(replica.placement().replicas(replica.placement().raftGroupOf(partition)));
@@ -46,7 +55,7 @@ final class PeerBatches implements ReplicaBatches {
     Collections.shuffle(others);
     List<String> problems = new ArrayList<>();
     for (NodeId node : others) {
-      ByteBuffer batches = ask(node, partition, offset, problems);
+      ByteBuffer batches = ask(node, request, problems);
       if (batches != null) {
         return batches;
       }
@@ -55,15 +64,8 @@ final class PeerBatches implements ReplicaBatches {
   }
 
   private @Nullable ByteBuffer ask(
-      NodeId node, PartitionId partition, long offset, List<String> problems)
+      NodeId node, ReadStoredBatchesRequest request, List<String> problems)
       throws InterruptedException {
-    ReadStoredBatchesRequest request =
-        ReadStoredBatchesRequest.newBuilder()
-            .setTopicId(partition.topicId())
-            .setPartition(partition.partition())
-            .setOffset(offset)
-            .setBytesMax(BYTES_MAX)
-            .build();
     try {
       return peers
           .read(node, request, ReadStoredBatchesResponse.class)

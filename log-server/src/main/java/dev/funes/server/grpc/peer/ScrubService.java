@@ -56,6 +56,12 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
     }
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
     return switch (log.stored(request.getOffset(), bytes)) {
+      case PartitionLog.Fetch.Batches read
+          when read.location().generation() != request.getGeneration() ->
+          throw new BrokerException(
+              Errors.unavailable(
+                  "the segment has generation %d, not %d: only one of the replicas has applied its compaction so far"
+                      .formatted(read.location().generation(), request.getGeneration())));
       case PartitionLog.Fetch.Batches(long first, ByteBuffer batches, long _, var _)
           when first == request.getOffset() ->
           ReadStoredBatchesResponse.newBuilder().setBatches(ByteString.copyFrom(batches)).build();
