@@ -46,7 +46,9 @@ final class LogReader {
       try {
         return question.apply(new LogReader(now, log.files().checkAgeMillis()));
       } catch (IllegalStateException | InvalidBatchException | InternalError e) {
-        if (!(e instanceof IllegalStateException)) {
+        if (e instanceof IllegalStateException) {
+          UnmappedRead.recover();
+        } else {
           now.segments().forEach(segment -> segment.marks().clear());
         }
         if (log.isClosed() || (log.view() == now && ++triesOfOneView == TRIES_MAX)) {

@@ -60,7 +60,7 @@ public final class PartitionLog implements AutoCloseable {
      * @param firstOffset base offset of the first batch; above the offset asked for only if fillers
      *     were skipped
      * @param bytes read-only view of the mapped segment, from position 0; reading it after the
-     *     segment was deleted throws IllegalStateException
+     *     segment was deleted throws IllegalStateException; see {@link UnmappedRead}
      * @param nextOffset where to go on
      */
     record Batches(long firstOffset, ByteBuffer bytes, long nextOffset, BatchLocation location)

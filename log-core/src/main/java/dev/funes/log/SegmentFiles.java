@@ -17,7 +17,10 @@ final class SegmentFiles {
   private static final String STAGING = ".staged";
   private static final int DIGITS = 20;
 
-  /** The base offset, and for a rewritten segment its generation. Kafka's tools read the offset up to the first dot. */
+  /**
+   * The base offset, and for a rewritten segment its generation. Kafka's tools read the offset up
+   * to the first dot.
+   */
   private static final Pattern NAME =
       Pattern.compile("0\\d{19}(\\.[1-9]\\d{0,17})?\\.(log|index|staged)");
 

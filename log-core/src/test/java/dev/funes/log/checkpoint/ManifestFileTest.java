@@ -23,8 +23,7 @@ class ManifestFileTest {
     assertThat(compacted.getInt(VERSION_AT)).isEqualTo(2);
     assertThat(compacted.limit()).isEqualTo(plain.limit() + 2 * Long.BYTES);
     assertThat(decode(plain)).isEqualTo(manifest(0));
-    assertThat(decode(compacted))
-        .isEqualTo(manifest(1L << 40));
+    assertThat(decode(compacted)).isEqualTo(manifest(1L << 40));
   }
 
   private static Manifest decode(ByteBuffer encoded) throws IOException {
