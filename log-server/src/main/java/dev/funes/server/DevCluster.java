@@ -7,6 +7,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
+import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
 import java.io.IOException;
@@ -389,7 +390,8 @@ public final class DevCluster implements AutoCloseable {
         security == null
             ? null
             : security.node(
-                known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)));
+                known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)),
+        CompactionLimits.DEFAULTS);
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

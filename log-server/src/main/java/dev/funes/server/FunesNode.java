@@ -112,7 +112,8 @@ public final class FunesNode implements AutoCloseable {
                   config.data(),
                   config.replicaLimits(),
                   InstantSource.system(),
-                  identity.isFounding()),
+                  identity.isFounding(),
+                  config.compactionLimits()),
               raft.apply(RaftSettings.in(config.raftData()))
                   .withEntriesPort(config.entriesPort())
                   .withBindHost(config.raftBindHost())

@@ -5,6 +5,7 @@ import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
  *     for another member
  * @param security null if the file has no {@code security} section
+ * @param compactionLimits the memory and rate of log compaction
  */
 public record NodeConfig(
     NodeId self,
@@ -53,7 +55,8 @@ public record NodeConfig(
     List<ListenerAddress> listeners,
     TopicAutoCreation autoCreation,
     long initialRebalanceDelayMillis,
-    @Nullable SecurityConfig security) {
+    @Nullable SecurityConfig security,
+    CompactionLimits compactionLimits) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -105,7 +108,8 @@ public record NodeConfig(
         listeners,
         autoCreation,
         initialRebalanceDelayMillis,
-        null);
+        null,
+        CompactionLimits.DEFAULTS);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -236,6 +240,7 @@ public record NodeConfig(
     ConfigSection limitSection = top.section("limits");
     ApiLimits limits = apiLimits(limitSection);
     ReplicaLimits replicaLimits = replicaLimits(top, limitSection);
+    CompactionLimits compactionLimits = compactionLimits(top);
     TopicAutoCreation autoCreation = autoCreation(top);
     long initialRebalanceDelayMillis =
         top.millis(
@@ -264,7 +269,8 @@ public record NodeConfig(
         self.listeners(),
         autoCreation,
         initialRebalanceDelayMillis,
-        security);
+        security,
+        compactionLimits);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */
@@ -336,6 +342,18 @@ public record NodeConfig(
         top.bytesPerSecond("scrub-bytes-per-second", 1_024, MIB << 14, defaults.bytesPerSecond()),
         top.millis("scrub-interval-millis", 0, 365 * DAY_MILLIS, defaults.intervalMillis()),
         top.millis("read-check-millis", 0, DAY_MILLIS, defaults.readCheckMillis()));
+  }
+
+  private static CompactionLimits compactionLimits(ConfigSection top) {
+    CompactionLimits defaults = CompactionLimits.DEFAULTS;
+    return new CompactionLimits(
+        top.bytes(
+            "compaction-key-map-bytes",
+            CompactionLimits.KEY_MAP_BYTES_MIN,
+            1 << 30,
+            defaults.keyMapBytes()),
+        top.bytesPerSecond(
+            "compaction-bytes-per-second", MIB, MIB << 14, defaults.bytesPerSecond()));
   }
 
   private static GroupLimits groupLimits(ConfigSection top, ConfigSection limits) {

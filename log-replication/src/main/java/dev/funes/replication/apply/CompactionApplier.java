@@ -1,27 +1,192 @@
 package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.StagedSegment;
 import dev.funes.replication.command.CompactionCommand;
-import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
+import dev.funes.replication.command.CompactionCommand.PassDone;
+import dev.funes.replication.command.CompactionCommand.RewritePiece;
+import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Outcome.Applied;
+import dev.funes.replication.command.Outcome.Done;
+import dev.funes.replication.command.Outcome.Invalid;
+import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.state.KeyedState;
+import dev.funes.state.RowChanges;
+import dev.funes.transaction.AbortedRows;
 import java.io.IOException;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Applies the rewrites of segments. Apply thread only. */
+/**
+ * Applies the rewrites of segments. Apply thread only, except for {@link #isRewriting}.
+ *
+ * <p>Invariant: no checkpoint is captured while a rewrite is open. A replica that restarts
+ * therefore applies all pieces of a rewrite again, and decides on its swap like every other.
+ */
 final class CompactionApplier implements AutoCloseable {
-  CompactionApplier(Partitions partitions, KeyedState keyed, EntryChanges changes) {}
+  /** A rewrite is discarded after this much entry time without a piece. */
+  static final long IDLE_MILLIS_MAX = 30_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(CompactionApplier.class);
+
+  private final Partitions partitions;
+  private final EntryChanges changes;
+  private volatile @Nullable Rewrite open;
+  private long lastPieceMillis;
+  private long term;
+  private long index;
+  private long timeMillis;
+
+  private record Rewrite(PartitionId partition, long term, StagedSegment staged, CRC32C crc) {
+    boolean isOf(PartitionId id, long baseOffset) {
+      return partition.equals(id) && staged.baseOffset() == baseOffset;
+    }
+  }
+
+  CompactionApplier(Partitions partitions, KeyedState keyed, EntryChanges changes) {
+    this.partitions = partitions;
+    this.changes = changes;
+  }
+
+  /** Any thread. */
+  boolean isRewriting() {
+    return open != null;
+  }
 
   /** Runs before the commands of each entry. */
-  void beginEntry(long term, long index, long timeMillis) throws IOException {}
+  void beginEntry(long term, long index, long timeMillis) throws IOException {
+    this.term = term;
+    this.index = index;
+    this.timeMillis = timeMillis;
+    Rewrite rewrite = open;
+    if (rewrite != null
+        && (rewrite.term != term || timeMillis - lastPieceMillis > IDLE_MILLIS_MAX)) {
+      discard();
+    }
+  }
 
   Applied apply(CompactionCommand command) throws IOException {
-    return new Outcome.Done();
+    return switch (command) {
+      case RewritePiece piece -> stage(piece);
+      case SwapSegments swap -> {
+        Applied outcome = swap(swap);
+        discard();
+        yield outcome;
+      }
+      case DiscardRewrite _ -> {
+        discard();
+        yield new Done();
+      }
+      case PassDone pass -> record(pass);
+    };
+  }
+
+  private Applied stage(RewritePiece piece) throws IOException {
+    PartitionLog log = partitions.log(piece.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    if (piece.position() == 0) {
+      discard();
+      open = new Rewrite(piece.partition(), term, log.stage(piece.baseOffset()), new CRC32C());
+    }
+    Rewrite rewrite = open;
+    if (rewrite == null
+        || !rewrite.isOf(piece.partition(), piece.baseOffset())
+        || rewrite.staged.sizeBytes() != piece.position()) {
+      discard();
+      return new Invalid("no open rewrite ends at position " + piece.position());
+    }
+    rewrite.staged.append(piece.bytes().duplicate());
+    rewrite.crc.update(piece.bytes().duplicate());
+    lastPieceMillis = timeMillis;
+    return new Done();
+  }
+
+  private Applied swap(SwapSegments swap) throws IOException {
+    PartitionId id = swap.partition();
+    PartitionLog log = partitions.log(id);
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    Rewrite rewrite = open;
+    if (rewrite == null || !rewrite.isOf(id, swap.fromOffset())) {
+      return new Invalid("the rewrite is not open");
+    }
+    if (!rewrite.staged.isComplete(swap.toOffset()) || (int) rewrite.crc.getValue() != swap.crc()) {
+      return new Invalid("the rewrite is incomplete or corrupt");
+    }
+    CompactionProgress progress = CompactionProgress.read(rows(), id);
+    if (progress.swaps() != swap.expected().swaps() || index <= log.lastGeneration()) {
+      return new Invalid("the partition was rewritten after the leader read it");
+    }
+    long start = log.logStartOffset();
+    if (start > Math.max(swap.fromOffset(), swap.expected().logStartOffset())
+        || start >= swap.toOffset()) {
+      return new Invalid("the partition was trimmed after the leader read it");
+    }
+    if (swap.toOffset() > log.endOffset()) {
+      return new Invalid("the rewrite reaches past the end offset");
+    }
+    partitions.swap(
+        log,
+        rewrite.staged,
+        swap.toOffset(),
+        index,
+        swap.firstAppendMillis(),
+        swap.lastAppendMillis());
+    progress.afterSwap().write(rows(), id);
+    // The leader rewrites from the oldest segment on, so no aborted batch remains below the range.
+    AbortedRows.deleteBefore(rows(), id, swap.toOffset());
+    return new Done();
+  }
+
+  private Applied record(PassDone pass) {
+    PartitionLog log = partitions.log(pass.partition());
+    if (log == null) {
+      return new UnknownPartition();
+    }
+    if (pass.cleanOffset() > log.endOffset()) {
+      return new Invalid("the clean offset is past the end offset");
+    }
+    CompactionProgress.read(rows(), pass.partition())
+        .afterPass(pass, timeMillis)
+        .write(rows(), pass.partition());
+    return new Done();
   }
 
   /** Forgets a partition that was dropped. */
-  void dropped(PartitionId partition) throws IOException {}
+  void dropped(PartitionId partition) throws IOException {
+    Rewrite rewrite = open;
+    if (rewrite != null && rewrite.partition.equals(partition)) {
+      discard();
+    }
+    CompactionProgress.delete(rows(), partition);
+  }
+
+  private RowChanges rows() {
+    return changes.now().rows();
+  }
+
+  private void discard() throws IOException {
+    Rewrite rewrite = open;
+    if (rewrite != null) {
+      open = null;
+      rewrite.staged.discard();
+    }
+  }
 
   @Override
-  public void close() {}
+  public void close() {
+    try {
+      discard();
+    } catch (IOException e) {
+      LOG.warn("cannot delete a staged segment; the next start deletes it", e);
+    }
+  }
 }

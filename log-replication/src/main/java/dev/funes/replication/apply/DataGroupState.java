@@ -140,6 +140,11 @@ public final class DataGroupState implements GroupStateMachine {
     return copies.progress();
   }
 
+  /** Whether the rewrite of a segment is open, which pauses checkpoints. Any thread. */
+  public boolean isRewriting() {
+    return open.applier().compaction().isRewriting();
+  }
+
   /** Whether this node may take commands for the raft group. Any thread. */
   public boolean leads() {
     return leads;
@@ -173,7 +178,7 @@ public final class DataGroupState implements GroupStateMachine {
     }
     applied = new TermIndexed(term, index);
     appliedBytes += RaftLogKeeping.ENTRY_BYTES + sizeBytes;
-    open.checkpointer().startWhenDue(applied, appliedBytes);
+    takeCheckpoint();
     return reply.encode();
   }
 
@@ -199,7 +204,9 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   public void takeCheckpoint() throws IOException {
-    open.checkpointer().startWhenDue(applied, appliedBytes);
+    if (!isRewriting()) {
+      open.checkpointer().startWhenDue(applied, appliedBytes);
+    }
   }
 
   @Override
@@ -253,7 +260,11 @@ public final class DataGroupState implements GroupStateMachine {
     copies.close();
     try {
       if (!failed) {
-        open.checkpointer().takeLast(applied, appliedBytes);
+        if (isRewriting()) {
+          open.checkpointer().finishCaptured();
+        } else {
+          open.checkpointer().takeLast(applied, appliedBytes);
+        }
       }
     } finally {
       abandon();

@@ -150,11 +150,17 @@ public final class Checkpointer {
 
   /** Apply thread, after the last entry: waits for nothing but its own writing. */
   public void takeLast(TermIndexed applied, long appliedBytes) throws IOException {
-    Job captureAtHand = lastJob;
     if (applied.index() > captured.index()) {
       finish(capture(applied, appliedBytes));
-    } else if (captureAtHand != null) {
-      finish(captureAtHand); // the checkpoint thread may not have come to it
+    } else {
+      finishCaptured();
+    }
+  }
+
+  /** Apply thread: finishes the last capture, which the checkpoint thread may not have reached. */
+  public void finishCaptured() throws IOException {
+    if (lastJob != null) {
+      finish(lastJob);
     }
   }
 

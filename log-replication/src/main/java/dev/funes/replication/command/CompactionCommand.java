@@ -36,7 +36,8 @@ public sealed interface CompactionCommand extends Command {
    * that affects its range.
    *
    * @param swaps the number of swaps that the partition has had
-   * @param reachesEnd true if the range includes the last segment
+   * @param reachesEnd true if the range included the last segment, so that the leader must not
+   *     predict the place of later appends
    */
   record Expected(long swaps, long logStartOffset, boolean reachesEnd) {}
 

@@ -3,6 +3,7 @@ package dev.funes.replication.data;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -19,6 +20,7 @@ import java.time.InstantSource;
  * @param founding whether this is the first start of a node of a new cluster: only then may a raft
  *     group that is not here yet be made with the voters of the placement. A node that joins, or
  *     that was here before, starts such a raft group empty and waits to be added by its leader
+ * @param compaction see {@link CompactionLimits}
  */
 public record ReplicaConfig(
     NodeEndpoint endpoint,
@@ -26,12 +28,24 @@ public record ReplicaConfig(
     Path data,
     ReplicaLimits limits,
     InstantSource clock,
-    boolean founding) {
+    boolean founding,
+    CompactionLimits compaction) {
 
   public ReplicaConfig {
     if (founding && !endpoint.equals(placement.node(endpoint.id()))) {
       throw new IllegalArgumentException("node " + endpoint.id() + " is not in the configuration");
     }
+  }
+
+  /** A node with the default limits for compaction. */
+  public ReplicaConfig(
+      NodeEndpoint endpoint,
+      Placement placement,
+      Path data,
+      ReplicaLimits limits,
+      InstantSource clock,
+      boolean founding) {
+    this(endpoint, placement, data, limits, clock, founding, CompactionLimits.DEFAULTS);
   }
 
   /** A node of a new cluster. */

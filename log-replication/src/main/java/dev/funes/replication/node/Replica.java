@@ -21,6 +21,7 @@ import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
+import dev.funes.replication.compaction.Compactor;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.DiskReserve;
@@ -54,6 +55,7 @@ public final class Replica implements AutoCloseable {
   private final ReplicaConfig config;
   private final ReplicaParts parts;
   private final Scrubber scrubber;
+  private final Compactor compactor;
   private final ReplicaMonitor monitor;
 
   private Replica(ReplicaConfig config, ReplicaParts parts, FatalHandler fatal) {
@@ -67,6 +69,8 @@ public final class Replica implements AutoCloseable {
             config.limits().scrub(),
             config.data().resolve("repair"),
             fatal);
+    this.compactor =
+        new Compactor(config, parts::dataGroups, parts.metadata(), parts.diskReserve(), scrubber);
   }
 
   /**
@@ -83,7 +87,9 @@ public final class Replica implements AutoCloseable {
   /** As {@link #start(ReplicaConfig, FatalHandler)}, with other settings of the raft groups. */
   public static Replica start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
       throws IOException {
-    return new Replica(config, ReplicaParts.start(config, settings, fatal), fatal);
+    Replica replica = new Replica(config, ReplicaParts.start(config, settings, fatal), fatal);
+    replica.compactor.start();
+    return replica;
   }
 
   public NodeId self() {
@@ -341,6 +347,11 @@ public final class Replica implements AutoCloseable {
     return scrubber;
   }
 
+  /** Compacts the partitions that this node leads, and reports their progress. */
+  public Compactor compactor() {
+    return compactor;
+  }
+
   /**
    * Lets this replica ask the others. Until then it comes to no raft group that has voters, and one
    * whose replica was damaged stays away.
@@ -373,6 +384,7 @@ public final class Replica implements AutoCloseable {
   /** Leaves the raft groups, and takes last checkpoints. */
   @Override
   public void close() {
+    compactor.close();
     scrubber.close();
     parts.close();
   }

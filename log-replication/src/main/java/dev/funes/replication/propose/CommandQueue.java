@@ -4,6 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.CompactionCommand.RewritePiece;
 import dev.funes.replication.command.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,13 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that wait to go into a Raft entry. What one producer appends to one partition stays
  * in its order, in a lane of its own. The lanes take turns, and small appends go ahead of large
  * ones: so whoever sends little does not wait for all that others have sent. Everything else than
  * appends goes first of all: there is little of it, and an append may need the partition that is
- * put before it.
+ * put before it. The pieces of a rewritten segment have a lane, like appends.
  *
  * <p>One thread at a time.
  */
@@ -29,6 +31,9 @@ final class CommandQueue {
 
   /** Who appends so many bytes at once has more to send than the raft group takes. */
   static final int BULK_BYTES_MIN = 256 << 10;
+
+  /** Stands in for a producer id in the lane of a rewrite. */
+  private static final long COMPACTOR = Long.MIN_VALUE;
 
   record Pending(
       Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {}
@@ -50,11 +55,11 @@ final class CommandQueue {
 
   void add(Pending pending) {
     bytes += pending.sizeBytes;
-    if (!(pending.command instanceof Append(var partition, var batch, _))) {
+    Source source = sourceOf(pending.command);
+    if (source == null) {
       first.add(pending);
       return;
     }
-    Source source = new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
     Lane lane = lanes.get(source);
     if (lane == null) {
       lane = new Lane(source, new ArrayDeque<>());
@@ -64,6 +69,16 @@ final class CommandQueue {
     } else {
       lane.appends.add(pending);
     }
+  }
+
+  /** Returns null for a command that needs no lane. */
+  private static @Nullable Source sourceOf(Command command) {
+    return switch (command) {
+      case Append(var partition, var batch, _) ->
+          new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
+      case RewritePiece piece -> new Source(piece.partition(), COMPACTOR);
+      default -> null;
+    };
   }
 
   private void awaitTurn(Lane lane) {

@@ -1,0 +1,107 @@
+package dev.funes.replication.compaction;
+
+import dev.funes.cluster.Topic;
+import dev.funes.log.LogSettings;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentInfo;
+import dev.funes.replication.apply.CompactionProgress;
+import dev.funes.replication.apply.CompactionProgress.Tombstones;
+import java.util.List;
+
+/**
+ * What a pass over a partition would cover now, and whether it is due.
+ *
+ * @param progress read before the log, so that apply rejects swaps if a rewrite came in between
+ * @param segments the cleanable segments: a prefix of the log
+ * @param dirtyBytes their bytes from the clean offset on
+ * @param mapsKeys true if the dirty records are due; otherwise a pass removes only tombstones
+ * @param expired the ranges whose tombstones have been kept for {@code delete.retention.ms}
+ */
+record PassPlan(
+    CompactionProgress progress,
+    LogSettings settings,
+    long logStartOffset,
+    long logEndOffset,
+    List<SegmentInfo> segments,
+    long dirtyBytes,
+    boolean mapsKeys,
+    List<Tombstones> expired) {
+
+  static PassPlan of(Topic topic, CompactionProgress progress, PartitionLog log, long nowMillis) {
+    LogSettings settings = log.settings();
+    long start = log.logStartOffset();
+    long stable = log.stableOffset();
+    List<SegmentInfo> all = log.segments();
+    long logEnd = all.isEmpty() ? start : all.getLast().nextOffset();
+    long minLagMillis = topic.minCompactionLagMillis();
+    List<SegmentInfo> segments =
+        all.stream()
+            .takeWhile(each -> each.nextOffset() < logEnd || isClosed(each, settings, nowMillis))
+            .takeWhile(each -> each.nextOffset() <= stable)
+            .takeWhile(each -> Math.max(0, nowMillis - each.lastAppendMillis()) >= minLagMillis)
+            .toList();
+
+    long dirtyFrom = Math.max(progress.cleanOffset(), start);
+    List<SegmentInfo> dirty =
+        segments.stream().dropWhile(each -> each.nextOffset() <= dirtyFrom).toList();
+    long dirtyBytes = dirty.stream().mapToLong(each -> bytesFrom(each, dirtyFrom)).sum();
+    boolean mapsKeys =
+        !dirty.isEmpty()
+            && (progress.unfinished()
+                || dirtyBytes >= topic.minCleanableDirtyRatio() * bytesFrom(segments, start)
+                || nowMillis - dirty.getFirst().firstAppendMillis()
+                    >= topic.maxCompactionLagMillis());
+
+    long end = endOffset(segments, start);
+    List<Tombstones> expired =
+        progress.tombstones().stream()
+            .takeWhile(range -> range.toOffset() <= end)
+            .takeWhile(range -> nowMillis - range.passMillis() >= topic.deleteRetentionMillis())
+            .toList();
+    return new PassPlan(progress, settings, start, logEnd, segments, dirtyBytes, mapsKeys, expired);
+  }
+
+  /** Whether the next append will begin a new segment instead of extending this last one. */
+  private static boolean isClosed(SegmentInfo last, LogSettings settings, long nowMillis) {
+    return last.generation() > 0
+        || nowMillis - last.firstAppendMillis() >= settings.segmentMillis();
+  }
+
+  private static long bytesFrom(List<SegmentInfo> segments, long offset) {
+    return segments.stream().mapToLong(each -> bytesFrom(each, offset)).sum();
+  }
+
+  /** An estimate that assumes records of equal size. */
+  private static long bytesFrom(SegmentInfo segment, long offset) {
+    long offsets = segment.nextOffset() - segment.baseOffset();
+    long counted = Math.clamp(segment.nextOffset() - offset, 0, offsets);
+    return Math.ceilDiv(segment.sizeBytes() * counted, offsets);
+  }
+
+  private static long endOffset(List<SegmentInfo> segments, long start) {
+    return segments.isEmpty() ? start : segments.getLast().nextOffset();
+  }
+
+  boolean isDue() {
+    return mapsKeys || !expired.isEmpty();
+  }
+
+  /** The first offset that no pass has covered. */
+  long dirtyOffset() {
+    return Math.max(progress.cleanOffset(), logStartOffset);
+  }
+
+  /** The end of the cleanable segments. */
+  long endOffset() {
+    return endOffset(segments, logStartOffset);
+  }
+
+  double dirtyRatio() {
+    return dirtyBytes == 0 ? 0 : (double) dirtyBytes / bytesFrom(segments, logStartOffset);
+  }
+
+  /** The pass removes all tombstones below this offset. */
+  long tombstoneHorizon() {
+    return expired.isEmpty() ? 0 : expired.getLast().toOffset();
+  }
+}
