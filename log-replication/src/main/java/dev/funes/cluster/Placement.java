@@ -143,6 +143,11 @@ public record Placement(
     return new RaftGroupId(1 + Math.floorMod(hash ^ (hash >>> 16), dataRaftGroupCount));
   }
 
+  /** The Raft group whose leader coordinates a transactional id. */
+  public RaftGroupId raftGroupOfTransactionalId(String id) {
+    return raftGroupOfConsumerGroup(id);
+  }
+
   public @Nullable NodeEndpoint node(NodeId id) {
     for (NodeEndpoint node : nodes) {
       if (node.id().equals(id)) {

@@ -1,18 +1,34 @@
 package dev.funes.replication.command;
 
 import java.nio.ByteBuffer;
+import dev.funes.transaction.TransactionRecordCodec;
+import dev.funes.replication.command.TransactionOutcome.Accepted;
+import dev.funes.replication.command.TransactionOutcome.Rejection;
 
-/** A {@link TransactionOutcome} inside a {@link Reply}. */
+/** A {@link TransactionOutcome} inside a {@link Reply}: 1 and a record, or 0 and a name. */
 final class TransactionOutcomeCodec {
   private TransactionOutcomeCodec() {}
 
   static int sizeBytes(TransactionOutcome outcome) {
-    return 0;
+    return Byte.BYTES
+        + switch (outcome) {
+          case Accepted _ -> TransactionRecordCodec.BYTES;
+          case Rejection rejection -> Wire.stringBytes(rejection.name());
+        };
   }
 
-  static void encode(TransactionOutcome outcome, ByteBuffer out) {}
+  static void encode(TransactionOutcome outcome, ByteBuffer out) {
+    switch (outcome) {
+      case Accepted(var record) -> out.put((byte) 1).put(TransactionRecordCodec.encode(record));
+      case Rejection rejection -> Wire.putString(out.put((byte) 0), rejection.name());
+    }
+  }
 
   static TransactionOutcome decode(ByteBuffer in) {
-    return new TransactionOutcome.UnknownTransactionalId();
+    if (!Wire.readFlag(in)) {
+      return Rejection.valueOf(Wire.readString(in));
+    }
+    Wire.need(in, TransactionRecordCodec.BYTES);
+    return new Accepted(TransactionRecordCodec.decode(in));
   }
 }
