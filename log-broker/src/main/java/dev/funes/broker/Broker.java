@@ -32,6 +32,8 @@ public interface Broker {
 
   TransactionApi transactions();
 
+  TransactionPeerApi transactionPeers();
+
   ClusterApi cluster();
 
   TopologyApi topology();

@@ -18,25 +18,36 @@ public final class GroupName {
 
   /** Returns why a group cannot have this name, without repeating it; null if it can. */
   public static @Nullable String problem(String name) {
+    return problem(FIELD, name);
+  }
+
+  private static @Nullable String problem(String field, String name) {
     if (name.isEmpty()) {
-      return "group must not be empty";
+      return field + " must not be empty";
     }
     int bytes = name.getBytes(UTF_8).length;
     if (bytes > BYTES_MAX) {
-      return "group must have at most %d bytes, has %d".formatted(BYTES_MAX, bytes);
+      return "%s must have at most %d bytes, has %d".formatted(field, BYTES_MAX, bytes);
     }
     return name.codePoints()
         .filter(c -> !PrintableText.isPrintable(c))
-        .mapToObj("group must be valid UTF-8 without control characters, has U+%04X"::formatted)
+        .mapToObj(
+            c ->
+                "%s must be valid UTF-8 without control characters, has U+%04X".formatted(field, c))
         .findFirst()
         .orElse(null);
   }
 
   /** Throws {@link BrokerException} if a group cannot have this name. */
   public static void require(String name) {
-    String problem = problem(name);
+    require(FIELD, name);
+  }
+
+  /** Applies the same rule to another field, such as a transactional id. */
+  public static void require(String field, String name) {
+    String problem = problem(field, name);
     if (problem != null) {
-      throw new BrokerException(Errors.invalid(FIELD, problem));
+      throw new BrokerException(Errors.invalid(field, problem));
     }
   }
 

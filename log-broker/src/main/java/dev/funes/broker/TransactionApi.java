@@ -13,6 +13,7 @@ import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -36,8 +37,8 @@ import java.util.concurrent.CompletableFuture;
  * </ul>
  */
 public interface TransactionApi {
-  /** The field of the error with which {@link #endKeepingEpoch} rejects a connection. */
-  String STALE_CONNECTION = "connection";
+  /** The most ids in one response of {@link #list}. */
+  int LIST_LIMIT_MAX = 1_000;
 
   /**
    * The result of adding partitions.
@@ -83,21 +84,13 @@ public interface TransactionApi {
    * without a transaction fails unless it repeats the last decision. Never forwarded.
    *
    * <p>Such a request does not say which transaction it means, so a delayed one could end a later
-   * transaction. An open transaction is therefore ended only from a connection that added to it, or
-   * that was accepted after both the transaction and this node's leadership began. Otherwise the
-   * call fails with INVALID_TRANSACTION_STATE and the field {@link #STALE_CONNECTION}, and the
-   * listener closes the connection.
+   * transaction. The caller therefore names one. If another is open, nothing changes and the result
+   * is the number of that one. Otherwise the result is empty.
    *
-   * @param addedNumber the number that the connection's last {@link #addPartitions} or {@link
-   *     #addGroup} for this id returned; 0 if there was none
-   * @param acceptedNanos {@link System#nanoTime} when the connection was accepted
+   * @param number 0 matches no transaction, and a negative number matches any
    */
-  CompletableFuture<Void> endKeepingEpoch(
-      RequestContext context,
-      TransactionalProducer producer,
-      boolean commit,
-      long addedNumber,
-      long acceptedNanos);
+  CompletableFuture<OptionalLong> endKeepingEpoch(
+      RequestContext context, TransactionalProducer producer, boolean commit, long number);
 
   /**
    * Lists the ids of the whole cluster, or only those that this node coordinates if the request may
@@ -112,4 +105,9 @@ public interface TransactionApi {
   /** Requires WRITE on the id or ALTER on the cluster. */
   CompletableFuture<AbortTransactionResponse> abort(
       RequestContext context, AbortTransactionRequest request);
+
+  /** The most ids in the response to this request. */
+  static int listLimit(ListTransactionsRequest request) {
+    return request.getLimit() == 0 ? LIST_LIMIT_MAX : request.getLimit();
+  }
 }

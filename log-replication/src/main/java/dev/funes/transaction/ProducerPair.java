@@ -1,7 +1,7 @@
 package dev.funes.transaction;
 
-import java.util.function.LongSupplier;
 import dev.funes.cluster.RaftGroupId;
+import java.util.function.LongSupplier;
 
 /**
  * A producer id and an epoch, which together identify one instance of a transactional producer.

@@ -2,10 +2,10 @@ package dev.funes.transaction;
 
 import static dev.funes.state.Table.TRANSACTIONS;
 
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 import dev.funes.state.RowChanges;
+import java.nio.ByteBuffer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the transactional ids of a Raft group, and sees its own changes. Apply thread only. */
 public final class TransactionChanges {
@@ -21,7 +21,8 @@ public final class TransactionChanges {
   }
 
   public @Nullable TransactionRecord get(String id) {
-    return TransactionRows.decode(rows.get().get(TRANSACTIONS, TransactionKeys.of(TransactionKeys.RECORD, id)));
+    return TransactionRows.decode(
+        rows.get().get(TRANSACTIONS, TransactionKeys.of(TransactionKeys.RECORD, id)));
   }
 
   public int idCount() {
@@ -87,6 +88,7 @@ public final class TransactionChanges {
 
   private void put(Counters counters) {
     ByteBuffer out = ByteBuffer.allocate(1 + Integer.BYTES + Long.BYTES).put(LAYOUT);
-    rows.get().put(TRANSACTIONS, COUNTERS, out.putInt(counters.ids).putLong(counters.nextSerial).array());
+    rows.get()
+        .put(TRANSACTIONS, COUNTERS, out.putInt(counters.ids).putLong(counters.nextSerial).array());
   }
 }

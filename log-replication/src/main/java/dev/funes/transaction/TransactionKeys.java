@@ -2,8 +2,8 @@ package dev.funes.transaction;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
 import dev.funes.cluster.PartitionId;
+import java.nio.ByteBuffer;
 
 /**
  * The keys of {@link dev.funes.state.Table#TRANSACTIONS}. Every value starts with a layout byte.

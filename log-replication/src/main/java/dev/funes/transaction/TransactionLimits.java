@@ -1,6 +1,5 @@
 package dev.funes.transaction;
 
-
 /** The limits of transactions. Apply enforces the counts, so changing one needs a feature level. */
 public final class TransactionLimits {
   public static final int TIMEOUT_MILLIS_DEFAULT = 60_000;

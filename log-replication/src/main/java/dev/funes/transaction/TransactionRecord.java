@@ -1,8 +1,8 @@
 package dev.funes.transaction;
 
+import dev.funes.transaction.Transaction.Result;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import dev.funes.transaction.Transaction.Result;
 
 /**
  * What the coordinator stores about a transactional id, apart from the participants.

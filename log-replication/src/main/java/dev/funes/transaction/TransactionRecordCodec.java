@@ -1,9 +1,9 @@
 package dev.funes.transaction;
 
-import java.nio.ByteBuffer;
 import dev.funes.transaction.Transaction.Result;
 import dev.funes.transaction.Transaction.Status;
 import dev.funes.transaction.TransactionRecord.Previous;
+import java.nio.ByteBuffer;
 
 /** The stored form of a {@link TransactionRecord}: a layout byte, then fields of fixed size. */
 @SuppressWarnings("EnumOrdinal") // The enums say that their order is stored.
@@ -51,7 +51,8 @@ public final class TransactionRecordCodec {
     TransactionEnd end =
         marker.equals(NONE)
             ? null
-            : new TransactionEnd(marker.producerId(), marker.epoch(), number, result == Result.COMMITTED);
+            : new TransactionEnd(
+                marker.producerId(), marker.epoch(), number, result == Result.COMMITTED);
     return new TransactionRecord(
         producer,
         previous.producer().equals(NONE) ? null : previous,

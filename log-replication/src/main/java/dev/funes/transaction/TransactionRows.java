@@ -2,13 +2,15 @@ package dev.funes.transaction;
 
 import static dev.funes.state.Table.TRANSACTIONS;
 
+import dev.funes.state.Rows;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.funes.state.Rows;
+import java.util.Map;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the transactional ids that a Raft group has applied. Any thread. */
 public final class TransactionRows {
@@ -35,7 +37,8 @@ public final class TransactionRows {
     rows.scan(
         TRANSACTIONS,
         prefix,
-        (key, value) -> number(value) == number && found.add(TransactionKeys.participant(key, prefix.length)));
+        (key, value) ->
+            number(value) == number && found.add(TransactionKeys.participant(key, prefix.length)));
     return found;
   }
 
@@ -46,7 +49,10 @@ public final class TransactionRows {
    * @param after skips the ids up to and including this one
    */
   public void scan(
-      boolean activeOnly, String prefix, String after, BiPredicate<String, TransactionRecord> visitor) {
+      boolean activeOnly,
+      String prefix,
+      String after,
+      BiPredicate<String, TransactionRecord> visitor) {
     byte kind = activeOnly ? TransactionKeys.ACTIVE : TransactionKeys.RECORD;
     byte[] first = TransactionKeys.of(kind, prefix);
     byte[] next = TransactionKeys.of(kind, after + '\0');
@@ -55,7 +61,22 @@ public final class TransactionRows {
         first,
         Arrays.compareUnsigned(first, next) < 0 ? next : first,
         (key, value) ->
-            visitor.test(TransactionKeys.id(key), TransactionRecordCodec.decode(ByteBuffer.wrap(value))));
+            visitor.test(
+                TransactionKeys.id(key), TransactionRecordCodec.decode(ByteBuffer.wrap(value))));
+  }
+
+  /** Returns the ids whose transaction is open or ending. */
+  public Map<String, TransactionRecord> active() {
+    Map<String, TransactionRecord> found = new HashMap<>();
+    scan(
+        true,
+        "",
+        "",
+        (id, record) -> {
+          found.put(id, record);
+          return true;
+        });
+    return found;
   }
 
   /** Returns the ids without an active transaction that last changed before this time. */

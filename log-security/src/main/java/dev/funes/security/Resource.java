@@ -1,11 +1,15 @@
 package dev.funes.security;
 
-/** One topic, one consumer group, or the cluster. */
+/** A topic, a consumer group, a transactional id, or the cluster. */
 public record Resource(ResourceType type, String name) {
   public static final Resource CLUSTER = new Resource(ResourceType.CLUSTER, "cluster");
 
   public static Resource topic(String name) {
     return new Resource(ResourceType.TOPIC, name);
+  }
+
+  public static Resource transactionalId(String id) {
+    return new Resource(ResourceType.TRANSACTIONAL_ID, id);
   }
 
   public static Resource group(String name) {

@@ -5,6 +5,6 @@ public enum ResourceType {
   CLUSTER,
   TOPIC,
   GROUP,
-  /** Stored for Kafka's tools. No operation checks it. */
+  /** The name under which a producer runs transactions. */
   TRANSACTIONAL_ID
 }

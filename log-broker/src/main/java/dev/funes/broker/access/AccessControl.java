@@ -15,6 +15,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
+import dev.funes.broker.TransactionApi;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.coordinator.TopicVisibility;
 import dev.funes.broker.routing.Routing;
@@ -84,6 +85,10 @@ public final class AccessControl {
 
   public OffsetApi protect(OffsetApi offsets) {
     return enabled ? new AuthorizedOffsets(offsets, guard) : offsets;
+  }
+
+  public TransactionApi protect(TransactionApi api) {
+    return enabled ? new AuthorizedTransactions(api, guard) : api;
   }
 
   public ClusterApi protect(ClusterApi cluster) {

@@ -23,6 +23,10 @@ record Need(Operation operation, Resource resource, String shownAs) {
     return new Need(operation, Resource.group(group), "");
   }
 
+  static Need onTransactionalId(Operation operation, String id) {
+    return new Need(operation, Resource.transactionalId(id), "");
+  }
+
   static Need onTopic(Operation operation, String topic) {
     return new Need(operation, Resource.topic(topic), "");
   }

@@ -1,6 +1,7 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.Enlister;
+import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Leaders;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.Topics;
@@ -20,6 +21,7 @@ record LogContext(
     Leaders leaders,
     OffsetLookup offsets,
     Enlister enlister,
+    FeatureGate features,
     BatchValidator validator,
     InstantSource clock,
     Executor executor) {}

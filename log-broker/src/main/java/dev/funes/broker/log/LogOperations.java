@@ -43,6 +43,7 @@ public final class LogOperations implements LogApi {
             routing.leaders(),
             routing.offsets(),
             enlister,
+            routing.features(),
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
             clock,
             executor);

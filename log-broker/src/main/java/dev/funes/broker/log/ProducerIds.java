@@ -18,14 +18,15 @@ import dev.funes.replication.security.ProducerOwners;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
+import dev.funes.transaction.ProducerPair;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Allocates producer ids on the leader of the metadata Raft group, and checks that an id is used
- * only by the principal to which it was allocated. Whoever used another producer's id could fence
- * it, or make its next batch count as a duplicate.
+ * only by the principal to which it was allocated. A client that used another producer's id could
+ * fence it, or make its next batch count as a duplicate.
  */
 final class ProducerIds {
   private static final CompletableFuture<Void> ALLOWED = CompletableFuture.completedFuture(null);
@@ -48,8 +49,9 @@ final class ProducerIds {
   }
 
   /**
-   * Fails with PERMISSION_DENIED if the batch has another principal's producer id. The future is
-   * already complete unless this node does not know the id's owner.
+   * Fails with PERMISSION_DENIED if the batch has another principal's producer id, or that of a
+   * transactional id, which no principal owns. The future is already complete unless this node does
+   * not know the id's owner.
    *
    * @param batch need not be valid
    */
@@ -58,6 +60,9 @@ final class ProducerIds {
       return ALLOWED; // Validation rejects it.
     }
     long id = RecordBatch.producerIdAt(batch, batch.position());
+    if (ProducerPair.isTransactional(id)) {
+      return CompletableFuture.failedFuture(denial(context, topic, id));
+    }
     if (!ProducerOwners.hasOwner(id)) {
       return ALLOWED;
     }
@@ -66,14 +71,18 @@ final class ProducerIds {
         replica.metadata().producerOwner(id) == null ? barriers.view() : ALLOWED;
     return known.thenAccept(
         _ -> {
-          String principal = context.principal().name();
-          if (!principal.equals(replica.metadata().producerOwner(id))) {
-            audit.denied(context, Operation.IDEMPOTENT_WRITE, Resource.topic(topic));
-            String message = "producer id %d does not belong to %s".formatted(id, principal);
-            throw new BrokerException(
-                Errors.of(ErrorCode.PERMISSION_DENIED, message).withField("producer_id"));
+          if (!context.principal().name().equals(replica.metadata().producerOwner(id))) {
+            throw denial(context, topic, id);
           }
         });
+  }
+
+  private BrokerException denial(RequestContext context, String topic, long id) {
+    audit.denied(context, Operation.IDEMPOTENT_WRITE, Resource.topic(topic));
+    String message =
+        "producer id %d does not belong to %s".formatted(id, context.principal().name());
+    return new BrokerException(
+        Errors.of(ErrorCode.PERMISSION_DENIED, message).withField("producer_id"));
   }
 
   CompletableFuture<ProducerGrant> allocate(RequestContext context) {

@@ -9,6 +9,7 @@ import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
 import dev.funes.broker.DiagnosticsApi;
+import dev.funes.broker.Enlister;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
@@ -22,6 +23,7 @@ import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.TransactionApi;
+import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.audit.FileAuditLog;
@@ -47,7 +49,7 @@ import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
 import dev.funes.broker.traffic.Traffic;
-import dev.funes.broker.transaction.Enlistments;
+import dev.funes.broker.transaction.TransactionCoordinator;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -62,8 +64,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker of this node. It owns the group coordinator, the request threads, the background tasks
- * and the listeners.
+ * The broker of this node. It owns the coordinators, the request threads, the background tasks and
+ * the listeners.
  */
 public final class LocalBroker implements Broker, AutoCloseable {
   private final Replica replica;
@@ -80,6 +82,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final NodeAuthenticator authenticator;
   private final AccessControl access;
   private final Traffic traffic;
+  private final TransactionCoordinator transactions;
   private final LogApi log;
   private final TopicApi topics;
   private final GroupApi groups;
@@ -132,7 +135,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.access = new AccessControl(routing, security, authenticator, audit());
     this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
     this.traffic = new Traffic(registry, replica::view, load);
-    Enlistments enlister = new Enlistments();
+    this.transactions =
+        new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
+    Enlister enlister = transactions.enlister();
     this.log =
         traffic.measure(
             access.protect(
@@ -205,6 +210,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     reports.start(threads.timer());
     metrics.start(threads.timer());
     activity.start();
+    transactions.start();
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 
@@ -241,7 +247,12 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public TransactionApi transactions() {
-    throw new UnsupportedOperationException();
+    return access.protect(transactions.operations());
+  }
+
+  @Override
+  public TransactionPeerApi transactionPeers() {
+    return transactions;
   }
 
   @Override
@@ -321,6 +332,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     coordinator.close(); // Before the connections close, so that members are told to move.
     classicGroups.close();
     listeners.forEach(Listener.Running::close);
+    transactions.close();
     activity.close();
     metrics.close();
     authenticator.close();

@@ -1,33 +1,33 @@
 package dev.funes.replication.apply;
 
-import java.util.function.Function;
-import java.io.IOException;
+import dev.funes.replication.command.Outcome.Applied;
+import dev.funes.replication.command.Outcome.Done;
+import dev.funes.replication.command.TransactionCommand;
+import dev.funes.replication.command.TransactionCommand.AbortTransaction;
+import dev.funes.replication.command.TransactionCommand.AddParticipants;
+import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
+import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
+import dev.funes.replication.command.TransactionCommand.EndTransaction;
+import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.replication.command.TransactionCommand.InitTransactions;
+import dev.funes.replication.command.TransactionOutcome;
+import dev.funes.replication.command.TransactionOutcome.Accepted;
+import dev.funes.replication.command.TransactionOutcome.Rejection;
 import dev.funes.state.KeyedState;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.Transaction;
-import dev.funes.transaction.TransactionChanges;
-import dev.funes.replication.command.TransactionCommand;
-import dev.funes.transaction.TransactionEnd;
-import dev.funes.transaction.TransactionLimits;
-import dev.funes.replication.command.TransactionOutcome;
-import dev.funes.transaction.TransactionRecord;
-import dev.funes.transaction.TransactionRows;
-import dev.funes.replication.command.TransactionCommand.InitTransactions;
-import dev.funes.replication.command.TransactionCommand.AddParticipants;
-import dev.funes.replication.command.TransactionCommand.EndTransaction;
-import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
-import dev.funes.replication.command.TransactionCommand.AbortTransaction;
-import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
-import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
-import dev.funes.replication.command.Outcome.Applied;
-import dev.funes.replication.command.Outcome.Done;
-import dev.funes.replication.command.TransactionOutcome.Accepted;
-import dev.funes.replication.command.TransactionOutcome.Rejection;
 import dev.funes.transaction.Transaction.Result;
 import dev.funes.transaction.Transaction.Status;
+import dev.funes.transaction.TransactionChanges;
+import dev.funes.transaction.TransactionEnd;
+import dev.funes.transaction.TransactionLimits;
+import dev.funes.transaction.TransactionRecord;
+import dev.funes.transaction.TransactionRows;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges and applies the transitions of transactional ids. A decision is final, and the next
@@ -49,10 +49,13 @@ final class TransactionApplier {
     nowMillis = timeMillis;
     return switch (command) {
       case InitTransactions init -> init(init, load(init.id(), init.delivered()));
-      case AddParticipants add -> ifKnown(load(add.id(), add.delivered()), record -> add(add, record));
+      case AddParticipants add ->
+          ifKnown(load(add.id(), add.delivered()), record -> add(add, record));
       case EndTransaction end -> ifKnown(load(end.id(), null), record -> end(end, record));
-      case EndKeepingEpoch end -> ifKnown(load(end.id(), null), record -> endKeepingEpoch(end, record));
-      case AbortTransaction abort -> ifKnown(load(abort.id(), null), record -> abort(abort, record));
+      case EndKeepingEpoch end ->
+          ifKnown(load(end.id(), null), record -> endKeepingEpoch(end, record));
+      case AbortTransaction abort ->
+          ifKnown(load(abort.id(), null), record -> abort(abort, record));
       case CompleteTransaction(String id, TransactionEnd delivered) -> {
         load(id, delivered);
         yield new Done();
@@ -69,7 +72,8 @@ final class TransactionApplier {
    * Reads a record, after completing its transaction if that was delivered, or aborting it if it is
    * overdue. A late commit therefore fails even if the driver has not noticed the timeout.
    */
-  private @Nullable TransactionRecord load(String id, @Nullable TransactionEnd delivered) throws IOException {
+  private @Nullable TransactionRecord load(String id, @Nullable TransactionEnd delivered)
+      throws IOException {
     TransactionRecord record = changes.get(id);
     if (record == null) {
       return null;
@@ -79,11 +83,14 @@ final class TransactionApplier {
       written.participants(id, delivered.number()).forEach(each -> changes.remove(id, each));
       return store(id, record, record.completed(nowMillis));
     }
-    return record.isOverdue(nowMillis) ? store(id, record, raised(record, Result.TIMED_OUT)) : record;
+    return record.isOverdue(nowMillis)
+        ? store(id, record, raised(record, Result.TIMED_OUT))
+        : record;
   }
 
   private static TransactionOutcome ifKnown(
-      @Nullable TransactionRecord record, Function<TransactionRecord, TransactionOutcome> transition) {
+      @Nullable TransactionRecord record,
+      Function<TransactionRecord, TransactionOutcome> transition) {
     return record == null ? Rejection.UNKNOWN_ID : transition.apply(record);
   }
 
@@ -126,7 +133,10 @@ final class TransactionApplier {
       return Rejection.ENDING;
     }
     List<Participant> fresh =
-        add.participants().stream().distinct().filter(each -> !changes.has(add.id(), each)).toList();
+        add.participants().stream()
+            .distinct()
+            .filter(each -> !changes.has(add.id(), each))
+            .toList();
     int groups = (int) fresh.stream().filter(each -> each instanceof Participant.Group).count();
     TransactionRecord next = record.adding(fresh.size() - groups, groups, nowMillis);
     if (next.latest().partitions() > TransactionLimits.PARTITIONS_MAX) {
@@ -165,7 +175,7 @@ final class TransactionApplier {
     Transaction latest = record.latest();
     Result decision = decision(end.commit());
     if (latest.isOpen()) {
-      return latest.number() == end.number()
+      return end.number() < 0 || latest.number() == end.number()
           ? new Accepted(store(end.id(), record, record.decided(decision, nowMillis)))
           : Rejection.OTHER_NUMBER;
     }
@@ -178,7 +188,9 @@ final class TransactionApplier {
   private TransactionOutcome abort(AbortTransaction abort, TransactionRecord record) {
     Transaction latest = record.latest();
     if (!latest.isOpen()) {
-      return latest.number() == abort.number() && latest.isAborted() ? new Accepted(record) : Rejection.NOT_OPEN;
+      return latest.number() == abort.number() && latest.isAborted()
+          ? new Accepted(record)
+          : Rejection.NOT_OPEN;
     }
     if (abort.number() != 0 && abort.number() != latest.number()) {
       return Rejection.OTHER_NUMBER;

@@ -1,11 +1,11 @@
 package dev.funes.replication.command;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.transaction.TransactionEnd;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Command} that concerns the coordinator's record of a transactional id. The result of
@@ -32,7 +32,10 @@ public sealed interface TransactionCommand extends Command {
 
   /** Adds all of the participants or none, and begins a transaction if none is open. */
   record AddParticipants(
-      String id, @Nullable TransactionEnd delivered, ProducerPair producer, List<Participant> participants)
+      String id,
+      @Nullable TransactionEnd delivered,
+      ProducerPair producer,
+      List<Participant> participants)
       implements TransactionCommand {
     public AddParticipants {
       participants = List.copyOf(participants);
@@ -46,7 +49,7 @@ public sealed interface TransactionCommand extends Command {
   /**
    * Stores the producer's decision by the rules of Kafka's older protocol.
    *
-   * @param number the only open transaction that the command may end
+   * @param number the only open transaction that the command may end; negative for any
    */
   record EndKeepingEpoch(String id, ProducerPair producer, boolean commit, long number)
       implements TransactionCommand {}

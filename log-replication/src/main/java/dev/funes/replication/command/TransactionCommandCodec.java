@@ -1,20 +1,20 @@
 package dev.funes.replication.command;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.command.TransactionCommand.AbortTransaction;
+import dev.funes.replication.command.TransactionCommand.AddParticipants;
+import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
+import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
+import dev.funes.replication.command.TransactionCommand.EndTransaction;
+import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.replication.command.TransactionCommand.InitTransactions;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.transaction.TransactionEnd;
-import dev.funes.replication.command.TransactionCommand.InitTransactions;
-import dev.funes.replication.command.TransactionCommand.AddParticipants;
-import dev.funes.replication.command.TransactionCommand.EndTransaction;
-import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
-import dev.funes.replication.command.TransactionCommand.AbortTransaction;
-import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
-import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The bodies of {@link TransactionCommand}s. A flag precedes a value that may be absent. */
 final class TransactionCommandCodec {
@@ -39,9 +39,14 @@ final class TransactionCommandCodec {
   static int sizeBytes(TransactionCommand command) {
     return switch (command) {
       case InitTransactions(String id, var delivered, _, _, var previous) ->
-          headBytes(id, delivered) + 2 * Integer.BYTES + FLAG_BYTES + (previous == null ? 0 : PAIR_BYTES);
+          headBytes(id, delivered)
+              + 2 * Integer.BYTES
+              + FLAG_BYTES
+              + (previous == null ? 0 : PAIR_BYTES);
       case AddParticipants(String id, var delivered, _, var participants) ->
-          headBytes(id, delivered) + PAIR_BYTES + Integer.BYTES
+          headBytes(id, delivered)
+              + PAIR_BYTES
+              + Integer.BYTES
               + participants.stream().mapToInt(TransactionCommandCodec::participantBytes).sum();
       case EndTransaction end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES;
       case EndKeepingEpoch end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES + Long.BYTES;
@@ -54,7 +59,12 @@ final class TransactionCommandCodec {
   /** Returns the type. */
   static byte encode(TransactionCommand command, ByteBuffer out) {
     return switch (command) {
-      case InitTransactions(String id, var delivered, var raftGroup, int timeoutMillis, var previous) -> {
+      case InitTransactions(
+              String id,
+              var delivered,
+              var raftGroup,
+              int timeoutMillis,
+              var previous) -> {
         putHead(out, id, delivered);
         out.putInt(raftGroup.value()).putInt(timeoutMillis).put(flag(previous != null));
         if (previous != null) {
@@ -103,10 +113,15 @@ final class TransactionCommandCodec {
     return switch (type) {
       case INIT ->
           new InitTransactions(
-              id, readDelivered(in), readRaftGroup(in), Wire.readInt(in), Wire.readFlag(in) ? readPair(in) : null);
+              id,
+              readDelivered(in),
+              readRaftGroup(in),
+              Wire.readInt(in),
+              Wire.readFlag(in) ? readPair(in) : null);
       case ADD -> new AddParticipants(id, readDelivered(in), readPair(in), readParticipants(in));
       case END -> new EndTransaction(id, readPair(in), Wire.readFlag(in));
-      case END_KEEPING_EPOCH -> new EndKeepingEpoch(id, readPair(in), Wire.readFlag(in), Wire.readLong(in));
+      case END_KEEPING_EPOCH ->
+          new EndKeepingEpoch(id, readPair(in), Wire.readFlag(in), Wire.readLong(in));
       case ABORT -> new AbortTransaction(id, Wire.readLong(in), Wire.readFlag(in));
       case COMPLETE -> new CompleteTransaction(id, readEnd(in));
       default -> throw new IllegalArgumentException("expected a transaction command, was " + type);
@@ -142,7 +157,10 @@ final class TransactionCommandCodec {
   }
 
   private static void putEnd(ByteBuffer out, TransactionEnd end) {
-    out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number()).put(flag(end.commit()));
+    out.putLong(end.producerId())
+        .putShort(end.epoch())
+        .putLong(end.number())
+        .put(flag(end.commit()));
   }
 
   private static void putParticipant(ByteBuffer out, Participant participant) {

@@ -1,9 +1,9 @@
 package dev.funes.replication.command;
 
-import org.jspecify.annotations.Nullable;
 import dev.funes.transaction.ProducerPair;
-import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.Transaction.Result;
+import dev.funes.transaction.TransactionRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link TransactionCommand}. */
 public sealed interface TransactionOutcome extends Outcome.Applied {

@@ -1,9 +1,9 @@
 package dev.funes.replication.command;
 
-import java.nio.ByteBuffer;
-import dev.funes.transaction.TransactionRecordCodec;
 import dev.funes.replication.command.TransactionOutcome.Accepted;
 import dev.funes.replication.command.TransactionOutcome.Rejection;
+import dev.funes.transaction.TransactionRecordCodec;
+import java.nio.ByteBuffer;
 
 /** A {@link TransactionOutcome} inside a {@link Reply}: 1 and a record, or 0 and a name. */
 final class TransactionOutcomeCodec {

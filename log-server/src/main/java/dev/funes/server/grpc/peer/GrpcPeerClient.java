@@ -33,6 +33,8 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.proto.v1.TransactionPeerServiceGrpc;
+import dev.funes.proto.v1.TransactionServiceGrpc;
 import dev.funes.security.Principal;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.FutureObserver;
@@ -63,6 +65,8 @@ public final class GrpcPeerClient implements PeerClient {
               TopicServiceGrpc.getServiceDescriptor(),
               GroupServiceGrpc.getServiceDescriptor(),
               OffsetServiceGrpc.getServiceDescriptor(),
+              TransactionServiceGrpc.getServiceDescriptor(),
+              TransactionPeerServiceGrpc.getServiceDescriptor(),
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
               SecurityServiceGrpc.getServiceDescriptor(),

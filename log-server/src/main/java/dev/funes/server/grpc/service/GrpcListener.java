@@ -101,6 +101,8 @@ public final class GrpcListener implements Listener {
             new SecurityService(broker.security(), unary),
             new OffsetService(broker.offsets(), unary),
             new GroupService(broker.groups(), unary, context.executor()),
+            new TransactionService(broker.transactions(), unary),
+            new TransactionPeerService(broker.transactionPeers(), unary),
             new ClusterService(broker.cluster(), unary),
             new ActivityService(broker.activity(), unary),
             new DiagnosticsService(broker.diagnostics(), unary),

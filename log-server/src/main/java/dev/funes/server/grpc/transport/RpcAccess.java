@@ -13,6 +13,8 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
+import dev.funes.proto.v1.TransactionPeerServiceGrpc;
+import dev.funes.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
@@ -92,6 +94,18 @@ public enum RpcAccess {
                   "TestAccess",
                   "AlterQuota",
                   "ListQuotas"),
+              CLIENTS.to(
+                  TransactionServiceGrpc.SERVICE_NAME,
+                  "InitTransactions",
+                  "EndTransaction",
+                  "ListTransactions",
+                  "DescribeTransaction",
+                  "AbortTransaction"),
+              NODES.to(
+                  TransactionPeerServiceGrpc.SERVICE_NAME,
+                  "Enlist",
+                  "CloseSlots",
+                  "ListRaftGroupTransactions"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
               NODES.to(ActivityServiceGrpc.SERVICE_NAME, "SampleNode"),

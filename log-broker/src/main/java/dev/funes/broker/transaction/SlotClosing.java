@@ -1,0 +1,158 @@
+package dev.funes.broker.transaction;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.CloseSlotsRequest;
+import dev.funes.proto.v1.CloseSlotsResponse;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Command.CloseSlot;
+import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.transaction.Participant;
+import dev.funes.transaction.ProducerPair;
+import dev.funes.transaction.TransactionEnd;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells participants how a transaction has ended. A slot can always be closed: also on a full disk,
+ * and after its topic or group was deleted. Thread-safe.
+ */
+final class SlotClosing {
+  private static final Logger LOG = LoggerFactory.getLogger(SlotClosing.class);
+
+  /** Keeps a request below 64 KiB, which every node accepts, with the longest group names. */
+  private static final int REQUEST_PARTICIPANTS_MAX = 1_000;
+
+  private static final long FIRST_RETRY_MILLIS = 10;
+  private static final long RETRY_MILLIS_MAX = 500;
+
+  private final Supplier<Placement> placement;
+  private final LeaderCalls calls;
+  private final Executor executor;
+
+  /** Participants in one Raft group. */
+  private record Recipients(RaftGroupId raftGroup, List<Participant> participants) {}
+
+  SlotClosing(Supplier<Placement> placement, LeaderCalls calls, Executor executor) {
+    this.placement = placement;
+    this.calls = calls;
+    this.executor = executor;
+  }
+
+  /**
+   * Completes when every participant has stored the decision. The calling thread must not be
+   * serving a client's call, whose cancellation would also cancel these calls.
+   *
+   * @param wanted failed calls are repeated while it is true; then the future fails
+   */
+  CompletableFuture<Void> send(
+      TransactionEnd end, List<Participant> participants, BooleanSupplier wanted) {
+    Placement now = placement.get();
+    List<CompletableFuture<?>> sent = new ArrayList<>();
+    participants.stream()
+        .collect(Collectors.groupingBy(participant -> participant.raftGroup(now)))
+        .forEach(
+            (raftGroup, all) -> {
+              for (int from = 0; from < all.size(); from += REQUEST_PARTICIPANTS_MAX) {
+                List<Participant> some =
+                    all.subList(from, Math.min(all.size(), from + REQUEST_PARTICIPANTS_MAX));
+                CompletableFuture<Void> done = new CompletableFuture<>();
+                attempt(end, new Recipients(raftGroup, some), wanted, FIRST_RETRY_MILLIS, done);
+                sent.add(done);
+              }
+            });
+    return CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
+  }
+
+  /** Serves the call of a coordinator on another node. */
+  CompletableFuture<CloseSlotsResponse> receive(CloseSlotsRequest request) {
+    Placement now = placement.get();
+    RaftGroupId raftGroup = TransactionRequests.dataRaftGroup(now, request.getRaftGroup());
+    ProducerPair producer = TransactionRequests.pair("producer", request.getProducer());
+    TransactionRequests.requireNotNegative("number", request.getNumber());
+    List<Participant> participants =
+        request.getParticipantsList().stream().map(TransactionRequests::participant).toList();
+    if (!participants.stream().allMatch(each -> each.raftGroup(now).equals(raftGroup))) {
+      throw new BrokerException(
+          Errors.invalid("participants", "a participant is not in Raft group " + raftGroup));
+    }
+    TransactionEnd end =
+        new TransactionEnd(
+            producer.producerId(), producer.epoch(), request.getNumber(), request.getCommit());
+    return calls.here(raftGroup, group -> close(group, end, participants));
+  }
+
+  private void attempt(
+      TransactionEnd end,
+      Recipients to,
+      BooleanSupplier wanted,
+      long retryMillis,
+      CompletableFuture<Void> done) {
+    var _ =
+        calls
+            .anywhere(
+                to.raftGroup,
+                group -> close(group, end, to.participants),
+                () -> request(end, to),
+                CloseSlotsResponse.class)
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    done.complete(null);
+                  } else if (!wanted.getAsBoolean()) {
+                    done.completeExceptionally(failure);
+                  } else {
+                    LOG.debug(
+                        "Raft group {} has not stored {}: {}",
+                        to.raftGroup,
+                        end,
+                        Errors.from(failure).message());
+                    long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+                    CompletableFuture.delayedExecutor(retryMillis, TimeUnit.MILLISECONDS, executor)
+                        .execute(() -> attempt(end, to, wanted, next, done));
+                  }
+                });
+  }
+
+  private CompletableFuture<CloseSlotsResponse> close(
+      DataGroup group, TransactionEnd end, List<Participant> participants) {
+    return CompletableFuture.allOf(
+            participants.stream()
+                .map(participant -> group.propose(command(participant, end)))
+                .map(
+                    proposed ->
+                        proposed.thenAccept(
+                            outcome -> OutcomeMapping.requireDone(placement.get(), "", outcome)))
+                .toArray(CompletableFuture[]::new))
+        .thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
+  }
+
+  private static Command command(Participant participant, TransactionEnd end) {
+    return switch (participant) {
+      case Participant.Partition(var id) -> new CloseSlot(id, end);
+      case Participant.Group(String name) -> new CloseGroupSlot(name, end);
+    };
+  }
+
+  private static CloseSlotsRequest request(TransactionEnd end, Recipients to) {
+    return CloseSlotsRequest.newBuilder()
+        .setRaftGroup(to.raftGroup.value())
+        .setProducer(TransactionMessages.producer(end.producerId(), end.epoch()))
+        .setNumber(end.number())
+        .setCommit(end.commit())
+        .addAllParticipants(to.participants.stream().map(TransactionMessages::participant).toList())
+        .build();
+  }
+}

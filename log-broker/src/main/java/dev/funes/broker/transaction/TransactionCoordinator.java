@@ -1,0 +1,96 @@
+package dev.funes.broker.transaction;
+
+import dev.funes.broker.Enlister;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.TransactionApi;
+import dev.funes.broker.TransactionPeerApi;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.routing.Routing;
+import dev.funes.proto.v1.CloseSlotsRequest;
+import dev.funes.proto.v1.CloseSlotsResponse;
+import dev.funes.proto.v1.EnlistRequest;
+import dev.funes.proto.v1.EnlistResponse;
+import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
+import dev.funes.proto.v1.ListTransactionsResponse;
+import dev.funes.replication.node.Replica;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** The transaction coordinator of a node. It owns the driver's thread. Thread-safe. */
+public final class TransactionCoordinator implements TransactionPeerApi, AutoCloseable {
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("funes-transactions").daemon().factory());
+  private final SlotClosing slots;
+  private final Deliveries deliveries;
+  private final Enlistments enlistments;
+  private final TransactionListing listing;
+  private final TransactionOperations operations;
+  private final TransactionDriver driver;
+
+  /**
+   * @param peers makes calls with the identity of this node
+   * @param executor for work that never blocks
+   */
+  public TransactionCoordinator(
+      Routing routing,
+      PeerClient peers,
+      BrokerLimits limits,
+      MeterRegistry registry,
+      InstantSource clock,
+      Executor executor) {
+    Replica replica = routing.replica();
+    LeaderCalls calls = new LeaderCalls(routing, peers);
+    TransactionMeters meters = new TransactionMeters(registry);
+    this.slots = new SlotClosing(replica::placement, calls, executor);
+    this.deliveries = new Deliveries(slots, meters, executor);
+    Transitions transitions = new Transitions(replica::placement, deliveries, executor);
+    this.enlistments = new Enlistments(calls, routing.barriers(), transitions);
+    this.listing = new TransactionListing(routing, calls, deliveries, clock);
+    this.operations =
+        new TransactionOperations(routing, calls, transitions, listing, limits.batchBytesMax());
+    this.driver = new TransactionDriver(replica, deliveries, meters, clock);
+  }
+
+  public void start() {
+    var _ =
+        thread.scheduleWithFixedDelay(
+            driver, 0, TransactionDriver.ROUND_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** The operations, without authorization. */
+  public TransactionApi operations() {
+    return operations;
+  }
+
+  public Enlister enlister() {
+    return enlistments;
+  }
+
+  @Override
+  public CompletableFuture<EnlistResponse> enlist(EnlistRequest request) {
+    return enlistments.receive(request);
+  }
+
+  @Override
+  public CompletableFuture<CloseSlotsResponse> closeSlots(CloseSlotsRequest request) {
+    return slots.receive(request);
+  }
+
+  @Override
+  public CompletableFuture<ListTransactionsResponse> list(
+      ListRaftGroupTransactionsRequest request) {
+    return listing.receive(request);
+  }
+
+  @Override
+  public void close() {
+    deliveries.close();
+    thread.close(); // Waits for the current round, which uses the broker's executor.
+  }
+}

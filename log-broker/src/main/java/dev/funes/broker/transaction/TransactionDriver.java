@@ -1,0 +1,139 @@
+package dev.funes.broker.transaction;
+
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.TransactionCommand.AbortTransaction;
+import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
+import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.StateClosedException;
+import dev.funes.transaction.Transaction;
+import dev.funes.transaction.TransactionEnd;
+import dev.funes.transaction.TransactionLimits;
+import dev.funes.transaction.TransactionRecord;
+import dev.funes.transaction.TransactionRows;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does what the stored records owe, in the Raft groups that this node leads: aborts overdue
+ * transactions, delivers decisions, records their delivery and expires idle ids. Each round starts
+ * from the stored state, so an election or a lost response needs no special handling. One thread
+ * runs the rounds.
+ */
+final class TransactionDriver implements Runnable {
+  static final long ROUND_MILLIS = 100;
+
+  private static final Logger LOG = LoggerFactory.getLogger(TransactionDriver.class);
+
+  /** A busy producer's next command records the delivery within this time, and saves a write. */
+  private static final long COMPLETE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
+
+  private static final long EXPIRE_EVERY_MILLIS = 10 * 60_000;
+
+  private final Replica replica;
+  private final Deliveries deliveries;
+  private final TransactionMeters meters;
+  private final InstantSource clock;
+  private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
+  private final Map<RaftGroupId, Long> expiredAtMillis = new HashMap<>();
+
+  /** When each open transaction was first seen. It limits the effect of a clock that is behind. */
+  private Map<Open, Long> seenNanos = Map.of();
+
+  private record Open(long producerId, long number) {}
+
+  /** What one round has found. */
+  private static final class Round {
+    final Map<Open, Long> seenNanos = new HashMap<>();
+    final Set<TransactionEnd> owed = new HashSet<>();
+    int incomplete;
+    long oldestMillis;
+  }
+
+  TransactionDriver(
+      Replica replica, Deliveries deliveries, TransactionMeters meters, InstantSource clock) {
+    this.replica = replica;
+    this.deliveries = deliveries;
+    this.meters = meters;
+    this.clock = clock;
+  }
+
+  @Override
+  public void run() {
+    Round round = new Round();
+    for (DataGroup group : replica.dataGroups()) {
+      try {
+        if (group.leads()) {
+          TransactionRows rows = new TransactionRows(group.state().rows());
+          rows.active().forEach((id, record) -> drive(group, id, record, round));
+          expire(group, rows);
+        }
+      } catch (StateClosedException e) {
+        LOG.debug("Raft group {} has stopped on this node", group.id(), e);
+      } catch (RuntimeException e) { // Otherwise no further round would run.
+        LOG.error("could not drive the transactions of Raft group {}", group.id(), e);
+      }
+    }
+    seenNanos = round.seenNanos;
+    deliveries.forgetAllBut(round.owed);
+    meters.sampled(round.incomplete, round.oldestMillis);
+  }
+
+  private void drive(DataGroup group, String id, TransactionRecord record, Round round) {
+    Transaction latest = record.latest();
+    TransactionEnd end = latest.end();
+    Long deliveredNanos = deliveries.deliveredNanos(latest);
+    if (deliveredNanos == null) {
+      round.incomplete++;
+      round.oldestMillis = Math.max(round.oldestMillis, clock.millis() - latest.startMillis());
+    }
+    if (end == null) {
+      enforceTimeout(group, id, record, round);
+      return;
+    }
+    round.owed.add(end);
+    if (deliveredNanos == null) {
+      var _ = deliveries.deliver(group, id, latest);
+    } else if (System.nanoTime() - deliveredNanos > COMPLETE_AFTER_NANOS) {
+      propose(group, new CompleteTransaction(id, end));
+    }
+  }
+
+  private void enforceTimeout(DataGroup group, String id, TransactionRecord record, Round round) {
+    Open open = new Open(record.producer().producerId(), record.latest().number());
+    long sinceNanos = seenNanos.getOrDefault(open, System.nanoTime());
+    round.seenNanos.put(open, sinceNanos);
+    long seenMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+    if (record.isOverdue(clock.millis()) || seenMillis > record.timeoutMillis()) {
+      propose(group, new AbortTransaction(id, open.number, true));
+    }
+  }
+
+  /** Proposes nothing unless an id is stored, which implies the feature level. */
+  private void expire(DataGroup group, TransactionRows rows) {
+    long nowMillis = clock.millis();
+    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(group.id(), 0L)) >= EXPIRE_EVERY_MILLIS) {
+      expiredAtMillis.put(group.id(), nowMillis);
+      long beforeMillis = nowMillis - TransactionLimits.IDLE_MILLIS_MAX;
+      if (!rows.idle(beforeMillis).isEmpty()) {
+        var _ = group.propose(new ExpireTransactions(beforeMillis));
+      }
+    }
+  }
+
+  /** A later round repeats a command that has failed. */
+  private void propose(DataGroup group, Command command) {
+    if (inFlight.add(command)) {
+      var _ = group.propose(command).whenComplete((_, _) -> inFlight.remove(command));
+    }
+  }
+}
