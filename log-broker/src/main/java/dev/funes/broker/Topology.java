@@ -62,7 +62,11 @@ public record Topology(
 
   /** Returns the node that coordinates a consumer group, or null if there is none right now. */
   public @Nullable NodeId coordinatorOf(String group) {
-    return Objects.requireNonNull(raftGroups.get(view.placement().raftGroupOfConsumerGroup(group)))
-        .leader();
+    return leaderOf(view.placement().raftGroupOfConsumerGroup(group));
+  }
+
+  /** Returns the leader of a data Raft group, or null if there is none right now. */
+  public @Nullable NodeId leaderOf(RaftGroupId raftGroup) {
+    return Objects.requireNonNull(raftGroups.get(raftGroup)).leader();
   }
 }

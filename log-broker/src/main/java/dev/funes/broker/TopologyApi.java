@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.NodeReportResponse;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells listeners where to send clients, for protocols whose requests are not forwarded. */
@@ -19,6 +20,12 @@ public interface TopologyApi {
 
   /** Returns the disk usage of this node. */
   CompletableFuture<NodeStorage> storage(RequestContext context);
+
+  /**
+   * Returns the open transactions of a partition that this node leads. Requires READ on its topic.
+   */
+  CompletableFuture<List<PartitionTransaction>> openTransactions(
+      RequestContext context, NamedPartition partition);
 
   /** Returns what this node reports about itself to the other nodes. */
   NodeReportResponse report();

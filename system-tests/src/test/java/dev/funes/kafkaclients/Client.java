@@ -24,6 +24,11 @@ record Client(String command, String probe, String installation) {
           "/usr/bin/python3",
           "/usr/bin/python3 -c 'import kafka'",
           "apt-get install python3-kafka");
+  static final Client LIBRDKAFKA =
+      new Client(
+          "/usr/bin/python3",
+          "/usr/bin/python3 -c 'import confluent_kafka'",
+          "apt-get install python3-confluent-kafka");
   static final Client KAFKAJS =
       new Client("node", "command -v node && test -d node_modules/kafkajs", SCRIPT);
 

@@ -5,6 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.CommittedOffset;
+import dev.funes.client.Producer;
+import dev.funes.client.TopicSettings;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.compatibility.Distribution;
 import dev.funes.readme.ShellSession;
 import dev.funes.server.testing.FunesCluster;
@@ -15,20 +22,26 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unmodified Kafka clients and tools share topics, groups and offsets with the funes command. */
 @Tag("slow")
 final class KafkaClientsTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("kafka");
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(3).withListener("kafka").withInitialRebalanceDelayMillis(0);
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TOOLS = "org.apache.kafka.tools.";
@@ -36,8 +49,27 @@ final class KafkaClientsTest {
   private static final String GROUPS = TOOLS + "consumer.group.ConsumerGroupCommand";
   private static final String CONFIGS = "kafka.admin.ConfigCommand";
 
+  private static Admin admin;
+
   @TempDir Path scratch;
   private ShellSession shell;
+
+  /** The topics are compacted while the first tests run. */
+  @BeforeAll
+  static void createCompactedTopics() {
+    ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+    admin = Admin.open(config);
+    try (Producer producer = Producer.open(config)) {
+      for (String name : List.of("java-2-tx", "java-3-tx", "librdkafka-tx", "kafkajs-tx")) {
+        compacted(name).create(admin, producer);
+      }
+    }
+  }
+
+  @AfterAll
+  static void closeAdmin() {
+    admin.close();
+  }
 
   @BeforeEach
   void openShell() throws IOException {
@@ -49,13 +81,7 @@ final class KafkaClientsTest {
             "BROKERS", CLUSTER.addresses("kafka"),
             "SCRATCH", scratch.toString());
     shell = new ShellSession(Client.DIRECTORY, scratch, environment);
-    // A leadership transfer can make a client without idempotence write or read a record twice.
-    eventually(
-        () ->
-            assertThat(shell.json("funes cluster describe").getFirst().required("raftGroupList"))
-                .filteredOn(group -> group.required("raftGroup").asInt() > 0)
-                .isNotEmpty()
-                .allMatch(group -> group.required("leader").equals(group.at("/wished/0"))));
+    awaitPreferredLeaders();
   }
 
   @AfterEach
@@ -86,6 +112,22 @@ final class KafkaClientsTest {
   @Test
   void kafkajsProducesAndResumesInAGroup() throws Exception {
     roundTrip(Client.KAFKAJS, "round-trip.js", "kafkajs");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"java-2", "java-3"})
+  void javaCommitsAndAbortsWhileItsCoordinatorMoves(String profile) throws Exception {
+    transactions(Client.jvm(profile), "JavaTransactions.java", profile + "-tx");
+  }
+
+  @Test
+  void librdkafkaCommitsAndAbortsWhileItsCoordinatorMoves() throws Exception {
+    transactions(Client.LIBRDKAFKA, "transactions.py", "librdkafka-tx");
+  }
+
+  @Test
+  void kafkajsCommitsAndAborts() throws Exception {
+    transactions(Client.KAFKAJS, "transactions.js", "kafkajs-tx");
   }
 
   @Test
@@ -201,6 +243,72 @@ final class KafkaClientsTest {
     assertThat(committed(name)).isEqualTo(100);
   }
 
+  /**
+   * Runs a program that uses {@code name} as its transactional id, topic and group. It commits two
+   * transactions and aborts one, each with a record for every partition and an offset. It reads
+   * them and a compacted topic, and then commits and reads one more record in every partition of
+   * both topics.
+   *
+   * <p>A program may create a file before its first commit and wait until it is deleted. The
+   * coordinator then moves, so that EndTxn arrives on another connection.
+   */
+  private void transactions(Client client, String program, String name) throws Exception {
+    String command = client.require();
+    admin.createTopic(name, 3, TopicSettings.DEFAULTS);
+    eventually(
+        () ->
+            assertThat(CLUSTER.nodes())
+                .allMatch(node -> compacted(name).isCompactedOn(node.replica())));
+    Path pause = scratch.resolve("pause");
+    var output =
+        new FutureTask<>(
+            () ->
+                shell.run(
+                    "%s %s $BROKERS %s \"$SCRATCH/pause\"".formatted(command, program, name)));
+    Thread.ofVirtual().start(output);
+    eventually(() -> assertThat(Files.exists(pause) || output.isDone()).isTrue());
+    if (Files.exists(pause)) {
+      moveCoordinator(name);
+      Files.delete(pause);
+    }
+
+    List<String> expected = new ArrayList<>();
+    for (String record : List.of("0 1 b", "0 3 a2", "0 5 last")) {
+      expected.add(compacted(name).name() + " " + record);
+    }
+    for (int partition = 0; partition < 3; partition++) {
+      for (String record : List.of("0 first", "2 second", "6 last")) {
+        expected.add(name + " " + partition + " " + record);
+      }
+    }
+    assertThat(output.get()).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(committed(name)).isEqualTo(2);
+  }
+
+  private static TopicWithFillers compacted(String name) {
+    return new TopicWithFillers(name + "-compacted");
+  }
+
+  /** A leadership transfer can make a client without idempotence write or read a record twice. */
+  private static void awaitPreferredLeaders() {
+    Placement placement = CLUSTER.node(1).replica().placement();
+    placement
+        .dataRaftGroups()
+        .forEach(group -> awaitLeader(group, placement.preferredLeader(group).value()));
+  }
+
+  private static void moveCoordinator(String transactionalId) {
+    Placement placement = CLUSTER.node(1).replica().placement();
+    RaftGroupId group = placement.raftGroupOfTransactionalId(transactionalId);
+    int next = placement.preferredLeader(group).value() % 3 + 1;
+    admin.transferLeader(group.value(), next);
+    awaitLeader(group, next);
+  }
+
+  private static void awaitLeader(RaftGroupId group, int node) {
+    eventually(() -> assertThat(CLUSTER.node(node).replica().status(group).leaderReady()).isTrue());
+  }
+
   /** Runs the main class behind one of Kafka's scripts, such as {@code kafka-topics.sh}. */
   private List<String> tool(String mainClass, String arguments) throws Exception {
     return shell.run(
@@ -209,13 +317,15 @@ final class KafkaClientsTest {
   }
 
   /** Returns the sum of a group's committed offsets. */
-  private long committed(String group) throws Exception {
-    return shell.json("funes offsets show " + group).stream()
-        .mapToLong(partition -> partition.required("offset").asLong())
-        .sum();
+  private static long committed(String group) {
+    return admin.committedOffsets(group).stream().mapToLong(CommittedOffset::offset).sum();
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(assertion);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .untilAsserted(assertion);
   }
 }

@@ -12,6 +12,7 @@ import dev.funes.kafka.group.GroupApis;
 import dev.funes.kafka.log.LogApis;
 import dev.funes.kafka.security.SecurityApis;
 import dev.funes.kafka.topic.TopicApis;
+import dev.funes.kafka.transaction.TransactionApis;
 import dev.funes.kafka.transport.KafkaServer;
 import java.io.IOException;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class KafkaListener implements Listener {
             GroupApis.of(node),
             ClassicApis.of(node),
             ConsumerApis.of(node),
+            TransactionApis.of(node),
             SecurityApis.of(node))
         .flatMap(List::stream)
         .toList();

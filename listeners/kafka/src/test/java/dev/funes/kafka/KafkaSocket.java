@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
@@ -72,6 +73,13 @@ public final class KafkaSocket implements AutoCloseable {
 
   public void send(ApiMessage request, int version) {
     write(frame(request, version, sent++, "test"));
+  }
+
+  /** Sends a request except for its last byte, and returns the action that sends that byte. */
+  public Runnable delay(ApiMessage request, int version) {
+    byte[] frame = frame(request, version, sent++, "test");
+    write(Arrays.copyOf(frame, frame.length - 1));
+    return () -> write(new byte[] {frame[frame.length - 1]});
   }
 
   /** Reads the next response into the given message. Correlation ids must count up from 0. */

@@ -1,6 +1,8 @@
 package dev.funes.broker.access;
 
+import dev.funes.broker.NamedPartition;
 import dev.funes.broker.NodeStorage;
+import dev.funes.broker.PartitionTransaction;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
 import dev.funes.broker.TopologyApi;
@@ -10,6 +12,7 @@ import dev.funes.proto.v1.NodeReportResponse;
 import dev.funes.security.Operation;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -52,6 +55,15 @@ final class AuthorizedTopology implements TopologyApi {
               sizes.keySet().removeIf(partition -> view.topic(partition.topicId()) == null);
               return new NodeStorage(all.directory(), all.totalBytes(), all.freeBytes(), sizes);
             });
+  }
+
+  @Override
+  public CompletableFuture<List<PartitionTransaction>> openTransactions(
+      RequestContext context, NamedPartition partition) {
+    return guard.call(
+        context,
+        Need.onTopic(Operation.READ, partition.topic()),
+        () -> topology.openTransactions(context, partition));
   }
 
   /** Only a service for nodes returns the report, and it names no topic or group. */

@@ -5,10 +5,10 @@ import com.google.re2j.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An RE2 expression for names of topics: matching takes time linear in the name, whatever the
- * expression, and what compiling may take is bounded here.
+ * An RE2 expression for names, such as those of topics: matching takes time linear in the name,
+ * whatever the expression, and what compiling may take is bounded here.
  */
-final class TopicPattern {
+public final class TopicPattern {
   static final int LENGTH_MAX = 1_000;
 
   /** Counted repetitions are written out when compiling, and multiply when they are nested. */
@@ -21,7 +21,7 @@ final class TopicPattern {
   }
 
   /** Throws IllegalArgumentException with {@link #problem} as its message. */
-  static TopicPattern of(String expression) {
+  public static TopicPattern of(String expression) {
     String problem = problem(expression);
     if (problem != null) {
       throw new IllegalArgumentException(problem);
@@ -49,7 +49,7 @@ final class TopicPattern {
   }
 
   /** Whether the whole name matches. */
-  boolean matches(String name) {
+  public boolean matches(String name) {
     return pattern.matches(name);
   }
 

@@ -3,7 +3,9 @@ package dev.funes.broker.topology;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.NamedPartition;
 import dev.funes.broker.NodeStorage;
+import dev.funes.broker.PartitionTransaction;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
@@ -55,6 +57,7 @@ public final class NodeReports implements TopologyApi {
   private final PeerClient peers;
   private final Executor executor;
   private final OwnReport own;
+  private final PartitionTransactions transactions;
   private final boolean hasListeners;
   private final Map<NodeId, PeerReport> others = new ConcurrentHashMap<>();
 
@@ -65,6 +68,7 @@ public final class NodeReports implements TopologyApi {
     this.peers = peers;
     this.executor = executor;
     this.own = new OwnReport(replica, listeners);
+    this.transactions = new PartitionTransactions(routing);
     this.hasListeners = !listeners.isEmpty();
   }
 
@@ -105,6 +109,12 @@ public final class NodeReports implements TopologyApi {
   @Override
   public CompletableFuture<NodeStorage> storage(RequestContext context) {
     return barriers.viewOrStale().thenApplyAsync(this::storage, executor);
+  }
+
+  @Override
+  public CompletableFuture<List<PartitionTransaction>> openTransactions(
+      RequestContext context, NamedPartition partition) {
+    return transactions.of(partition);
   }
 
   @Override

@@ -25,6 +25,9 @@ public final class KafkaErrors {
     if (isDenial(error, ResourceType.GROUP)) {
       return Errors.GROUP_AUTHORIZATION_FAILED;
     }
+    if (isDenial(error, ResourceType.TRANSACTIONAL_ID)) {
+      return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+    }
     return isDenial(error, ResourceType.CLUSTER)
         ? Errors.CLUSTER_AUTHORIZATION_FAILED
         : of(error.code());
@@ -71,7 +74,10 @@ public final class KafkaErrors {
     };
   }
 
-  /** The code for a request to a group coordinator, which may have an invalid group id. */
+  /**
+   * The code for a request to a group or transaction coordinator, which may have an invalid group
+   * id.
+   */
   public static Errors ofGroup(BrokerError error) {
     if (error.code() == ErrorCode.PERMISSION_DENIED) {
       return of(error);

@@ -4,6 +4,8 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
+import dev.funes.cluster.NodeId;
+import dev.funes.kafka.api.ItemCalls;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.security.Operation;
 import dev.funes.security.ResourceType;
@@ -14,9 +16,11 @@ import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Handles FindCoordinator. A group's coordinator is the leader of the Raft group that stores it.
+ * Handles FindCoordinator. The coordinator of a group or a transactional id is the leader of the
+ * Raft group that stores it.
  */
 final class FindCoordinatorHandler {
   private static final byte GROUP = 0;
@@ -35,13 +39,26 @@ final class FindCoordinatorHandler {
     List<String> keys =
         batched ? data.coordinatorKeys().stream().distinct().toList() : List.of(data.key());
     RequestContext context = request.context();
+    CompletableFuture<List<Coordinator>> found =
+        switch (data.keyType()) {
+          case GROUP -> ofGroups(context, keys);
+          case TRANSACTION -> ofTransactions(context, keys);
+          default ->
+              throw Errors.INVALID_REQUEST.exception(
+                  "key type " + data.keyType() + " is not supported");
+        };
+    return found.thenApply(
+        all ->
+            batched
+                ? new FindCoordinatorResponseData().setCoordinators(all)
+                : single(all.getFirst()));
+  }
+
+  private CompletableFuture<List<Coordinator>> ofGroups(
+      RequestContext context, List<String> groups) {
     return broker
         .authorizer()
-        .denied(
-            context,
-            Operation.DESCRIBE,
-            ResourceType.GROUP,
-            data.keyType() == GROUP ? keys : List.of())
+        .denied(context, Operation.DESCRIBE, ResourceType.GROUP, groups)
         .exceptionally(
             failure -> {
               BrokerError error = dev.funes.broker.Errors.from(failure);
@@ -49,45 +66,66 @@ final class FindCoordinatorHandler {
             })
         .thenCombine(
             broker.topology().describe(context),
-            (denied, known) -> {
-              List<Coordinator> all =
-                  keys.stream()
-                      .map(
-                          key ->
-                              denied.contains(key) ? denial(key) : find(known, data.keyType(), key))
-                      .toList();
-              FindCoordinatorResponseData response = new FindCoordinatorResponseData();
-              if (batched) {
-                return response.setCoordinators(all);
-              }
-              Coordinator found = all.getFirst();
-              return response
-                  .setErrorCode(found.errorCode())
-                  .setErrorMessage(found.errorMessage())
-                  .setNodeId(found.nodeId())
-                  .setHost(found.host())
-                  .setPort(found.port());
-            });
+            (denied, known) ->
+                groups.stream()
+                    .map(
+                        group ->
+                            denied.contains(group)
+                                ? denial(group)
+                                : find(group, known, known.coordinatorOf(group)))
+                    .toList());
   }
 
-  private static Coordinator find(Topology topology, byte type, String key) {
-    if (type == TRANSACTION) {
-      // With this code, both the Java client and librdkafka fail at once and show the message.
-      return error(
-          key,
-          Errors.CLUSTER_AUTHORIZATION_FAILED,
-          "Funes does not support transactions; remove transactional.id from the configuration");
-    }
-    if (type != GROUP) {
-      return error(key, Errors.INVALID_REQUEST, "key type " + type + " is not supported");
-    }
-    Node node = Brokers.find(topology, topology.coordinatorOf(key));
+  private CompletableFuture<List<Coordinator>> ofTransactions(
+      RequestContext context, List<String> ids) {
+    return broker
+        .topology()
+        .describe(context)
+        .thenCompose(
+            known ->
+                ItemCalls.inOrder(
+                    ids,
+                    id ->
+                        broker
+                            .transactions()
+                            .locate(context, id)
+                            .thenApply(raftGroup -> find(id, known, known.leaderOf(raftGroup))),
+                    FindCoordinatorHandler::transactionError));
+  }
+
+  private static Coordinator transactionError(String id, Throwable failure) {
+    BrokerError error = dev.funes.broker.Errors.from(failure);
+    Errors code =
+        switch (error.code()) {
+          case PERMISSION_DENIED -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+          // librdkafka retries every other code. With this one, it fails at once and shows the
+          // message.
+          case INVALID_ARGUMENT ->
+              error.field().equals("feature_level")
+                  ? Errors.CLUSTER_AUTHORIZATION_FAILED
+                  : Errors.INVALID_REQUEST;
+          default -> Errors.COORDINATOR_NOT_AVAILABLE;
+        };
+    return error(id, code, error.message());
+  }
+
+  private static Coordinator find(String key, Topology topology, @Nullable NodeId coordinator) {
+    Node node = Brokers.find(topology, coordinator);
     return node.isEmpty()
         ? error(
             key,
             Errors.COORDINATOR_NOT_AVAILABLE,
-            "the group has no coordinator that Kafka clients can reach")
+            "there is no coordinator that Kafka clients can reach")
         : at(key, node);
+  }
+
+  private static FindCoordinatorResponseData single(Coordinator found) {
+    return new FindCoordinatorResponseData()
+        .setErrorCode(found.errorCode())
+        .setErrorMessage(found.errorMessage())
+        .setNodeId(found.nodeId())
+        .setHost(found.host())
+        .setPort(found.port());
   }
 
   private static Coordinator denial(String group) {

@@ -8,6 +8,7 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists the APIs of this package. */
@@ -21,6 +22,12 @@ public final class GroupApis {
     Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets());
     return List.of(
         KafkaApi.of(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, commits::commit),
+        KafkaApi.of(
+            ApiKeys.TXN_OFFSET_COMMIT,
+            0,
+            5,
+            TxnOffsetCommitRequestData.class,
+            new TransactionalCommits(node.broker().offsets())::stage),
         KafkaApi.of(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, fetches::fetch),
         KafkaApi.of(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, listings::list),
         KafkaApi.of(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Calls the broker for the groups that a request names. */
+/** Calls the broker for the groups or transactional ids that a request names. */
 public final class GroupCalls {
   /** The groups of one request that are in flight at a time. */
   private static final int CONCURRENT_MAX = 100;

@@ -48,7 +48,7 @@ final class OffsetCommits {
   }
 
   /** The error of every partition when the whole commit fails. */
-  private static Errors groupError(BrokerError error) {
+  static Errors groupError(BrokerError error) {
     return switch (error.code()) {
       case GROUP_NOT_EMPTY -> Errors.UNKNOWN_MEMBER_ID;
       case LIMIT_EXCEEDED -> Errors.INVALID_COMMIT_OFFSET_SIZE;
@@ -56,7 +56,7 @@ final class OffsetCommits {
     };
   }
 
-  private static Errors partitionError(@Nullable BrokerError error) {
+  static Errors partitionError(@Nullable BrokerError error) {
     if (error == null) {
       return Errors.NONE;
     }
@@ -72,18 +72,28 @@ final class OffsetCommits {
         : KafkaErrors.of(error.code());
   }
 
+  static OffsetCommit offset(
+      String topic, int partition, long offset, int leaderEpoch, @Nullable String metadata) {
+    return new OffsetCommit(
+        topic,
+        partition,
+        offset,
+        Math.max(OffsetCommit.EPOCH_UNKNOWN, leaderEpoch),
+        requireNonNullElse(metadata, ""),
+        0);
+  }
+
   private static List<OffsetCommit> requested(OffsetCommitRequestData data) {
     List<OffsetCommit> all = new ArrayList<>();
     for (var topic : data.topics()) {
       for (var partition : topic.partitions()) {
         all.add(
-            new OffsetCommit(
+            offset(
                 topic.name(),
                 partition.partitionIndex(),
                 partition.committedOffset(),
-                Math.max(OffsetCommit.EPOCH_UNKNOWN, partition.committedLeaderEpoch()),
-                requireNonNullElse(partition.committedMetadata(), ""),
-                0));
+                partition.committedLeaderEpoch(),
+                partition.committedMetadata()));
       }
     }
     return all;

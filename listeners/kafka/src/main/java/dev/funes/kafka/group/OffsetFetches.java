@@ -6,6 +6,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.proto.v1.FetchOffsetsRequest;
+import dev.funes.proto.v1.FetchOffsetsResponse;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.security.Operation;
 import dev.funes.security.ResourceType;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -49,7 +51,8 @@ final class OffsetFetches {
     for (OffsetFetchRequestGroup group : single ? List.of(onlyGroup(data)) : data.groups()) {
       groups.putIfAbsent(group.groupId(), group);
     }
-    return GroupCalls.each(List.copyOf(groups.values()), group -> fetch(request, group))
+    return GroupCalls.each(
+            List.copyOf(groups.values()), group -> fetch(request, group, data.requireStable()))
         .thenApply(
             results -> new OffsetFetchResponse.Builder(results).build(request.version()).data());
   }
@@ -70,7 +73,7 @@ final class OffsetFetches {
   }
 
   private CompletableFuture<OffsetFetchResponseGroup> fetch(
-      KafkaRequest request, OffsetFetchRequestGroup group) {
+      KafkaRequest request, OffsetFetchRequestGroup group, boolean requireStable) {
     FetchOffsetsRequest all = FetchOffsetsRequest.newBuilder().setGroup(group.groupId()).build();
     List<String> topics =
         group.topics() == null
@@ -85,22 +88,46 @@ final class OffsetFetches {
                     found ->
                         authorizer
                             .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, topics)
-                            .thenApply(denied -> response(group, found.getOffsetsList(), denied))),
+                            .thenApply(
+                                denied ->
+                                    response(
+                                        group,
+                                        found.getOffsetsList(),
+                                        requireStable ? pending(found) : Set.of(),
+                                        denied))),
         error ->
             OffsetFetchResponse.groupError(group, KafkaErrors.ofGroup(error), request.version()));
   }
 
+  /** The partitions for which an open transaction has an offset. */
+  private static Set<NamedPartition> pending(FetchOffsetsResponse found) {
+    Set<NamedPartition> partitions = new LinkedHashSet<>();
+    found
+        .getPendingList()
+        .forEach(each -> partitions.add(new NamedPartition(each.getTopic(), each.getPartition())));
+    return partitions;
+  }
+
   private static OffsetFetchResponseGroup response(
-      OffsetFetchRequestGroup group, List<StoredOffset> found, Set<String> denied) {
+      OffsetFetchRequestGroup group,
+      List<StoredOffset> found,
+      Set<NamedPartition> unstable,
+      Set<String> denied) {
     Map<NamedPartition, StoredOffset> committed = new LinkedHashMap<>();
     found.forEach(
         each -> committed.put(new NamedPartition(each.getTopic(), each.getPartition()), each));
     Collection<NamedPartition> partitions =
-        group.topics() == null ? committed.keySet() : requested(group);
+        group.topics() == null
+            ? Stream.concat(committed.keySet().stream(), unstable.stream()).distinct().toList()
+            : requested(group);
     Map<String, OffsetFetchResponseTopics> topics = new LinkedHashMap<>();
     for (NamedPartition partition : partitions) {
-      Errors error =
-          denied.contains(partition.topic()) ? Errors.TOPIC_AUTHORIZATION_FAILED : Errors.NONE;
+      Errors error = Errors.NONE;
+      if (denied.contains(partition.topic())) {
+        error = Errors.TOPIC_AUTHORIZATION_FAILED;
+      } else if (unstable.contains(partition)) {
+        error = Errors.UNSTABLE_OFFSET_COMMIT;
+      }
       StoredOffset offset = error == Errors.NONE ? committed.get(partition) : null;
       topics
           .computeIfAbsent(partition.topic(), name -> new OffsetFetchResponseTopics().setName(name))

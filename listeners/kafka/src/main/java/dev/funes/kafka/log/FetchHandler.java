@@ -1,6 +1,7 @@
 package dev.funes.kafka.log;
 
 import dev.funes.broker.FetchResult;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves Fetch as a {@link Poll}. It creates no fetch sessions, so every request lists all its
- * partitions. There are no transactions, so both isolation levels read the same records.
+ * partitions.
  */
 final class FetchHandler {
   private final LogApi log;
@@ -49,6 +51,7 @@ final class FetchHandler {
       return CompletableFuture.completedFuture(
           new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
     }
+    Isolation isolation = IsolationLevels.of(data.isolationLevel());
     FetchBuffers buffers = new FetchBuffers();
     Poll poll =
         log.poll(
@@ -59,7 +62,8 @@ final class FetchHandler {
                 data.maxBytes(),
                 data.maxWaitMs(),
                 buffers::allocate,
-                request.canSendFiles()));
+                request.canSendFiles(),
+                isolation));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
     request.afterResponse(
@@ -107,7 +111,8 @@ final class FetchHandler {
         new PartitionData()
             .setPartitionIndex(result.partition())
             .setHighWatermark(-1)
-            .setRecords(MemoryRecords.EMPTY);
+            .setRecords(MemoryRecords.EMPTY)
+            .setAbortedTransactions(aborted(result));
     return switch (result.content()) {
       case FetchResult.Batches(var bytes) ->
           withRecords(data, MemoryRecords.readableRecords(bytes), result.source());
@@ -121,11 +126,23 @@ final class FetchHandler {
     };
   }
 
+  private static List<AbortedTransaction> aborted(FetchResult result) {
+    return result.aborted().isEmpty()
+        ? List.of()
+        : result.aborted().stream()
+            .map(
+                each ->
+                    new AbortedTransaction()
+                        .setProducerId(each.producerId())
+                        .setFirstOffset(each.firstOffset()))
+            .toList();
+  }
+
   private static PartitionData withRecords(
       PartitionData data, BaseRecords records, FetchResult.Source source) {
     return data.setRecords(records)
         .setHighWatermark(source.endOffset())
-        .setLastStableOffset(source.endOffset())
+        .setLastStableOffset(source.stableOffset())
         .setLogStartOffset(source.logStartOffset());
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.kafka.log;
 
+import dev.funes.broker.Isolation;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -27,6 +28,7 @@ final class ListOffsetsHandler {
 
   CompletableFuture<ListOffsetsResponseData> handle(
       KafkaRequest request, ListOffsetsRequestData data) {
+    Isolation isolation = IsolationLevels.of(data.isolationLevel());
     ListOffsetsResponseData response = new ListOffsetsResponseData();
     List<OffsetQuery> queries = new ArrayList<>();
     List<ListOffsetsPartitionResponse> pending = new ArrayList<>();
@@ -37,11 +39,13 @@ final class ListOffsetsHandler {
         var partitionResponse =
             new ListOffsetsPartitionResponse().setPartitionIndex(partition.partitionIndex());
         topicResponse.partitions().add(partitionResponse);
-        OffsetQuery.Position position = position(partition.timestamp(), request.version());
+        OffsetQuery.Position position =
+            position(partition.timestamp(), request.version(), isolation);
         if (position == null) {
           partitionResponse.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         } else {
-          queries.add(new OffsetQuery(topic.name(), partition.partitionIndex(), position));
+          queries.add(
+              new OffsetQuery(topic.name(), partition.partitionIndex(), position, isolation));
           pending.add(partitionResponse);
         }
       }
@@ -56,12 +60,15 @@ final class ListOffsetsHandler {
             });
   }
 
-  private static OffsetQuery.@Nullable Position position(long timestamp, int version) {
+  private static OffsetQuery.@Nullable Position position(
+      long timestamp, int version, Isolation isolation) {
     if (timestamp >= 0) {
       return new OffsetQuery.AtTime(timestamp);
     }
     if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
-      return new OffsetQuery.Latest();
+      return isolation == Isolation.READ_COMMITTED
+          ? new OffsetQuery.Stable()
+          : new OffsetQuery.Latest();
     }
     if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
       return new OffsetQuery.Earliest();
@@ -81,7 +88,8 @@ final class ListOffsetsHandler {
         if (timestamp.isPresent()) {
           response.setOffset(offset).setTimestamp(timestamp.getAsLong());
         } else if (position instanceof OffsetQuery.Earliest
-            || position instanceof OffsetQuery.Latest) {
+            || position instanceof OffsetQuery.Latest
+            || position instanceof OffsetQuery.Stable) {
           response.setOffset(offset);
         }
       }

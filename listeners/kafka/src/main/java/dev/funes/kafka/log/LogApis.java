@@ -4,8 +4,8 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -20,7 +20,7 @@ public final class LogApis {
         KafkaApi.of(
             ApiKeys.PRODUCE,
             3,
-            11,
+            12,
             ProduceRequestData.class,
             Throttling.produce(new ProduceHandler(node.broker(), node.executor())::handle)),
         KafkaApi.of(
@@ -36,10 +36,10 @@ public final class LogApis {
             ListOffsetsRequestData.class,
             new ListOffsetsHandler(log)::handle),
         KafkaApi.of(
-            ApiKeys.INIT_PRODUCER_ID,
+            ApiKeys.DESCRIBE_PRODUCERS,
             0,
-            4,
-            InitProducerIdRequestData.class,
-            new InitProducerIdHandler(log)::handle));
+            0,
+            DescribeProducersRequestData.class,
+            new DescribeProducersHandler(node.broker().topology())::handle));
   }
 }

@@ -16,6 +16,8 @@ final class PartitionErrors {
   static Errors ofProduce(BrokerError error, int version) {
     return switch (error.code()) {
       case DISK_FULL -> storageError(version >= PRODUCE_STORAGE_ERROR_VERSION);
+      case INVALID_ARGUMENT ->
+          error.field().equals("record.key") ? Errors.INVALID_RECORD : of(error);
       // Clients retry CORRUPT_MESSAGE, which helps only if the bytes changed on the way.
       case CORRUPT_BATCH ->
           error.field().equals("batch.crc") || error.field().equals("batch.length")
@@ -40,7 +42,7 @@ final class PartitionErrors {
           error.field().equals("topic")
               ? Errors.UNKNOWN_TOPIC_OR_PARTITION
               : Errors.INVALID_REQUEST;
-      default -> KafkaErrors.of(error.code());
+      default -> KafkaErrors.of(error);
     };
   }
 

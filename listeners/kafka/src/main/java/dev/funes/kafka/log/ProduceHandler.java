@@ -7,6 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionClaim;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -31,6 +32,9 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ProduceHandler {
   private static final int RETRY_MILLIS_MAX = 15_000;
+
+  /** From this version on, a batch adds its partition to the transaction (KIP-890). */
+  private static final int ADDS_PARTITION_VERSION = 12;
 
   private final Broker broker;
   private final Executor executor;
@@ -82,10 +86,16 @@ final class ProduceHandler {
       this.acknowledged = data.acks() != 0;
       // Half of the timeout, so that the error arrives before the client gives up.
       this.retryMillis = Math.clamp(data.timeoutMs() / 2, 0, RETRY_MILLIS_MAX);
+      TransactionClaim claim =
+          data.transactionalId() == null
+              ? null
+              : new TransactionClaim(
+                  data.transactionalId(), request.version() >= ADDS_PARTITION_VERSION);
       for (var topic : data.topicData()) {
         List<PartitionProduceResponse> ofTopic = new ArrayList<>();
         for (var partition : topic.partitionData()) {
-          batches.add(ProducedBatch.of(topic.name(), partition.index(), partition.records()));
+          batches.add(
+              ProducedBatch.of(topic.name(), partition.index(), partition.records(), claim));
           ofTopic.add(new PartitionProduceResponse().setIndex(partition.index()).setBaseOffset(-1));
         }
         partitions.addAll(ofTopic);

@@ -132,7 +132,8 @@ final class ProducePipeline implements AutoCloseable {
             OptionalLong.empty(),
             anotherFollows,
             batch.bytes().remaining(),
-            /* correctMaxTimestamp= */ true);
+            /* correctMaxTimestamp= */ true,
+            batch.transaction());
     var _ =
         appender.append(context, request, queued).thenAccept(result -> onResult(attempt, result));
   }

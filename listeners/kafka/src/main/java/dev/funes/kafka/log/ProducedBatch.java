@@ -3,6 +3,7 @@ package dev.funes.kafka.log;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.TransactionClaim;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.TopicPartition;
@@ -15,20 +16,33 @@ import org.jspecify.annotations.Nullable;
  * The records of one partition in a Produce request.
  *
  * @param bytes a view of the request, not validated yet
+ * @param claim the transaction that the request names, if any
  */
-record ProducedBatch(TopicPartition partition, ByteBuffer bytes) {
+record ProducedBatch(TopicPartition partition, ByteBuffer bytes, @Nullable TransactionClaim claim) {
   private static final byte MAGIC = 2;
 
-  static ProducedBatch of(String topic, int partition, @Nullable BaseRecords records) {
+  static ProducedBatch of(
+      String topic,
+      int partition,
+      @Nullable BaseRecords records,
+      @Nullable TransactionClaim claim) {
     return new ProducedBatch(
         new TopicPartition(topic, partition),
-        records instanceof MemoryRecords memory ? memory.buffer().slice() : ByteBuffer.allocate(0));
+        records instanceof MemoryRecords memory ? memory.buffer().slice() : ByteBuffer.allocate(0),
+        claim);
   }
 
   /** The header, if the batch has one and comes from an idempotent producer. */
   @Nullable RecordBatch idempotentHeader() {
     return hasHeader() && RecordBatch.producerIdAt(bytes, 0) >= 0
         ? RecordBatch.headerAt(bytes, 0)
+        : null;
+  }
+
+  /** As in Kafka, a request's transactional id applies only to its transactional batches. */
+  @Nullable TransactionClaim transaction() {
+    return claim != null && hasHeader() && RecordBatch.headerAt(bytes, 0).isTransactional()
+        ? claim
         : null;
   }
 

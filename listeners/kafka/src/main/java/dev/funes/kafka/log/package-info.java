@@ -1,4 +1,4 @@
-/** Produce, Fetch, ListOffsets and producer ids. */
+/** Produce, Fetch, ListOffsets and DescribeProducers. */
 @NullMarked
 package dev.funes.kafka.log;
 

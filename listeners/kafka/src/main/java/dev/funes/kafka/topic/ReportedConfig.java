@@ -28,7 +28,7 @@ record ReportedConfig(
       if (value != null) {
         values.add(synonym(config.key(), value, ConfigSource.TOPIC_CONFIG));
       }
-      String fallback = defaultOf(config, limits);
+      String fallback = defaultOf(config, explicit, limits);
       if (fallback != null) {
         String name = Objects.requireNonNullElse(config.brokerKey(), config.key());
         values.add(synonym(name, fallback, ConfigSource.DEFAULT_CONFIG));
@@ -59,7 +59,7 @@ record ReportedConfig(
             "The replication factor of every topic."));
     for (TopicConfig config : TopicConfig.values()) {
       String name = config.brokerKey();
-      String value = defaultOf(config, broker.limits());
+      String value = defaultOf(config, Map.of(), broker.limits());
       if (name != null && value != null) {
         all.add(
             new ReportedConfig(
@@ -80,10 +80,11 @@ record ReportedConfig(
     return synonyms.getFirst().source();
   }
 
-  private static @Nullable String defaultOf(TopicConfig config, BrokerLimits limits) {
+  private static @Nullable String defaultOf(
+      TopicConfig config, Map<String, String> explicit, BrokerLimits limits) {
     return config == TopicConfig.MAX_MESSAGE_BYTES
         ? Integer.toString(limits.batchBytesMax())
-        : config.defaultValue();
+        : config.defaultValue(explicit);
   }
 
   private static ReportedConfig fixed(String name, Object value, String description) {

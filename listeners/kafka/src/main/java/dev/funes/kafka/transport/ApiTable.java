@@ -1,14 +1,19 @@
 package dev.funes.kafka.transport;
 
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.kafka.api.ClientSoftware;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureKey;
+import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -17,16 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The APIs that the listener serves, including ApiVersions, which advertises them, and SASL. */
 final class ApiTable {
+  private static final String TRANSACTION_FEATURE = "transaction.version";
+
+  /** The protocol of KIP-890, in which every transaction has its own epoch. */
+  private static final short TRANSACTION_VERSION = 2;
+
+  private final IntSupplier featureLevel;
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
-  ApiTable(List<KafkaApi> apis) {
-    add(
-        KafkaApi.of(
-            ApiKeys.API_VERSIONS,
-            0,
-            4,
-            ApiVersionsRequestData.class,
-            (_, _) -> CompletableFuture.completedFuture(versions(Errors.NONE))));
+  ApiTable(List<KafkaApi> apis, IntSupplier featureLevel) {
+    this.featureLevel = featureLevel;
+    add(KafkaApi.of(ApiKeys.API_VERSIONS, 0, 4, ApiVersionsRequestData.class, this::apiVersions));
     add(
         KafkaApi.of(
             ApiKeys.SASL_HANDSHAKE,
@@ -65,6 +71,34 @@ final class ApiTable {
                   .setMaxVersion((short) api.maxVersion()));
     }
     return response;
+  }
+
+  private CompletableFuture<ApiVersionsResponseData> apiVersions(
+      KafkaRequest request, ApiVersionsRequestData data) {
+    if (!data.clientSoftwareName().isEmpty()) {
+      ClientSoftware.markNamed(request);
+    }
+    ApiVersionsResponseData response = versions(Errors.NONE);
+    int level = featureLevel.getAsInt();
+    if (level >= FeatureLevel.TRANSACTIONS) {
+      response
+          .supportedFeatures()
+          .add(
+              new SupportedFeatureKey()
+                  .setName(TRANSACTION_FEATURE)
+                  .setMinVersion(TRANSACTION_VERSION)
+                  .setMaxVersion(TRANSACTION_VERSION));
+      // Clients keep the features with the greatest epoch, and the level never falls.
+      response
+          .setFinalizedFeaturesEpoch(level)
+          .finalizedFeatures()
+          .add(
+              new FinalizedFeatureKey()
+                  .setName(TRANSACTION_FEATURE)
+                  .setMinVersionLevel(TRANSACTION_VERSION)
+                  .setMaxVersionLevel(TRANSACTION_VERSION));
+    }
+    return CompletableFuture.completedFuture(response);
   }
 
   private static Login login(KafkaRequest request) {

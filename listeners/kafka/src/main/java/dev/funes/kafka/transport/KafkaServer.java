@@ -33,7 +33,8 @@ public final class KafkaServer implements Listener.Running {
   public static KafkaServer start(
       ListenerContext node, ListenerAddress address, List<KafkaApi> apis) throws IOException {
     Broker broker = node.broker();
-    Transport transport = Transport.of(new ApiTable(apis), broker.limits(), node.clock());
+    ApiTable table = new ApiTable(apis, () -> broker.view().featureLevel());
+    Transport transport = Transport.of(table, broker.limits(), node.clock());
     Acceptor acceptor =
         new Acceptor(
             broker, address.listener(), transport.log(), client -> serve(node, transport, client));

@@ -3,6 +3,7 @@ package dev.funes.kafka.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.kafka.KafkaSocket;
+import dev.funes.kafka.log.Messages;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +17,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
@@ -37,7 +41,10 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -48,16 +55,19 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
@@ -76,16 +86,18 @@ final class EveryApiTest {
 
   private static final Errors TOPIC = Errors.TOPIC_AUTHORIZATION_FAILED;
   private static final Errors GROUP = Errors.GROUP_AUTHORIZATION_FAILED;
+  private static final Errors ID = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   private static final Errors WHOLE_CLUSTER = Errors.CLUSTER_AUTHORIZATION_FAILED;
 
-  /** These need no permission. The last two return only what the principal may describe. */
+  /** These need no permission. The last three return only what the principal may describe. */
   private static final Set<ApiKeys> OPEN =
       Set.of(
           ApiKeys.API_VERSIONS,
           ApiKeys.SASL_HANDSHAKE,
           ApiKeys.SASL_AUTHENTICATE,
           ApiKeys.DESCRIBE_CLUSTER,
-          ApiKeys.LIST_GROUPS);
+          ApiKeys.LIST_GROUPS,
+          ApiKeys.LIST_TRANSACTIONS);
 
   private static SecureKafka kafka;
   private static Map<ApiKeys, Short> advertised;
@@ -107,6 +119,7 @@ final class EveryApiTest {
             "billing", Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(0)))
         .all()
         .get();
+    kafka.admin().fenceProducers(List.of("billing")).all().get();
     try (KafkaSocket socket = kafka.socket("stranger")) {
       advertised =
           socket
@@ -126,7 +139,7 @@ final class EveryApiTest {
   @Test
   void everyApiDeclaresItsPermissions() {
     assertThat(advertised.keySet())
-        .containsExactlyInAnyOrderElementsOf(
+        .hasSameElementsAs(
             Stream.concat(OPEN.stream(), declared("t", "g").stream().map(Declared::key)).toList());
   }
 
@@ -170,7 +183,7 @@ final class EveryApiTest {
         }
         assertThat(errors(call(socket, api.request())))
             .as(api.key().name)
-            .doesNotContain(TOPIC, GROUP, WHOLE_CLUSTER, Errors.UNKNOWN_SERVER_ERROR);
+            .doesNotContain(TOPIC, GROUP, ID, WHOLE_CLUSTER, Errors.UNKNOWN_SERVER_ERROR);
         kafka.revokeAll("exact");
       }
     }
@@ -181,7 +194,10 @@ final class EveryApiTest {
     try (KafkaSocket stranger = kafka.socket("stranger");
         KafkaSocket admin = kafka.socket("admin")) {
       for (ApiMessage list :
-          List.of(new ListGroupsRequestData(), new MetadataRequestData().setTopics(null))) {
+          List.of(
+              new ListGroupsRequestData(),
+              new ListTransactionsRequestData(),
+              new MetadataRequestData().setTopics(null))) {
         assertThat(call(admin, list).toString()).containsAnyOf("payments", "billing");
         ApiMessage filtered = call(stranger, list);
         assertThat(filtered.toString()).doesNotContain("payments", "billing");
@@ -194,7 +210,8 @@ final class EveryApiTest {
   }
 
   private static List<Declared> declared(String topic, String group) {
-    return Stream.of(topicApis(topic), groupApis(topic, group), clusterApis())
+    return Stream.of(
+            topicApis(topic), groupApis(topic, group), transactionApis(topic, group), clusterApis())
         .flatMap(List::stream)
         .toList();
   }
@@ -324,6 +341,57 @@ final class EveryApiTest {
         api(heartbeat, read, "DESCRIBE TOPIC " + topic));
   }
 
+  /** The transactional id has the name of the group. */
+  private static List<Declared> transactionApis(String topic, String id) {
+    var find =
+        new FindCoordinatorRequestData().setKeyType((byte) 1).setCoordinatorKeys(List.of(id));
+    var init =
+        new InitProducerIdRequestData().setTransactionalId(id).setTransactionTimeoutMs(60_000);
+    var add = new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId(id);
+    add.v3AndBelowTopics()
+        .add(
+            new AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic()
+                .setName(topic)
+                .setPartitions(List.of(0)));
+    var batch =
+        MemoryRecords.withTransactionalRecords(
+            Compression.NONE, 7, (short) 0, 0, new SimpleRecord(new byte[1]));
+    var offsets =
+        new TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic()
+            .setName(topic)
+            .setPartitions(
+                List.of(new TxnOffsetCommitRequestData.TxnOffsetCommitRequestPartition()));
+    var stage =
+        new TxnOffsetCommitRequestData()
+            .setTransactionalId(id)
+            .setGroupId(id)
+            .setTopics(List.of(offsets));
+    var producers =
+        new DescribeProducersRequestData.TopicRequest()
+            .setName(topic)
+            .setPartitionIndexes(List.of(0));
+    String write = "WRITE TRANSACTIONAL_ID " + id;
+    String describe = "DESCRIBE TRANSACTIONAL_ID " + id;
+    return List.of(
+        api(find, describe),
+        api(init, write),
+        api(add, write, "WRITE TOPIC " + topic),
+        api(
+            Messages.produceRequest(topic, batch).setTransactionalId(id),
+            write,
+            "WRITE TOPIC " + topic),
+        api(
+            new AddOffsetsToTxnRequestData().setTransactionalId(id).setGroupId(id),
+            write,
+            "READ GROUP " + id),
+        api(stage, write, "READ GROUP " + id, "READ TOPIC " + topic),
+        api(new EndTxnRequestData().setTransactionalId(id), write),
+        api(new DescribeTransactionsRequestData().setTransactionalIds(List.of(id)), describe),
+        api(
+            new DescribeProducersRequestData().setTopics(List.of(producers)),
+            "READ TOPIC " + topic));
+  }
+
   private static List<Declared> clusterApis() {
     byte any = 1;
     var describeAcls =
@@ -395,6 +463,9 @@ final class EveryApiTest {
   }
 
   private static Errors denial(String rule) {
+    if (rule.contains(" TRANSACTIONAL_ID ")) {
+      return ID;
+    }
     return rule.contains(" TOPIC ") ? TOPIC : rule.contains(" GROUP ") ? GROUP : WHOLE_CLUSTER;
   }
 

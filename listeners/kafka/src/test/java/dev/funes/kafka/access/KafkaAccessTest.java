@@ -30,6 +30,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -95,6 +96,31 @@ final class KafkaAccessTest {
     assertThat(kafka.admin().listTopics().names().get())
         .contains("created")
         .doesNotContain("missing");
+  }
+
+  @Test
+  void aTransactionalProducerNeedsItsIdAndCannotCommitAroundADeniedTopic() throws Exception {
+    kafka.createTopics("ledger");
+    kafka.grant(
+        "clerk", "WRITE TRANSACTIONAL_ID mine", "WRITE TOPIC ledger", "DESCRIBE TOPIC orders");
+    try (var producer = transactional("clerk", "other")) {
+      assertThatThrownBy(producer::initTransactions)
+          .isInstanceOf(TransactionalIdAuthorizationException.class);
+    }
+    try (var producer = transactional("clerk", "mine")) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("ledger", "aborted")).get();
+      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "denied")).get())
+          .hasCauseInstanceOf(TopicAuthorizationException.class);
+      assertThatThrownBy(producer::commitTransaction)
+          .hasCauseInstanceOf(TopicAuthorizationException.class);
+      producer.abortTransaction();
+
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("ledger", "committed")).get();
+      producer.commitTransaction();
+    }
   }
 
   @ParameterizedTest
@@ -270,6 +296,12 @@ final class KafkaAccessTest {
 
   private static KafkaProducer<String, String> producer(String user) {
     return new KafkaProducer<>(kafka.config(user), new StringSerializer(), new StringSerializer());
+  }
+
+  private static KafkaProducer<String, String> transactional(String user, String id) {
+    Map<String, Object> config = kafka.config(user);
+    config.put("transactional.id", id);
+    return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
   }
 
   private static KafkaConsumer<String, String> consumer(

@@ -1,7 +1,6 @@
 package dev.funes.kafka.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.Topic;
@@ -15,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
@@ -28,7 +25,6 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,18 +126,6 @@ class DiscoveryProtocolTest {
                 assertThat(found.host() + ":" + found.port())
                     .isEqualTo(cluster.address("kafka", 1));
               });
-    }
-  }
-
-  @Test
-  void aTransactionalProducerFailsWithAnExplanation() {
-    try (KafkaProducer<String, String> producer =
-        new KafkaProducer<>(
-            Map.of("bootstrap.servers", cluster.addresses("kafka"), "transactional.id", "t"),
-            new StringSerializer(),
-            new StringSerializer())) {
-      assertThatThrownBy(producer::initTransactions)
-          .hasStackTraceContaining("Funes does not support transactions");
     }
   }
 

@@ -27,8 +27,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
 /** Topics and clients for one cluster. */
-record LogFixture(FunesCluster cluster) {
-  static ConditionFactory eventually() {
+public record LogFixture(FunesCluster cluster) {
+  public static ConditionFactory eventually() {
     return Awaitility.await()
         .atMost(Duration.ofSeconds(90))
         .pollDelay(Duration.ZERO)
@@ -53,12 +53,12 @@ record LogFixture(FunesCluster cluster) {
     return ClientConfig.builder().servers(cluster.addresses()).build();
   }
 
-  Admin admin() {
+  public Admin admin() {
     return Admin.open(config());
   }
 
   /** Creates a topic with a new name, and waits until every node has its partitions. */
-  String topic(int partitions) {
+  public String topic(int partitions) {
     String name = "t-" + UUID.randomUUID();
     create(name, partitions);
     return name;
@@ -88,17 +88,17 @@ record LogFixture(FunesCluster cluster) {
         .raftGroupOf(Objects.requireNonNull(replica.view().topic(topic)).partition(0));
   }
 
-  KafkaSocket socket(int node) {
+  public KafkaSocket socket(int node) {
     return new KafkaSocket(cluster.address("kafka", node));
   }
 
-  KafkaProducer<String, String> producer(Map<String, Object> settings) {
+  public KafkaProducer<String, String> producer(Map<String, Object> settings) {
     return new KafkaProducer<>(
         withServers(settings), new StringSerializer(), new StringSerializer());
   }
 
   /** A consumer without a group, which starts at the earliest offsets unless set otherwise. */
-  KafkaConsumer<String, String> consumer(
+  public KafkaConsumer<String, String> consumer(
       String topic, int partitions, Map<String, Object> settings) {
     Map<String, Object> all = withServers(settings);
     all.putIfAbsent("auto.offset.reset", "earliest");
@@ -126,7 +126,7 @@ record LogFixture(FunesCluster cluster) {
     }
   }
 
-  Map<String, Object> withServers(Map<String, Object> settings) {
+  public Map<String, Object> withServers(Map<String, Object> settings) {
     Map<String, Object> all = new HashMap<>(settings);
     all.put("bootstrap.servers", cluster.addresses("kafka"));
     return all;

@@ -32,8 +32,8 @@ import org.apache.kafka.common.utils.Utils;
  * Builds and sends the requests of this package, for tests that need more control than a client
  * gives.
  */
-final class Messages {
-  static final int PRODUCE_VERSION = 11;
+public final class Messages {
+  static final int PRODUCE_VERSION = 12;
   static final int FETCH_VERSION = 12;
   static final int LIST_OFFSETS_VERSION = 7;
 
@@ -56,7 +56,7 @@ final class Messages {
   }
 
   /** The first batch is for partition 0, the second for partition 1, and so on. */
-  static ProduceRequestData produceRequest(String topic, MemoryRecords... batches) {
+  public static ProduceRequestData produceRequest(String topic, MemoryRecords... batches) {
     TopicProduceData data = new TopicProduceData().setName(topic);
     for (int i = 0; i < batches.length; i++) {
       data.partitionData().add(new PartitionProduceData().setIndex(i).setRecords(batches[i]));
@@ -66,7 +66,7 @@ final class Messages {
     return request;
   }
 
-  static List<PartitionProduceResponse> produced(KafkaSocket socket, int version) {
+  public static List<PartitionProduceResponse> produced(KafkaSocket socket, int version) {
     return socket
         .receive(new ProduceResponseData(), version)
         .responses()
@@ -82,7 +82,8 @@ final class Messages {
   }
 
   /** The first offset is for partition 0, the second for partition 1, and so on. Does not wait. */
-  static FetchRequestData fetchRequest(String topic, int partitionBytesMax, long... offsets) {
+  public static FetchRequestData fetchRequest(
+      String topic, int partitionBytesMax, long... offsets) {
     FetchTopic data = new FetchTopic().setTopic(topic);
     for (int i = 0; i < offsets.length; i++) {
       data.partitions()
@@ -99,7 +100,7 @@ final class Messages {
     return socket.receive(new FetchResponseData(), version).responses().getFirst().partitions();
   }
 
-  static List<PartitionData> fetch(KafkaSocket socket, FetchRequestData request) {
+  public static List<PartitionData> fetch(KafkaSocket socket, FetchRequestData request) {
     socket.send(request, FETCH_VERSION);
     return fetched(socket, FETCH_VERSION);
   }
@@ -109,7 +110,7 @@ final class Messages {
   }
 
   /** Also verifies the checksums. */
-  static List<String> valuesOf(PartitionData partition) {
+  public static List<String> valuesOf(PartitionData partition) {
     List<String> values = new ArrayList<>();
     for (var batch : FetchResponse.recordsOrFail(partition).batches()) {
       batch.ensureValid();

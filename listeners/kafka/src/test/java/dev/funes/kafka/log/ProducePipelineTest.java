@@ -147,7 +147,10 @@ class ProducePipelineTest {
 
   private CompletableFuture<AppendResult> append(MemoryRecords batch) {
     return pipeline.append(
-        ProducedBatch.of("t", 0, batch), SECONDS.toMillis(RETRY_SECONDS), false, () -> queued++);
+        ProducedBatch.of("t", 0, batch, null),
+        SECONDS.toMillis(RETRY_SECONDS),
+        false,
+        () -> queued++);
   }
 
   private void complete(int call, AppendResult result) {

@@ -195,7 +195,7 @@ class ProduceProtocolTest {
   }
 
   @Test
-  void anEpochBumpGetsANewIdAndATransactionalIdIsRejected() {
+  void anEpochBumpGetsANewId() {
     InitProducerIdRequestData request = new InitProducerIdRequestData().setTransactionalId(null);
     long first = initProducerId(request).producerId();
 
@@ -207,8 +207,6 @@ class ProduceProtocolTest {
             error(
                 produce(socket, topic, idempotent(bumped.producerId(), bumped.producerEpoch(), 0))))
         .isEqualTo(Errors.NONE);
-    assertThat(initProducerId(request.setTransactionalId("tx")).errorCode())
-        .isEqualTo(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code());
   }
 
   @Test
