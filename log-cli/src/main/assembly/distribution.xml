@@ -31,6 +31,7 @@
         <include>CONTRIBUTING.md</include>
         <include>docs/**</include>
         <include>deploy/README.md</include>
+        <include>deploy/mirror-maker/**</include>
         <include>deploy/monitoring/**</include>
         <include>deploy/systemd/**</include>
         <include>proto/src/main/proto/**</include>
