@@ -1,5 +1,6 @@
 package dev.funes.cli.consume;
 
+import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
@@ -75,6 +76,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private FilterOptions filter;
+  @Mixin private IsolationOption isolation;
 
   @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Topics to read.")
   private @Nullable List<String> topics;
@@ -160,7 +162,7 @@ public final class ConsumeCommand implements Callable<Integer> {
           spec.commandLine(),
           "--instance-id, --zone and --assignor require -g and cannot be used with -p");
     }
-    try (Admin admin = connection.admin()) {
+    try (Admin admin = Admin.open(config().build(), connection.waiting())) {
       ChosenTopics chosen = ChosenTopics.of(admin, topics, pattern);
       if (!isMember()) {
         chosen.requireSome();
@@ -173,9 +175,9 @@ public final class ConsumeCommand implements Callable<Integer> {
       throws IOException {
     List<TopicPartition> partitions = chosen.partitions(partitionNumbers);
     try (Consumer consumer = open()) {
-      Starting starting = new Starting(consumer, group != null, place);
+      Starting starting = new Starting(consumer, admin, group != null, place);
       consumer.filter(filter.expression());
-      Written written = new Written(consumer, group != null, starting);
+      Written written = new Written(consumer, group != null, !filter.expression().isEmpty(), starting);
       Until until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
@@ -216,9 +218,13 @@ public final class ConsumeCommand implements Callable<Integer> {
     return group != null && partitionNumbers.isEmpty();
   }
 
+  private ClientConfig.Builder config() {
+    return connection.config().isolation(isolation.value());
+  }
+
   private Consumer open() {
     ClientConfig config =
-        connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
+        config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
     return group != null && isMember()
         ? Consumer.open(config, group, member.options(), connection.waiting())
         : Consumer.open(config, group, GroupOptions.DEFAULTS, connection.waiting());

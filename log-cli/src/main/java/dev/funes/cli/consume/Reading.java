@@ -32,7 +32,6 @@ final class Reading {
   private final ByteSink out;
   private final Progress progress;
   private final boolean endsByItself;
-  private final boolean isFiltered;
   private long records;
   private long bytes;
 
@@ -40,7 +39,6 @@ final class Reading {
       Consumer consumer,
       Written written,
       @Nullable Until until,
-      boolean isFiltered,
       long countMax,
       RecordFormat format,
       ByteSink out,
@@ -49,7 +47,6 @@ final class Reading {
     this.written = written;
     this.until = until == null ? () -> false : until;
     this.endsByItself = until != null;
-    this.isFiltered = isFiltered;
     this.countMax = countMax;
     this.format = format;
     this.out = out;
@@ -62,7 +59,7 @@ final class Reading {
       while (records < countMax && !until.isReached() && !interruption.isRequested()) {
         List<ConsumedRecord> polled = consumer.poll(endsByItself ? POLL_AT_END : POLL);
         print(polled);
-        if (polled.isEmpty() && isFiltered) {
+        if (polled.isEmpty()) {
           written.reachedPositions(until);
         }
         written.commitWhenDue(polled.isEmpty());
@@ -75,7 +72,7 @@ final class Reading {
       // uncommitted.
       return;
     }
-    if (isFiltered && records < countMax && until.isReached()) {
+    if (records < countMax && until.isReached()) {
       written.reachedPositions(until);
     }
     written.commit();

@@ -1,5 +1,9 @@
 package dev.funes.cli.consume;
 
+import java.util.HashSet;
+import java.util.HashMap;
+import dev.funes.client.Cut;
+import dev.funes.client.Admin;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.format.Place;
@@ -12,11 +16,13 @@ import java.util.Map;
 /** Puts a consumer where it has to begin. */
 public final class Starting {
   private final Consumer consumer;
+  private final Admin admin;
   private final boolean useStoredOffsets;
   private final Place place;
 
   /** For this consumer; with stored offsets, those of its group come before the place. */
-  public Starting(Consumer consumer, boolean useStoredOffsets, Place place) {
+  public Starting(Consumer consumer, Admin admin, boolean useStoredOffsets, Place place) {
+ this.admin = admin;
     this.consumer = consumer;
     this.useStoredOffsets = useStoredOffsets;
     this.place = place;
@@ -79,12 +85,8 @@ public final class Starting {
   }
 
   private void seekBeforeEnd(long count, List<TopicPartition> partitions) {
-    Map<TopicPartition, Long> starts = consumer.startOffsets();
-    Map<TopicPartition, Long> ends = consumer.endOffsets();
-    for (TopicPartition partition : partitions) {
-      long start = starts.getOrDefault(partition, 0L);
-      long end = ends.getOrDefault(partition, start);
-      consumer.seek(partition, Math.max(start, end - count));
-    }
+    Map<TopicPartition, Long> ends = new HashMap<>(consumer.endOffsets());
+    ends.keySet().retainAll(new HashSet<>(partitions));
+    admin.cutBefore(Cut.of(ends), count).offsets().forEach(consumer::seek);
   }
 }

@@ -24,6 +24,7 @@ final class Written implements RebalanceListener {
 
   private final Consumer consumer;
   private final boolean commits;
+  private final boolean isFiltered;
   private final Starting starting;
   // The offset after the last record that was written out.
   private final SortedMap<TopicPartition, Long> next = new TreeMap<>();
@@ -33,7 +34,8 @@ final class Written implements RebalanceListener {
   /**
    * @param starting where partitions begin that are given without a stored offset
    */
-  Written(Consumer consumer, boolean commits, Starting starting) {
+  Written(Consumer consumer, boolean commits, boolean isFiltered, Starting starting) {
+ this.isFiltered = isFiltered;
     this.consumer = consumer;
     this.commits = commits;
     this.starting = starting;
@@ -50,14 +52,14 @@ final class Written implements RebalanceListener {
   }
 
   /**
-   * Everything up to the end has been written: what a filter held back counts as read. A position
+   * Everything up to the end has been written: what a filter held back counts as read, and so do markers and aborted records after the last record. A position
    * beyond the end says nothing, for what lies there was not written.
    */
   void reachedPositions(Until until) {
     for (TopicPartition partition : consumer.assignment()) {
       long position = consumer.position(partition);
       Long before = next.get(partition);
-      if (position <= until.end(partition) && (before == null || before < position)) {
+      if (position <= until.end(partition) && (before == null ? isFiltered : before < position)) {
         next.put(partition, position);
         uncommitted = true;
       }

@@ -1,5 +1,6 @@
 package dev.funes.cli.perf;
 
+import dev.funes.client.Admin;
 import dev.funes.cli.consume.Starting;
 import dev.funes.cli.format.Place;
 import dev.funes.client.ClientConfig;
@@ -42,7 +43,9 @@ final class ConsumeWorker implements Worker {
     close();
     Consumer opened = Consumer.open(config, null, GroupOptions.DEFAULTS, waits);
     consumer = opened;
-    new Starting(opened, false, from).assign(partitions);
+    try (Admin admin = Admin.open(config, waits)) {
+ new Starting(opened, admin, false, from).assign(partitions);
+}
     var _ = opened.stopAtEnd();
     return opened;
   }

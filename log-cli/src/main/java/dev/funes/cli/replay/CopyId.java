@@ -1,5 +1,6 @@
 package dev.funes.cli.replay;
 
+import dev.funes.client.Isolation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.security.MessageDigest;
@@ -21,7 +22,7 @@ final class CopyId {
       String from,
       String to,
       String filter,
-      @Nullable String until) {
+      @Nullable String until, Isolation isolation) {
     String all =
         String.join(
             "\0",
@@ -31,6 +32,9 @@ final class CopyId {
             to,
             filter,
             until == null ? "" : until);
+    if (isolation != Isolation.READ_COMMITTED) {
+ all += "\0" + isolation; // The default keeps the ids of copies that an earlier version began.
+}
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return HexFormat.of().formatHex(digest, 0, BYTES);

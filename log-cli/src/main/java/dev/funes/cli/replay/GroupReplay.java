@@ -142,10 +142,8 @@ record GroupReplay(
     return new Cut(position);
   }
 
-  /** Records of the range after a cut. */
+  /** Records of the range after a cut. Members need not commit past the markers at its end. */
   private long distance(Cut cut) {
-    return range.to().offsets().entrySet().stream()
-        .mapToLong(to -> Math.max(0, to.getValue() - cut.offset(to.getKey())))
-        .sum();
+    return admin.countRecords(cut, range.to());
   }
 }

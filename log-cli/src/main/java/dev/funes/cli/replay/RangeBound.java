@@ -64,13 +64,13 @@ record RangeBound(String option, String text, InstantSource clock) {
       case Place.End _ -> cut(admin, topics, new LogPosition.End());
       case Place.AtTime(long millis) -> cut(admin, topics, new LogPosition.Timestamp(millis));
       case Place.At at -> {
-        Cut cut = within(admin, topics, at.offset(), 0);
+        Cut cut = within(admin, topics, at.offset());
         if (cut.offsets().values().stream().allMatch(offset -> offset < at.offset())) {
           at.requireNotATime(clock);
         }
         yield cut;
       }
-      case Place.BeforeEnd(long count) -> within(admin, topics, Long.MAX_VALUE, count);
+      case Place.BeforeEnd(long count) -> admin.cutBefore(cut(admin, topics, new LogPosition.End()), count);
     };
   }
 
@@ -81,13 +81,13 @@ record RangeBound(String option, String text, InstantSource clock) {
     return admin.cut(topics, position);
   }
 
-  /** The offset, or else so many before the end, but in the log in any case. */
-  private static Cut within(Admin admin, List<String> topics, long offset, long beforeEnd) {
+  /** The offset, clamped to each log. */
+  private static Cut within(Admin admin, List<String> topics, long offset) {
     Cut start = cut(admin, topics, new LogPosition.Start());
     SortedMap<TopicPartition, Long> offsets =
         new TreeMap<>(cut(admin, topics, new LogPosition.End()).offsets());
     offsets.replaceAll(
-        (partition, end) -> Math.max(start.offset(partition), Math.min(offset, end - beforeEnd)));
+        (partition, end) -> Math.max(start.offset(partition), Math.min(offset, end)));
     return new Cut(offsets);
   }
 

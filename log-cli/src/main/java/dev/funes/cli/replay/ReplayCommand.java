@@ -1,5 +1,6 @@
 package dev.funes.cli.replay;
 
+import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
@@ -113,6 +114,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private @Nullable String until;
 
   @Mixin private FilterOptions filter;
+  @Mixin private IsolationOption isolation;
 
   @ArgGroup(multiplicity = "0..1")
   private @Nullable Target target;
@@ -184,7 +186,7 @@ public final class ReplayCommand implements Callable<Integer> {
     Speed pace = OptionValues.parse("--speed", speed, Speed::parse);
     RecordFormat recordFormat = RecordFormat.parse(format);
     Filter stop = until();
-    ClientConfig config = connection.config().build();
+    ClientConfig config = connection.config().isolation(isolation.value()).build();
     try (Admin admin = Admin.open(config, connection.waiting())) {
       ReplayRange range = range(admin, begin, end);
       if (where.group != null) {
@@ -301,7 +303,7 @@ public final class ReplayCommand implements Callable<Integer> {
       @Nullable Filter stop)
       throws IOException {
     var _ = Topics.find(admin, into);
-    String name = id == null ? CopyId.of(into, topics, from, to, range.filter(), until) : id;
+    String name = id == null ? CopyId.of(into, topics, from, to, range.filter(), until, config.isolation()) : id;
     PrintWriter err = spec.commandLine().getErr();
     try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {
       // Where to stop depends on all records from the first one on.
@@ -318,7 +320,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     into,
                     // How many of those that are not read again a filter lets through is not known.
                     range.filter().isEmpty()
-                        ? ", %d already present".formatted(copy.skipped() + passedOver(range, rest))
+                        ? ", %d already present".formatted(copy.skipped() + admin.countRecords(range.from(), rest.from()))
                         : "",
                     name));
         if (interruption.isRequested()) {
@@ -330,12 +332,5 @@ public final class ReplayCommand implements Callable<Integer> {
       }
     }
     return ExitCode.OK;
-  }
-
-  /** What was known to be there before it was read. */
-  private static long passedOver(ReplayRange range, ReplayRange rest) {
-    return rest.from().offsets().entrySet().stream()
-        .mapToLong(each -> each.getValue() - range.from().offset(each.getKey()))
-        .sum();
   }
 }

@@ -1,5 +1,8 @@
 package dev.funes.cli.topic;
 
+import java.util.HashMap;
+import dev.funes.client.Cut;
+import dev.funes.client.TopicPartition;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.Deletion;
@@ -110,9 +113,13 @@ final class TrimCommand implements Callable<Integer> {
       case Place.At(long offset) -> plan(admin, chosen, new LogPosition.At(offset));
       case Place.AtTime(long millis) -> plan(admin, chosen, new LogPosition.Timestamp(millis));
       case Place.BeforeEnd(long kept) -> {
-        List<TrimmedPartition> ends = plan(admin, chosen, new LogPosition.End());
-        yield admin.trimTopic(
-            name, offsets(ends, end -> Math.max(0, end.endOffset() - kept)), true);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        plan(admin, chosen, new LogPosition.End())
+            .forEach(end -> ends.put(new TopicPartition(name, end.partition()), end.endOffset()));
+        Map<Integer, LogPosition> before = new HashMap<>();
+        admin.cutBefore(Cut.of(ends), kept).offsets()
+            .forEach((partition, offset) -> before.put(partition.partition(), new LogPosition.At(offset)));
+        yield admin.trimTopic(name, before, true);
       }
     };
   }

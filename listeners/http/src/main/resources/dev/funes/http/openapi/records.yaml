@@ -148,6 +148,9 @@ paths:
       operationId: downloadValue
       tags: [records]
       summary: Download the value of a record
+      description: The status is 404 if the offset has no record, for example because it was compacted or aborted.
+      parameters:
+        - $ref: '#/components/parameters/RecordsIsolation'
       responses:
         '200':
           description: The stored bytes, as an attachment.
