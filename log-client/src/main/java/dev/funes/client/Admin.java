@@ -35,7 +35,7 @@ public final class Admin implements AutoCloseable {
     this.connections = connections;
     UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.topics = new TopicCalls(calls);
-    this.positions = new PositionCalls(calls, topics);
+    this.positions = new PositionCalls(calls, topics, config.isolation());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
     this.offsets = new OffsetCalls(calls);
@@ -229,6 +229,27 @@ public final class Admin implements AutoCloseable {
    */
   public Cut cut(Collection<String> names, LogPosition position) {
     return positions.cut(names, position);
+  }
+
+  /**
+   * Moves each offset of a cut back by a number of records, but not out of the log. Offsets without
+   * a record, such as those of compacted records and transaction markers, do not count.
+   *
+   * @throws FunesException UNKNOWN_TOPIC or UNKNOWN_PARTITION if any of them does not exist
+   * @throws IllegalArgumentException if the number is negative
+   */
+  public Cut cutBefore(Cut cut, long records) {
+    return positions.before(cut, records);
+  }
+
+  /**
+   * Counts the records that a consumer would get between two cuts of the same partitions. The
+   * result is an upper bound if a range has aborted records beyond its first MiB.
+   *
+   * @throws FunesException UNKNOWN_TOPIC or UNKNOWN_PARTITION if any of them does not exist
+   */
+  public long countRecords(Cut from, Cut to) {
+    return positions.count(from, to);
   }
 
   /** Returns all committed offsets of a consumer group, sorted by topic and partition. */

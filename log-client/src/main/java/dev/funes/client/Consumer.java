@@ -213,8 +213,8 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Seeks to the end offset. The offsets are looked up immediately, so the consumer reads every
-   * record written after this method returns.
+   * Seeks to the {@link LogPosition.End end}. The offsets are looked up immediately, so the
+   * consumer reads every record written after this method returns.
    *
    * @throws IllegalArgumentException if a partition is not assigned
    */
@@ -262,7 +262,8 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Returns the offset of the next record to read. May block to look it up in the cluster.
+   * Returns the offset at which reading continues. It also passes offsets that have no record, such
+   * as transaction markers. May block to look it up in the cluster.
    *
    * @throws IllegalArgumentException if the partition is not assigned
    */
@@ -321,8 +322,8 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Limits reading to the current end offsets of the assigned partitions. The next call to {@link
-   * #assign} removes the limit.
+   * Limits reading to the current {@link LogPosition.End ends} of the assigned partitions. The next
+   * call to {@link #assign} removes the limit.
    *
    * @return the end offsets
    * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, if a topic that was being
@@ -336,8 +337,9 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Limits reading to the records before the given offsets. {@link #atEnd()} reports when all of
-   * them are reached. The next call to {@link #assign} removes the limit.
+   * Limits reading to the records before the given offsets. When reading committed, an open
+   * transaction before such an offset is waited for. {@link #atEnd()} reports when all of them are
+   * reached. The next call to {@link #assign} removes the limit.
    *
    * @param offsets an exclusive stop offset for every assigned partition
    * @throws IllegalArgumentException if an assigned partition is missing, or a partition is not
@@ -379,7 +381,7 @@ public final class Consumer implements AutoCloseable {
     return positions.list(new LogPosition.Start());
   }
 
-  /** Looks up the end offset of each assigned partition: the next offset to be written. */
+  /** Looks up the {@link LogPosition.End end} of each assigned partition. */
   public Map<TopicPartition, Long> endOffsets() {
     return positions.list(new LogPosition.End());
   }

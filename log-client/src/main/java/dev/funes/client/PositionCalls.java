@@ -16,10 +16,6 @@ final class PositionCalls {
   private final TopicCalls topics;
   private final Isolation isolation;
 
-  PositionCalls(UnaryCalls calls, TopicCalls topics) {
-    this(calls, topics, Isolation.READ_COMMITTED);
-  }
-
   PositionCalls(UnaryCalls calls, TopicCalls topics, Isolation isolation) {
     this.isolation = isolation;
     this.calls = calls;

@@ -11,7 +11,10 @@ package dev.funes.client;
 public record TrimmedPartition(
     int partition, long previousStartOffset, long logStartOffset, long endOffset) {
 
-  /** Returns the number of records that the trim deletes. */
+  /**
+   * Returns the number of records that the trim deletes. It is an upper bound if the partition is
+   * compacted or has transaction markers.
+   */
   public long deletedRecords() {
     return logStartOffset - previousStartOffset;
   }

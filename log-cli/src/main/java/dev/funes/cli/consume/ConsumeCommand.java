@@ -1,12 +1,12 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.Progress;
 import dev.funes.cli.console.StandardStreams;
@@ -177,7 +177,8 @@ public final class ConsumeCommand implements Callable<Integer> {
     try (Consumer consumer = open()) {
       Starting starting = new Starting(consumer, admin, group != null, place);
       consumer.filter(filter.expression());
-      Written written = new Written(consumer, group != null, !filter.expression().isEmpty(), starting);
+      Written written =
+          new Written(consumer, group != null, !filter.expression().isEmpty(), starting);
       Until until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
@@ -196,7 +197,6 @@ public final class ConsumeCommand implements Callable<Integer> {
               consumer,
               written,
               until,
-              !filter.expression().isEmpty(),
               count == null ? Long.MAX_VALUE : count,
               recordFormat,
               new ByteSink(streams.out()),
@@ -223,8 +223,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   }
 
   private Consumer open() {
-    ClientConfig config =
-        config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
+    ClientConfig config = config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
     return group != null && isMember()
         ? Consumer.open(config, group, member.options(), connection.waiting())
         : Consumer.open(config, group, GroupOptions.DEFAULTS, connection.waiting());

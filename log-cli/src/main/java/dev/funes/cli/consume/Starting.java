@@ -1,15 +1,15 @@
 package dev.funes.cli.consume;
 
-import java.util.HashSet;
-import java.util.HashMap;
-import dev.funes.client.Cut;
-import dev.funes.client.Admin;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.format.Place;
+import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
+import dev.funes.client.Cut;
 import dev.funes.client.TopicPartition;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -22,7 +22,7 @@ public final class Starting {
 
   /** For this consumer; with stored offsets, those of its group come before the place. */
   public Starting(Consumer consumer, Admin admin, boolean useStoredOffsets, Place place) {
- this.admin = admin;
+    this.admin = admin;
     this.consumer = consumer;
     this.useStoredOffsets = useStoredOffsets;
     this.place = place;

@@ -35,7 +35,7 @@ final class Written implements RebalanceListener {
    * @param starting where partitions begin that are given without a stored offset
    */
   Written(Consumer consumer, boolean commits, boolean isFiltered, Starting starting) {
- this.isFiltered = isFiltered;
+    this.isFiltered = isFiltered;
     this.consumer = consumer;
     this.commits = commits;
     this.starting = starting;
@@ -52,8 +52,9 @@ final class Written implements RebalanceListener {
   }
 
   /**
-   * Everything up to the end has been written: what a filter held back counts as read, and so do markers and aborted records after the last record. A position
-   * beyond the end says nothing, for what lies there was not written.
+   * Everything up to the end has been written: what a filter held back counts as read, and so do
+   * markers and aborted records after the last record. A position beyond the end says nothing, for
+   * what lies there was not written.
    */
   void reachedPositions(Until until) {
     for (TopicPartition partition : consumer.assignment()) {

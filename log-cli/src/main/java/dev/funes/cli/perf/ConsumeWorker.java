@@ -1,8 +1,8 @@
 package dev.funes.cli.perf;
 
-import dev.funes.client.Admin;
 import dev.funes.cli.consume.Starting;
 import dev.funes.cli.format.Place;
+import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
@@ -44,8 +44,8 @@ final class ConsumeWorker implements Worker {
     Consumer opened = Consumer.open(config, null, GroupOptions.DEFAULTS, waits);
     consumer = opened;
     try (Admin admin = Admin.open(config, waits)) {
- new Starting(opened, admin, false, from).assign(partitions);
-}
+      new Starting(opened, admin, false, from).assign(partitions);
+    }
     var _ = opened.stopAtEnd();
     return opened;
   }

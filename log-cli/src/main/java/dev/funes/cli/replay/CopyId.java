@@ -1,8 +1,8 @@
 package dev.funes.cli.replay;
 
-import dev.funes.client.Isolation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.client.Isolation;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -22,7 +22,8 @@ final class CopyId {
       String from,
       String to,
       String filter,
-      @Nullable String until, Isolation isolation) {
+      @Nullable String until,
+      Isolation isolation) {
     String all =
         String.join(
             "\0",
@@ -33,8 +34,8 @@ final class CopyId {
             filter,
             until == null ? "" : until);
     if (isolation != Isolation.READ_COMMITTED) {
- all += "\0" + isolation; // The default keeps the ids of copies that an earlier version began.
-}
+      all += "\0" + isolation; // The default keeps the ids of copies that an earlier version began.
+    }
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return HexFormat.of().formatHex(digest, 0, BYTES);

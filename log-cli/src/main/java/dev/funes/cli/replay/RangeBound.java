@@ -70,7 +70,8 @@ record RangeBound(String option, String text, InstantSource clock) {
         }
         yield cut;
       }
-      case Place.BeforeEnd(long count) -> admin.cutBefore(cut(admin, topics, new LogPosition.End()), count);
+      case Place.BeforeEnd(long count) ->
+          admin.cutBefore(cut(admin, topics, new LogPosition.End()), count);
     };
   }
 

@@ -1,6 +1,5 @@
 package dev.funes.cli.replay;
 
-import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
@@ -8,6 +7,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.IsolationOption;
 import dev.funes.cli.console.OptionValues;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.console.Topics;
@@ -303,7 +303,10 @@ public final class ReplayCommand implements Callable<Integer> {
       @Nullable Filter stop)
       throws IOException {
     var _ = Topics.find(admin, into);
-    String name = id == null ? CopyId.of(into, topics, from, to, range.filter(), until, config.isolation()) : id;
+    String name =
+        id == null
+            ? CopyId.of(into, topics, from, to, range.filter(), until, config.isolation())
+            : id;
     PrintWriter err = spec.commandLine().getErr();
     try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {
       // Where to stop depends on all records from the first one on.
@@ -320,7 +323,9 @@ public final class ReplayCommand implements Callable<Integer> {
                     into,
                     // How many of those that are not read again a filter lets through is not known.
                     range.filter().isEmpty()
-                        ? ", %d already present".formatted(copy.skipped() + admin.countRecords(range.from(), rest.from()))
+                        ? ", %d already present"
+                            .formatted(
+                                copy.skipped() + admin.countRecords(range.from(), rest.from()))
                         : "",
                     name));
         if (interruption.isRequested()) {

@@ -1,8 +1,5 @@
 package dev.funes.cli.topic;
 
-import java.util.HashMap;
-import dev.funes.client.Cut;
-import dev.funes.client.TopicPartition;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.Deletion;
@@ -14,12 +11,15 @@ import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.Topics;
 import dev.funes.cli.format.Place;
 import dev.funes.client.Admin;
+import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
+import dev.funes.client.TopicPartition;
 import dev.funes.client.TrimmedPartition;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -117,8 +117,12 @@ final class TrimCommand implements Callable<Integer> {
         plan(admin, chosen, new LogPosition.End())
             .forEach(end -> ends.put(new TopicPartition(name, end.partition()), end.endOffset()));
         Map<Integer, LogPosition> before = new HashMap<>();
-        admin.cutBefore(Cut.of(ends), kept).offsets()
-            .forEach((partition, offset) -> before.put(partition.partition(), new LogPosition.At(offset)));
+        admin
+            .cutBefore(Cut.of(ends), kept)
+            .offsets()
+            .forEach(
+                (partition, offset) ->
+                    before.put(partition.partition(), new LogPosition.At(offset)));
         yield admin.trimTopic(name, before, true);
       }
     };
