@@ -5,7 +5,10 @@ public sealed interface LogPosition {
   /** The log start offset: that of the oldest retained record. */
   record Start() implements LogPosition {}
 
-  /** The end offset: the next offset to be written. */
+  /**
+   * The end offset: the next offset to be written. With {@link Isolation#READ_COMMITTED}, a lookup
+   * returns the stable offset instead, which is lower while a transaction is open.
+   */
   record End() implements LogPosition {}
 
   /**

@@ -39,7 +39,7 @@ public record ResetOffset(
 
   /**
    * Returns the number of retained records that the group will read again. This is 0 if the offset
-   * moves forward or either offset is null.
+   * moves forward or either offset is null, and an upper bound if some offsets have no record.
    */
   public long readAgain() {
     return Math.max(0, -distance());
@@ -47,7 +47,7 @@ public record ResetOffset(
 
   /**
    * Returns the number of retained records that the group will skip. This is 0 if the offset moves
-   * back or either offset is null.
+   * back or either offset is null, and an upper bound if some offsets have no record.
    */
   public long skipped() {
     return Math.max(0, distance());

@@ -16,6 +16,7 @@ import dev.funes.filter.FilterCostException;
 import dev.funes.log.Corruption;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
@@ -153,6 +154,7 @@ final class PartitionReader {
     try {
       return resultOf(open.fetch(offset, until, bytesMax), consumer);
     } catch (IllegalStateException closed) {
+      UnmappedRead.recover();
       if (replica.log(id) != null) {
         if (!open.log().isClosed()) {
           wake.run(); // Only a segment has gone: what is left can be read at once.

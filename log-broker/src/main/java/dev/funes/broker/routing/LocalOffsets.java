@@ -9,6 +9,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ final class LocalOffsets {
     try {
       return inPartition(query);
     } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
+      UnmappedRead.recover();
       return new Failed(
           Errors.unavailable("the replica on this node cannot be read: " + e.getMessage()));
     } catch (RuntimeException e) {

@@ -6,6 +6,8 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.proto.v1.LagSample;
+import dev.funes.proto.v1.PartitionsSample;
+import dev.funes.proto.v1.SparsePartition;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ final class TopicProgressTest {
   private final UnreadTimestamps timestamps = new UnreadTimestamps(this::lookUp);
   private final TopicProgress progress = new TopicProgress(1, 1);
   private boolean corrupt;
+  private long unreadRecords;
   private int round;
 
   @Test
@@ -48,6 +51,35 @@ final class TopicProgressTest {
     assertThat(lag.getLagRecords()).isEqualTo(2);
     assertThat(lag.getOldestUnreadMillis()).isEqualTo(1_008);
     assertThat(sample(10, 10).hasOldestUnreadMillis()).isFalse();
+  }
+
+  @Test
+  void gapsAreCountedByTheLeaderOncePerChange() {
+    commit(true, 4);
+    unreadRecords = 3;
+    assertThat(sparseSample(20, 15).getLagRecords()).isEqualTo(3);
+    assertThat(sparseSample(20, 15).getOldestUnreadMillis()).isEqualTo(1_004);
+
+    unreadRecords = 1; // Compaction has removed two.
+    assertThat(sparseSample(20, 13).getLagRecords()).isEqualTo(1);
+
+    commit(true, 19); // Only a marker follows.
+    unreadRecords = 0;
+    assertThat(sparseSample(20, 13).getLagRecords()).isZero();
+    assertThat(sparseSample(20, 13).hasOldestUnreadMillis()).isFalse();
+    assertThat(asked).hasSize(3).endsWith(OffsetQuery.unread("orders", 0, 19, 20));
+  }
+
+  @Test
+  void withoutACountTheLagIsAnUpperBound() {
+    commit(true, 4);
+    unreadRecords = 3;
+    assertThat(sparseSample(20, 15).getLagRecords()).isEqualTo(3);
+
+    corrupt = true;
+    assertThat(sparseSample(22, 16).getLagRecords()).isEqualTo(5);
+    commit(false, 0);
+    assertThat(sparseSample(22, 16).getLagRecords()).isEqualTo(16);
   }
 
   @Test
@@ -112,9 +144,23 @@ final class TopicProgressTest {
   }
 
   private LagSample sample(long start, long... ends) {
+    return sample(Samples.partitions(round, start, ends));
+  }
+
+  /** One partition with an open transaction at its stable offset. */
+  private LagSample sparseSample(long stable, long stored) {
+    PartitionsSample dense = Samples.partitions(round, 0, stable + 100);
+    SparsePartition sparse =
+        SparsePartition.newBuilder().setStableOffset(stable).setStoredRecords(stored).build();
+    return sample(
+        dense.toBuilder()
+            .putTopics(1, dense.getTopicsOrThrow(1).toBuilder().putSparse(0, sparse).build())
+            .build());
+  }
+
+  private LagSample sample(PartitionsSample partitions) {
     round++;
-    PartitionTable table =
-        new PartitionTable(Samples.PLACEMENT, Map.of(1, Samples.partitions(round, start, ends)));
+    PartitionTable table = new PartitionTable(Samples.PLACEMENT, Map.of(1, partitions));
     List<PartitionLag> wanted = progress.measure(table, round);
     timestamps.lookUp(Samples.VIEW, wanted.isEmpty() ? List.of() : List.of(wanted));
     return progress.sample(round);
@@ -126,6 +172,12 @@ final class TopicProgressTest {
   }
 
   private OffsetResult result(OffsetQuery query) {
+    if (query.position() instanceof OffsetQuery.Unread(long from, long _)) {
+      return corrupt
+          ? new OffsetResult.Failed(Errors.unavailable("corrupt"))
+          : new OffsetResult.Found(
+              from, OptionalLong.of(1_000 + from), OptionalLong.of(unreadRecords));
+    }
     long offset = ((OffsetQuery.AtOffset) query.position()).offset();
     return corrupt
         ? new OffsetResult.Failed(Errors.unavailable("corrupt"))
