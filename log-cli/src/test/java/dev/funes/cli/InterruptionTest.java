@@ -82,6 +82,23 @@ class InterruptionTest {
   }
 
   @Test
+  void produceAbortsItsTransaction() throws Exception {
+    cli().run("topic", "create", "aborted").succeeded();
+    Process produce = start("produce", "aborted", "--transactional-id", "interrupted");
+    produce.getOutputStream().write("one\n".getBytes(UTF_8));
+    produce.getOutputStream().flush();
+    await()
+        .atMost(WAIT_MAX)
+        .until(() -> cli().run("transaction", "describe", "interrupted").text().contains(": open"));
+
+    end(produce);
+
+    assertThat(Files.readString(err())).contains("interrupted: the transaction was aborted");
+    assertThat(cli().run("transaction", "describe", "interrupted").text()).contains("(producer)");
+    assertThat(cli().run("consume", "aborted", "-e").succeeded().lines()).isEmpty();
+  }
+
+  @Test
   void consumeStoresWhatItHasPrintedAndGoesOnThere() throws Exception {
     cli().run("topic", "create", "read").succeeded();
     cli().run("produce", "read", "a", "b", "c").succeeded();

@@ -29,6 +29,7 @@ public final class Transaction implements AutoCloseable {
   // What commit() throws in the states UNKNOWN and ABORTED.
   private @Nullable FunesException outcome;
   private boolean staged;
+  private boolean resolvable;
 
   Transaction(TransactionSession session, Producer producer) {
     this.session = session;
@@ -155,6 +156,7 @@ public final class Transaction implements AutoCloseable {
     } catch (FunesException unknown) {
       outcome = unknown;
     }
+    resolvable = session.isCommitPending();
   }
 
   /**
@@ -193,7 +195,7 @@ public final class Transaction implements AutoCloseable {
 
   /** Returns true if the outcome is unknown, and repeating the commit can still reveal it. */
   boolean isResolvable() {
-    return state == State.UNKNOWN && session.isCommitPending();
+    return resolvable;
   }
 
   /**

@@ -135,18 +135,30 @@ final class TransactionSession {
       if (rejection != null && pending == Pending.ABORT && fenced == null) {
         throw rejection;
       }
-      return rejection == null ? reason : rejection;
+      return rejection == null ? unfenced(reason) : rejection;
     } catch (FunesException e) {
       LOG.warn(
           "cannot abort the transaction of {}; readers may wait until it times out: {}",
           identity.transactionalId(),
           e.getMessage());
-      return reason;
+      return unfenced(reason);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
+  }
+
+  /** Corrects a partition's error for an ended epoch, when the coordinator has not confirmed it. */
+  private static FunesException unfenced(FunesException reason) {
+    return switch (reason.code()) {
+      case PRODUCER_FENCED, INVALID_TRANSACTION_STATE ->
+          new FunesException(
+              ErrorCode.TRANSACTION_ABORTED,
+              "the cluster aborted the transaction, after its timeout or on request",
+              reason);
+      default -> reason;
+    };
   }
 
   private @Nullable FunesException sendAbort(Duration timeout) {

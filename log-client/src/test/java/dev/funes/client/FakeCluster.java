@@ -26,6 +26,7 @@ final class FakeCluster implements AutoCloseable {
   final AtomicInteger responsesSent = new AtomicInteger();
   final List<FakeNode> nodes = new ArrayList<>();
   final FakeGroup group = new FakeGroup();
+  final FakeTransactionService transactions = new FakeTransactionService();
 
   /** Asked once for every produce request. */
   volatile Function<ProduceRequest, Fault> faults = request -> Fault.NONE;

@@ -5,6 +5,8 @@ import dev.funes.proto.v1.CommitOffsetsResponse;
 import dev.funes.proto.v1.FetchOffsetsRequest;
 import dev.funes.proto.v1.FetchOffsetsResponse;
 import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.StageOffsetsRequest;
+import dev.funes.proto.v1.StageOffsetsResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,12 @@ final class FakeOffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
                     offset.getOffset()));
     responses.onNext(CommitOffsetsResponse.getDefaultInstance());
     responses.onCompleted();
+  }
+
+  @Override
+  public void stageOffsets(
+      StageOffsetsRequest request, StreamObserver<StageOffsetsResponse> responses) {
+    cluster.transactions.stage(request, responses);
   }
 
   @Override
