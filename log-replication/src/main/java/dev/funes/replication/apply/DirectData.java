@@ -95,7 +95,9 @@ public final class DirectData implements EntryData {
     if (!whole) {
       LogScrub scrub = new LogScrub(log);
       scrub.distrust();
-      missing.add(new SegmentId(append.partition(), scrub.segmentOf(header.baseOffset())));
+      missing.add(
+          new SegmentId(append.partition(), scrub.segmentOf(header.baseOffset())),
+          header.baseOffset());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.ScrubLimits;
+import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.SegmentId;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.Partitions;
@@ -53,7 +54,7 @@ public final class Scrubber implements AutoCloseable {
 
   private final Supplier<Collection<DataGroup>> groups;
   private final ScrubLimits limits;
-  private final ScrubPace pace;
+  private final SteadyPace pace;
   private final SegmentRepairer repairer;
   private final FatalHandler fatal;
   private final Thread thread;
@@ -80,7 +81,7 @@ public final class Scrubber implements AutoCloseable {
       FatalHandler fatal) {
     this.groups = groups;
     this.limits = limits;
-    this.pace = new ScrubPace(limits.bytesPerSecond());
+    this.pace = new SteadyPace(limits.bytesPerSecond());
     this.repairer = new SegmentRepairer(directory, pace);
     this.fatal = fatal;
     this.thread = Thread.ofPlatform().daemon().name("funes-scrub-" + name).unstarted(this::run);
@@ -186,11 +187,23 @@ public final class Scrubber implements AutoCloseable {
     }
     askedForMissingNanos = System.nanoTime();
     for (DataGroup group : groups.get()) {
-      for (SegmentId place : group.groupState().data().missing().takeSettled()) {
-        PartitionLog log = group.groupState().partitions().log(place.partition());
-        if (log != null && suspected.add(place)) {
-          suspects.add(new Task(place.partition(), log, place.baseOffset()));
-        }
+      group
+          .groupState()
+          .data()
+          .missing()
+          .takeSettled()
+          .forEach((first, lastOffset) -> suspectRange(group, first, lastOffset));
+    }
+  }
+
+  private void suspectRange(DataGroup group, SegmentId first, long lastOffset) {
+    PartitionLog log = group.groupState().partitions().log(first.partition());
+    if (log == null) {
+      return;
+    }
+    for (long base : new LogScrub(log).segments()) {
+      if (base >= first.baseOffset() && base <= lastOffset) {
+        suspect(first.partition(), log, base);
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentFinding;
 import dev.funes.log.SegmentRepair;
+import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.SegmentId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +65,7 @@ final class SegmentRepairer {
 
   private final Path directory;
   private final Path work;
-  private final ScrubPace pace;
+  private final SteadyPace pace;
   private final Map<SegmentId, Case> cases = new HashMap<>(); // guarded by this, as all below
   private ReplicaBatches others =
       _ ->
@@ -79,7 +80,7 @@ final class SegmentRepairer {
   /**
    * @param directory for a file that is put together; it is made when it is needed
    */
-  SegmentRepairer(Path directory, ScrubPace pace) {
+  SegmentRepairer(Path directory, SteadyPace pace) {
     this.directory = directory;
     this.work = directory.resolve("segment");
     this.pace = pace;

@@ -233,7 +233,7 @@ class DirectAppendsTest {
         .isInstanceOf(PartitionLog.Fetch.Corrupt.class);
     MissingBatches missing = follower.state.data().missing();
     assertThat(missing.takeSettled()).as("more may follow").isEmpty();
-    assertThat(missing.takeSettled()).containsExactly(new SegmentId(id(0), 0));
+    assertThat(missing.takeSettled()).containsOnlyKeys(new SegmentId(id(0), 0));
     assertThat(missing.takeSettled()).isEmpty();
   }
 

@@ -16,6 +16,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Entry;
 import dev.funes.replication.command.RandomGroupCommands;
 import dev.funes.replication.command.TestCommands;
+import dev.funes.replication.command.TestSwaps;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
@@ -149,6 +150,34 @@ class CheckpointCopyTest {
     assertThat(segments).as("not the files that are whole here").hasSizeLessThan(leaderFiles());
     segments.forEach(read -> positions.add(Long.parseLong(read.replaceAll(".* ", ""))));
     assertThat(positions).as("nor what the last one has already").anyMatch(from -> from > 0);
+    follower.abandon();
+  }
+
+  @Test
+  void aRewrittenSegmentIsNotBuiltFromItsOldFileAndStaysWhileItIsCopied() throws IOException {
+    StateHarness follower = follower();
+    long toOffset = leader.log(PARTITION).segments().getFirst().nextOffset();
+    for (Command command : TestSwaps.emptying(PARTITION, 0, toOffset, 0, 1)) {
+      apply(leader, command);
+    }
+    String rewritten = "00000000000000000000." + (index - 1) + ".log";
+    Map<String, String> copied = leader.fingerprint();
+    way =
+        (_, file, bytes) -> {
+          if (file.startsWith(Checkpointer.STATE) && leader.fingerprint().equals(copied)) {
+            long further = leader.log(PARTITION).segments().get(1).nextOffset();
+            for (Command command : TestSwaps.emptying(PARTITION, 0, further, 1, 1)) {
+              apply(leader, command);
+            }
+          }
+          return bytes;
+        };
+
+    copy(follower);
+    follower.state.reopen();
+
+    assertThat(follower.fingerprint()).isEqualTo(copied).isNotEqualTo(leader.fingerprint());
+    assertThat(reads).anyMatch(read -> read.endsWith(rewritten + " from 0"));
     follower.abandon();
   }
 
