@@ -36,16 +36,20 @@ import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
+import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.testing.FreePorts;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,6 +62,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +104,26 @@ class FeatureLevelTest {
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
         assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 2");
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+  }
+
+  @Test
+  void aTransactionalBatchIsRejectedUntilTheLevelIsRaised() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      admin.createTopic("plain", 1, TopicSettings.DEFAULTS);
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        var call =
+            ClientCalls.blockingBidiStreamingCall(
+                channel, LogServiceGrpc.getProduceMethod(), CallOptions.DEFAULT);
+        call.write(ProduceRequest.newBuilder().setTopic("plain").setTransactionalId("app").build());
+
+        assertThat(call.read(PATIENCE.toSeconds(), TimeUnit.SECONDS).getError().getMessage())
+            .contains("a transaction requires feature level 3");
       } finally {
         channel.shutdownNow();
       }

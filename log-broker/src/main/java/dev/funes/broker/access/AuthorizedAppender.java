@@ -8,8 +8,6 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.security.Operation;
-import dev.funes.security.Resource;
-import dev.funes.security.ResourceType;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,12 +39,7 @@ final class AuthorizedAppender implements Appender {
     Need need = Need.onTopic(Operation.WRITE, request.topic());
     TransactionClaim claim = request.transaction();
     Need onId =
-        claim == null
-            ? null
-            : new Need(
-                Operation.WRITE,
-                new Resource(ResourceType.TRANSACTIONAL_ID, claim.transactionalId()),
-                "");
+        claim == null ? null : Need.onTransactionalId(Operation.WRITE, claim.transactionalId());
     if (guard.allows(context, need) && (onId == null || guard.allows(context, onId))) {
       return allowed(context, request, queued);
     }

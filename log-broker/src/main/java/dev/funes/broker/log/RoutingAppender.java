@@ -97,7 +97,13 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<Topic> topic(AppendRequest request) {
     try {
-      return log.topics().find(request.topic(), 0, request.partition());
+      CompletableFuture<Topic> topic = log.topics().find(request.topic(), 0, request.partition());
+      // Checked before forwarding, because an older leader would ignore the transactional id.
+      return request.transaction() == null
+          ? topic
+          : log.features()
+              .require(FeatureLevel.TRANSACTIONS, "a transaction")
+              .thenCompose(_ -> topic);
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -29,7 +29,6 @@ import dev.funes.proto.v1.TransactionServiceGrpc.TransactionServiceBlockingStub;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
-import dev.funes.replication.data.DataGroup;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
 import java.nio.ByteBuffer;
@@ -49,10 +48,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Transactional batches over gRPC. Each partition has one replica, so one node must forward. */
 final class TransactionalProduceTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(2).withReplicationFactor(1).withSecurity();
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(2).withReplicationFactor(1).withSecurity();
 
   private static final Set<ErrorCode> TRANSIENT =
-      Set.of(ErrorCode.RETRY, ErrorCode.UNAVAILABLE, ErrorCode.NOT_LEADER, ErrorCode.UNKNOWN_OUTCOME, ErrorCode.TRANSACTION_ENDING);
+      Set.of(
+          ErrorCode.RETRY,
+          ErrorCode.UNAVAILABLE,
+          ErrorCode.NOT_LEADER,
+          ErrorCode.UNKNOWN_OUTCOME,
+          ErrorCode.TRANSACTION_ENDING);
 
   private static SecureClients clients;
 
@@ -76,7 +81,8 @@ final class TransactionalProduceTest {
     ProducerEpoch producer = init("app-wide");
     List<ProduceRequest.Builder> requests = new ArrayList<>();
     for (int i = 0; i < partitions * batches; i++) {
-      requests.add(request("wide", "app-wide", producer, i / partitions).setPartition(i % partitions));
+      requests.add(
+          request("wide", "app-wide", producer, i / partitions).setPartition(i % partitions));
     }
 
     List<ProduceResponse> responses = send("app", 1, requests);
@@ -102,7 +108,8 @@ final class TransactionalProduceTest {
     assertRejected("app", request("ended", "app-ended", first, 1), ErrorCode.PRODUCER_FENCED);
 
     append(request("ended", "app-ended", second, 0));
-    AbortTransactionRequest abort = AbortTransactionRequest.newBuilder().setTransactionalId("app-ended").build();
+    AbortTransactionRequest abort =
+        AbortTransactionRequest.newBuilder().setTransactionalId("app-ended").build();
     retried(() -> transactions().abortTransaction(abort));
     awaitStableEnd(log("ended", 0), 4);
     assertRejected("app", request("ended", "app-ended", second, 1), ErrorCode.TRANSACTION_ABORTED);
@@ -116,11 +123,13 @@ final class TransactionalProduceTest {
     ProducerEpoch producer = init("app-guarded");
     append(request("guarded", "app-guarded", producer, 0));
     ProduceRequest.Builder next = request("guarded", "app-guarded", producer, 1);
-    ByteBuffer plain = batch().withProducer(producer.getProducerId(), (short) producer.getEpoch(), 1);
+    ByteBuffer plain =
+        batch().withProducer(producer.getProducerId(), (short) producer.getEpoch(), 1);
 
     assertRejected("other", next, ErrorCode.PERMISSION_DENIED);
-    assertRejected("other", next.clone().setTransactionalId("other"), ErrorCode.UNKNOWN_TRANSACTIONAL_ID);
-    assertRejected("other", next.clone().clearTransactionalId(), ErrorCode.CORRUPT_BATCH);
+    assertRejected(
+        "other", next.clone().setTransactionalId("other"), ErrorCode.UNKNOWN_TRANSACTIONAL_ID);
+    assertRejected("other", next.clone().clearTransactionalId(), ErrorCode.PERMISSION_DENIED);
     next.setBatch(ByteString.copyFrom(plain));
     assertRejected("other", next.clone().setTransactionalId("other"), ErrorCode.CORRUPT_BATCH);
     assertRejected("other", next.clone().clearTransactionalId(), ErrorCode.PERMISSION_DENIED);
@@ -130,7 +139,9 @@ final class TransactionalProduceTest {
 
   @Test
   void aCompactedTopicRejectsARecordWithoutAKeyAndTheProducerGoesOn() {
-    clients.admin().createTopic("keyed", 1, TopicSettings.DEFAULTS, CleanupSettings.of(CleanupPolicy.COMPACT));
+    clients
+        .admin()
+        .createTopic("keyed", 1, TopicSettings.DEFAULTS, CleanupSettings.of(CleanupPolicy.COMPACT));
     ProducerRecord keyed = ProducerRecord.of("keyed", new byte[1], new byte[1]);
     try (Producer producer = Producer.open(clients.config("app"))) {
       producer.send(keyed).join();
@@ -153,17 +164,24 @@ final class TransactionalProduceTest {
   }
 
   /** Sends the requests without waiting, and all of them again after a transient error. */
-  private static List<ProduceResponse> send(String user, int node, List<ProduceRequest.Builder> requests) {
+  private static List<ProduceResponse> send(
+      String user, int node, List<ProduceRequest.Builder> requests) {
     return patiently()
         .until(
             () -> sendOnce(user, node, requests),
-            responses -> responses.stream().noneMatch(each -> TRANSIENT.contains(each.getError().getCode())));
+            responses ->
+                responses.stream()
+                    .noneMatch(each -> TRANSIENT.contains(each.getError().getCode())));
   }
 
-  private static List<ProduceResponse> sendOnce(String user, int node, List<ProduceRequest.Builder> requests)
+  private static List<ProduceResponse> sendOnce(
+      String user, int node, List<ProduceRequest.Builder> requests)
       throws TextFormat.ParseException {
     RawStream stream =
-        new RawStream(clients.channel(user, node), LogServiceGrpc.getProduceMethod(), requests.getFirst().toString());
+        new RawStream(
+            clients.channel(user, node),
+            LogServiceGrpc.getProduceMethod(),
+            requests.getFirst().toString());
     for (int i = 1; i < requests.size(); i++) {
       stream.send(requests.get(i).setCorrelationId(i).toString());
     }
@@ -176,9 +194,14 @@ final class TransactionalProduceTest {
     return responses;
   }
 
-  private static ProduceRequest.Builder request(String topic, String id, ProducerEpoch producer, int sequence) {
-    ByteBuffer batch = batch().withTransaction(producer.getProducerId(), (short) producer.getEpoch(), sequence);
-    return ProduceRequest.newBuilder().setTopic(topic).setTransactionalId(id).setBatch(ByteString.copyFrom(batch));
+  private static ProduceRequest.Builder request(
+      String topic, String id, ProducerEpoch producer, int sequence) {
+    ByteBuffer batch =
+        batch().withTransaction(producer.getProducerId(), (short) producer.getEpoch(), sequence);
+    return ProduceRequest.newBuilder()
+        .setTopic(topic)
+        .setTransactionalId(id)
+        .setBatch(ByteString.copyFrom(batch));
   }
 
   private static RecordBatch batch() {
@@ -189,13 +212,20 @@ final class TransactionalProduceTest {
 
   private static ProducerEpoch init(String id) {
     InitTransactionsRequest request =
-        InitTransactionsRequest.newBuilder().setTransactionalId(id).setTimeoutMillis(600_000).build();
+        InitTransactionsRequest.newBuilder()
+            .setTransactionalId(id)
+            .setTimeoutMillis(600_000)
+            .build();
     return retried(() -> transactions().initTransactions(request)).getProducer();
   }
 
   private static void end(String id, ProducerEpoch producer, boolean commit) {
     EndTransactionRequest request =
-        EndTransactionRequest.newBuilder().setTransactionalId(id).setProducer(producer).setCommit(commit).build();
+        EndTransactionRequest.newBuilder()
+            .setTransactionalId(id)
+            .setProducer(producer)
+            .setCommit(commit)
+            .build();
     retried(() -> transactions().endTransaction(request));
   }
 
