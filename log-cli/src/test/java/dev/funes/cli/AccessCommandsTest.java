@@ -67,6 +67,20 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aProducerMayWriteItsTransactionalIds() {
+    admin("acl add tess --producer --consumer --topic pay.out --transactional-id-prefix pay-")
+        .succeeded();
+
+    assertThat(admin("acl list tess --transactional-id pay-1").succeeded().text())
+        .contains("write", "transactional-id")
+        .doesNotContain("read", "pay.out");
+    admin("acl test tess write --transactional-id pay-1").succeeded();
+    assertThat(admin("acl test tess write --transactional-id other").exitCode())
+        .isEqualTo(ExitCode.NOT_ALLOWED);
+    admin("acl remove tess --all").succeeded();
+  }
+
+  @Test
   void rolesBecomeRulesAndTestNamesTheOneThatDecides() {
     String consumer = "cy --consumer --topic-prefix pay. --group billing";
     assertThat(admin("acl add " + consumer).succeeded().text())

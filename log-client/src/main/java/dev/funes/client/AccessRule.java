@@ -25,7 +25,7 @@ public record AccessRule(
     CLUSTER,
     TOPIC,
     GROUP,
-    /** Stored for Kafka's tools. No operation checks it. */
+    /** The name under which a producer runs transactions. */
     TRANSACTIONAL_ID,
     UNKNOWN
   }

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes acl add alice --producer --topic orders",
       "  funes acl add billing --consumer --topic-prefix orders. --group billing",
+      "  funes acl add billing --producer --topic invoices --transactional-id-prefix billing-",
       "  funes acl add ops --operation describe,describe-configs --cluster --topic '*'",
       "  funes acl add '*' --deny --operation delete --topic ledger"
     })

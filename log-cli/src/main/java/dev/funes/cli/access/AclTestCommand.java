@@ -14,10 +14,10 @@ import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,6 +66,12 @@ final class AclTestCommand implements Callable<Integer> {
       description = "Test access to a consumer group.")
   private @Nullable String group;
 
+  @Option(
+      names = "--transactional-id",
+      paramLabel = "ID",
+      description = "Test access to a transactional id.")
+  private @Nullable String transactionalId;
+
   @Option(names = "--cluster", description = "Test access to the cluster.")
   private boolean cluster;
 
@@ -77,16 +83,27 @@ final class AclTestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (Stream.of(topic != null, group != null, cluster).filter(given -> given).count() != 1) {
-      throw new CommandFailure(ExitCode.USAGE, "use exactly one of --topic, --group and --cluster");
+    Map<ResourceType, String> given = new EnumMap<>(ResourceType.class);
+    given.compute(ResourceType.TOPIC, (_, _) -> topic);
+    given.compute(ResourceType.GROUP, (_, _) -> group);
+    given.compute(ResourceType.TRANSACTIONAL_ID, (_, _) -> transactionalId);
+    given.compute(ResourceType.CLUSTER, (_, _) -> cluster ? "" : null);
+    if (given.size() != 1) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "use exactly one of --topic, --group, --transactional-id and --cluster");
     }
-    ResourceType type =
-        cluster ? ResourceType.CLUSTER : topic != null ? ResourceType.TOPIC : ResourceType.GROUP;
-    String name = topic != null ? topic : Objects.requireNonNullElse(group, "");
+    Map.Entry<ResourceType, String> resource = given.entrySet().iterator().next();
     AccessDecision decision;
     try (Admin admin = connection.admin()) {
       decision =
-          admin.security().testAccess(Words.principal(principal), host, operation, type, name);
+          admin
+              .security()
+              .testAccess(
+                  Words.principal(principal),
+                  host,
+                  operation,
+                  resource.getKey(),
+                  resource.getValue());
     }
     switch (format.value()) {
       case JSON -> JsonOut.print(spec.commandLine().getOut(), json -> write(decision, json));

@@ -36,6 +36,18 @@ final class ResourceOptions {
       description = "The groups whose names start with this. Repeatable.")
   private List<String> groupPrefixes = new ArrayList<>();
 
+  @Option(
+      names = "--transactional-id",
+      paramLabel = "ID",
+      description = "A transactional id, or '*' for all. Repeatable.")
+  private List<String> transactionalIds = new ArrayList<>();
+
+  @Option(
+      names = "--transactional-id-prefix",
+      paramLabel = "PREFIX",
+      description = "The transactional ids that start with this. Repeatable.")
+  private List<String> transactionalIdPrefixes = new ArrayList<>();
+
   @Option(names = "--cluster", description = "The cluster: its nodes, users, rules and quotas.")
   private boolean cluster;
 
@@ -45,6 +57,10 @@ final class ResourceOptions {
     topicPrefixes.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.PREFIX)));
     groups.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.LITERAL)));
     groupPrefixes.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.PREFIX)));
+    transactionalIds.forEach(
+        name -> all.add(new Resource(ResourceType.TRANSACTIONAL_ID, name, Pattern.LITERAL)));
+    transactionalIdPrefixes.forEach(
+        name -> all.add(new Resource(ResourceType.TRANSACTIONAL_ID, name, Pattern.PREFIX)));
     if (cluster) {
       all.add(new Resource(ResourceType.CLUSTER, AccessRule.ANY, Pattern.LITERAL));
     }

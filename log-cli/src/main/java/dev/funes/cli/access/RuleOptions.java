@@ -38,6 +38,8 @@ final class RuleOptions {
               Operation.DESCRIBE,
               Operation.DESCRIBE_CONFIGS,
               Operation.ALTER_CONFIGS),
+          ResourceType.TRANSACTIONAL_ID,
+          Set.of(Operation.ALL, Operation.WRITE, Operation.DESCRIBE),
           ResourceType.CLUSTER,
           Set.of(
               Operation.ALL,
@@ -49,7 +51,9 @@ final class RuleOptions {
               Operation.CLUSTER_ACTION,
               Operation.IDEMPOTENT_WRITE));
 
-  @Option(names = "--producer", description = "The role of a producer: write on the topics.")
+  @Option(
+      names = "--producer",
+      description = "The role of a producer: write on the topics and transactional ids.")
   private boolean producer;
 
   @Option(
@@ -84,7 +88,8 @@ final class RuleOptions {
       throw usage("missing --producer, --consumer or --operation");
     }
     if (resources.isEmpty()) {
-      throw usage("missing --topic, --topic-prefix, --group, --group-prefix or --cluster");
+      throw usage(
+          "missing --topic, --topic-prefix, --group, --group-prefix, --transactional-id, --transactional-id-prefix or --cluster");
     }
     if (producer && resources.stream().noneMatch(each -> each.type() == ResourceType.TOPIC)) {
       throw usage("--producer requires --topic or --topic-prefix");
@@ -121,10 +126,10 @@ final class RuleOptions {
 
   private Set<Operation> operationsOn(ResourceType type) {
     Set<Operation> found = new LinkedHashSet<>(operations);
-    if (consumer && type != ResourceType.CLUSTER) {
+    if (consumer && (type == ResourceType.TOPIC || type == ResourceType.GROUP)) {
       found.add(Operation.READ);
     }
-    if (producer && type == ResourceType.TOPIC) {
+    if (producer && (type == ResourceType.TOPIC || type == ResourceType.TRANSACTIONAL_ID)) {
       found.add(Operation.WRITE);
     }
     if (found.isEmpty()) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.TopicPartition;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.RpcAccess;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.MethodDescriptor;
@@ -35,11 +36,14 @@ final class EveryRpcTest {
   private static final String NAME = "name: '$topic'";
   private static final String GROUP = "group: '$group'";
   private static final String PARTITIONS = "partitions {topic: '$topic'}";
+  private static final String ID = "transactional_id: '$group'";
+  private static final String WRITE_ID = "WRITE transactional_id $group";
   private static final String READ_GROUP = "READ group $group";
   private static final String READ_TOPIC = "READ topic $topic";
 
   /** The RPCs that need no permission. They return only what the principal may describe. */
-  private static final Set<String> FILTERED = Set.of("ListTopics", "ListGroups", "GetActivity");
+  private static final Set<String> FILTERED =
+      Set.of("ListTopics", "ListGroups", "ListTransactions", "GetActivity");
 
   private static final Map<String, Declared> PERMISSIONS =
       Stream.of(
@@ -82,6 +86,16 @@ final class EveryRpcTest {
               rpc("DeleteGroup", GROUP, "DELETE group $group"),
               rpc("PauseGroup", GROUP + " paused: true", READ_GROUP),
               rpc("KickMember", GROUP + " member_id: 'm'", READ_GROUP),
+              rpc("InitTransactions", ID + " timeout_millis: -1", WRITE_ID),
+              rpc("EndTransaction", ID + " producer {}", WRITE_ID),
+              rpc(
+                  "StageOffsets",
+                  ID + " " + GROUP + " offsets {topic: '$topic'}",
+                  WRITE_ID,
+                  READ_GROUP,
+                  READ_TOPIC),
+              rpc("DescribeTransaction", ID, "DESCRIBE transactional_id $group"),
+              rpc("AbortTransaction", ID, WRITE_ID),
               rpc("DescribeCluster", "", "DESCRIBE cluster *"),
               rpc("GetActivityHistory", "topic: '$topic'", "DESCRIBE topic $topic"),
               rpc("Explain", GROUP, "DESCRIBE group $group"),
@@ -132,8 +146,15 @@ final class EveryRpcTest {
         "ALL cluster *",
         "DENY ALL topic *",
         "DENY ALL group bil*",
+        "ALL transactional_id *",
+        "DENY ALL transactional_id bil*",
         "DENY ALL cluster *");
-    clients.grant("reader", "READ topic payments", "READ group billing");
+    clients.grant(
+        "reader",
+        "READ topic payments",
+        "READ group billing",
+        "DESCRIBE transactional_id billing-1");
+    new RawTransactions(clients.channel("admin", 1)).init("billing-1");
   }
 
   @AfterAll
@@ -210,12 +231,19 @@ final class EveryRpcTest {
 
     for (String rule : rules) {
       clients.revokeAll("exact");
-      clients.grant("exact", "ALL cluster *", "ALL group no-*", "ALL topic no-*", "DENY " + rule);
-      if (rpc.name().equals("CreateTopic") || rpc.name().equals("AllocateProducerId")) {
+      clients.grant(
+          "exact",
+          "ALL cluster *",
+          "ALL group no-*",
+          "ALL topic no-*",
+          "ALL transactional_id no-*",
+          "DENY " + rule);
+      if (Set.of("CreateTopic", "AllocateProducerId", "AbortTransaction").contains(rpc.name())) {
         assertThat(call("exact", method, request))
             .as("the alternative rule")
             .doesNotContain(DENIED);
-        clients.grant("exact", "DENY CREATE cluster *", "DENY WRITE topic *");
+        clients.grant(
+            "exact", "DENY CREATE cluster *", "DENY ALTER cluster *", "DENY WRITE topic *");
       }
       assertThat(call("exact", method, request)).as("without " + rule).contains(DENIED);
     }

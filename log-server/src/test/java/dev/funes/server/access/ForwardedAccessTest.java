@@ -4,6 +4,7 @@ import static dev.funes.server.access.SecureClients.PATIENCE;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
@@ -15,8 +16,11 @@ import dev.funes.cluster.Placement;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.DeleteUserRequest;
 import dev.funes.proto.v1.GroupServiceGrpc;
+import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.ProducerEpoch;
+import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -104,6 +108,30 @@ final class ForwardedAccessTest {
                       member(channel, "other-group"))
                   .map(RawStream::next))
           .allMatch(response -> response.contains("PERMISSION_DENIED"));
+    }
+  }
+
+  @Test
+  void aTransactionSpansNodes() {
+    clients.grant("writer", "WRITE transactional_id writer", "ALL topic spanned");
+    clients.admin().createTopic("spanned", 2, TopicSettings.DEFAULTS);
+    for (int node : NODES) {
+      RawTransactions calls = new RawTransactions(clients.channel("writer", node));
+      ProducerEpoch producer = calls.init("writer");
+      calls.write("writer", producer, "spanned", 0, "through " + node);
+      calls.write("writer", producer, "spanned", 1, "through " + node);
+      calls.end("writer", producer, true);
+
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () ->
+                  Stream.of(0, 1)
+                      .allMatch(
+                          partition ->
+                              calls.read("spanned", partition).contains("through " + node)));
+      assertThat(calls.list(ListTransactionsRequest.newBuilder())).containsExactly("writer");
+      assertThatThrownBy(() -> calls.init("another")).hasMessageStartingWith("PERMISSION_DENIED");
     }
   }
 
