@@ -20,7 +20,7 @@ public enum ErrorCode {
   CORRUPT_BATCH,
   /** A batch does not have the next sequence number of its producer. */
   OUT_OF_ORDER_SEQUENCE,
-  /** A newer producer is using the same producer id. */
+  /** A newer producer is using the same producer id or transactional id. */
   PRODUCER_FENCED,
   /** The producer id has expired or was never allocated. */
   UNKNOWN_PRODUCER,

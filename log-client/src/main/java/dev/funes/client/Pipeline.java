@@ -58,13 +58,16 @@ public final class Pipeline implements AutoCloseable {
   private final PipelineLoop loop;
   private boolean started;
 
-  private Pipeline(Builder settings) {
+  private Pipeline(Builder settings, WaitListener waits) {
     this.producer =
         TransactionalProducer.open(
-            settings.config, settings.transactionalId, settings.transactionTimeout);
+            settings.config, settings.transactionalId, settings.transactionTimeout, waits);
     this.consumer =
         Consumer.open(
-            settings.config, settings.group, settings.groupOptions.withDelivery(Delivery.MANUAL));
+            settings.config,
+            settings.group,
+            settings.groupOptions.withDelivery(Delivery.MANUAL),
+            waits);
     this.loop =
         new PipelineLoop(
             producer,
@@ -177,6 +180,11 @@ public final class Pipeline implements AutoCloseable {
      * @throws FunesException for the same reasons as {@link TransactionalProducer#open}
      */
     public Pipeline open() {
+      return open(WaitListener.NONE);
+    }
+
+    /** Like {@link #open()}, and reports what the pipeline is waiting for. */
+    public Pipeline open(WaitListener waits) {
       TransactionalProducer.checkTimeout("transactionTimeout", transactionTimeout);
       Duration max = transactionTimeout.dividedBy(2);
       if (commitInterval.isNegative() || commitInterval.compareTo(max) > 0) {
@@ -184,7 +192,7 @@ public final class Pipeline implements AutoCloseable {
             "commitInterval: must be between 0 and %d ms, which is half the transaction timeout"
                 .formatted(max.toMillis()));
       }
-      return new Pipeline(this);
+      return new Pipeline(this, waits);
     }
   }
 }

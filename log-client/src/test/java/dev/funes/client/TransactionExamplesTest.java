@@ -1,0 +1,12 @@
+package dev.funes.client;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The page about transactions shows code that compiles. */
+class TransactionExamplesTest {
+  @Test
+  void showsOnlyCodeThatIsCompiled() throws IOException {
+    DocumentedCode.assertCompiled("transactions.md", TransactionExamples.class);
+  }
+}
