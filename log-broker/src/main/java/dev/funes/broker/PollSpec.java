@@ -37,24 +37,6 @@ public record PollSpec(
   /** Where to read one partition, and how much of it. */
   public record Partition(String topic, int partition, long offset, int bytesMax) {}
 
-  /** Reads uncommitted. */
-  public PollSpec(
-      List<Partition> partitions,
-      int bytesMin,
-      int bytesMax,
-      int waitMillisMax,
-      IntFunction<ByteBuffer> buffers,
-      boolean fromFiles) {
-    this(
-        partitions,
-        bytesMin,
-        bytesMax,
-        waitMillisMax,
-        buffers,
-        fromFiles,
-        Isolation.READ_UNCOMMITTED);
-  }
-
   /** Lowers the limits to their maximum; throws {@link BrokerException} on too many partitions. */
   public PollSpec {
     if (partitions.size() > PARTITIONS_MAX) {

@@ -108,12 +108,15 @@ public final class TestHttp {
 
   /** Opens a client of a secure cluster as its super-user. The caller closes it. */
   public static Admin admin(FunesCluster cluster) {
-    return Admin.open(
-        ClientConfig.builder()
-            .servers(cluster.addresses())
-            .tls(cluster.caFile())
-            .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
-            .build());
+    return Admin.open(adminConfig(cluster));
+  }
+
+  public static ClientConfig adminConfig(FunesCluster cluster) {
+    return ClientConfig.builder()
+        .servers(cluster.addresses())
+        .tls(cluster.caFile())
+        .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
+        .build();
   }
 
   public static String basic(String user, String password) {

@@ -1,6 +1,7 @@
 package dev.funes.broker.activity;
 
 import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.routing.RecordCounts;
 import dev.funes.broker.traffic.Traffic;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
@@ -16,7 +17,6 @@ import dev.funes.proto.v1.TopicSample;
 import dev.funes.proto.v1.TrafficTotals;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -163,20 +163,12 @@ final class OwnSamples {
           topics.computeIfAbsent(id.topicId(), _ -> TopicSample.newBuilder());
       topic.addPartitions(id.partition()).addStartOffsets(start).addEndOffsets(end);
       topic.setSizeBytes(topic.getSizeBytes() + log.sizeBytes());
-      long records = storedRecords(log, start, end);
+      long records = RecordCounts.stored(log, start, end);
       if (records < end - start || group.hasMarkers(id)) {
         topic.putSparse(
             id.partition(),
             SparsePartition.newBuilder().setStableOffset(stable).setStoredRecords(records).build());
       }
-    }
-  }
-
-  private static long storedRecords(PartitionLog log, long start, long end) {
-    try {
-      return log.recordsBetween(start, end).orElse(end - start);
-    } catch (IllegalStateException | UncheckedIOException e) {
-      return end - start; // The log was closed or cannot be read.
     }
   }
 }

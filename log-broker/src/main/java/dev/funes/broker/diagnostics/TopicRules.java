@@ -187,7 +187,9 @@ record TopicRules(
   }
 
   private static long records(Partition partition) {
-    return partition.getEndOffset() - partition.getLogStartOffset();
+    return partition.hasRecordCount()
+        ? partition.getRecordCount()
+        : partition.getEndOffset() - partition.getLogStartOffset();
   }
 
   private long records() {

@@ -1,5 +1,7 @@
 package dev.funes.broker.routing;
 
+import dev.funes.log.PartitionLog;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -9,7 +11,7 @@ import java.util.function.LongPredicate;
  * its stored records cheaply, but aborted ones have to be read. Those beyond a limit on the bytes
  * read count as records. One thread uses an instance, for one lookup.
  */
-final class RecordCounts {
+public final class RecordCounts {
   /** Lag is counted for many partitions every few seconds. */
   private static final long COUNT_BYTES_MAX = 1 << 20;
 
@@ -22,6 +24,17 @@ final class RecordCounts {
   private RecordCounts(IsolatedLog log, long bytesMax) {
     this.log = log;
     this.bytesLeft = bytesMax;
+  }
+
+  /**
+   * Counts stored records, aborted ones included. Returns an upper bound if the log cannot be read.
+   */
+  public static long stored(PartitionLog log, long from, long to) {
+    try {
+      return log.recordsBetween(from, to).orElse(to - from);
+    } catch (IllegalStateException | UncheckedIOException e) {
+      return to - from;
+    }
   }
 
   /** Returns the number of records from one offset up to another, or an upper bound. */
@@ -86,7 +99,7 @@ final class RecordCounts {
   }
 
   private long count(long from, long to, List<Range> aborted) {
-    long count = log.log().recordsBetween(from, to).orElse(to - from);
+    long count = stored(log.log(), from, to);
     for (Range range : aborted) {
       count -= Math.max(0, Math.min(to, range.to) - Math.max(from, range.from));
     }

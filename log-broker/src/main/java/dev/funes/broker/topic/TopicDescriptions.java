@@ -4,6 +4,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.Leaders;
 import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -74,12 +75,15 @@ final class TopicDescriptions {
     for (Partition there : reply.getPartitionsList()) {
       Partition here = merged.getPartitions(there.getPartition());
       if (!here.hasEndOffset() && there.hasEndOffset()) {
-        merged.setPartitions(
-            there.getPartition(),
+        Partition.Builder filled =
             here.toBuilder()
                 .setLogStartOffset(there.getLogStartOffset())
                 .setEndOffset(there.getEndOffset())
-                .setSizeBytes(there.getSizeBytes()));
+                .setSizeBytes(there.getSizeBytes());
+        if (there.hasRecordCount()) {
+          filled.setRecordCount(there.getRecordCount());
+        }
+        merged.setPartitions(there.getPartition(), filled);
       }
     }
   }
@@ -100,10 +104,13 @@ final class TopicDescriptions {
     }
     PartitionLog log = replica.log(id);
     if (log != null) {
-      partition
-          .setLogStartOffset(log.logStartOffset())
-          .setEndOffset(log.endOffset())
-          .setSizeBytes(log.sizeBytes());
+      long start = log.logStartOffset();
+      long end = log.endOffset();
+      partition.setLogStartOffset(start).setEndOffset(end).setSizeBytes(log.sizeBytes());
+      long records = RecordCounts.stored(log, start, end);
+      if (records < end - start) {
+        partition.setRecordCount(records);
+      }
     }
     return partition.build();
   }

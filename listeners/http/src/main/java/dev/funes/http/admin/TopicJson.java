@@ -144,7 +144,11 @@ final class TopicJson {
           partition.getReplicasList().stream().map(NodeAddress::getNodeId).toList(),
           Values.when(isKnown, partition.getLogStartOffset()),
           Values.when(isKnown, partition.getEndOffset()),
-          Values.when(isKnown, partition.getEndOffset() - partition.getLogStartOffset()),
+          Values.when(
+              isKnown,
+              partition.hasRecordCount()
+                  ? partition.getRecordCount()
+                  : partition.getEndOffset() - partition.getLogStartOffset()),
           Values.when(isKnown, partition.getSizeBytes()));
     }
   }

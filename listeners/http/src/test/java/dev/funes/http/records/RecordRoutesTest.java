@@ -8,10 +8,14 @@ import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
 import dev.funes.client.LogPosition;
+import dev.funes.client.ProducerRecord;
 import dev.funes.client.QuotaLimits;
+import dev.funes.client.Transaction;
+import dev.funes.client.TransactionalProducer;
 import dev.funes.http.TestHttp;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -76,6 +80,54 @@ class RecordRoutesTest {
     problem(topic.produceBatch(List.of(good, sized(1, 2_000))), 413, "BATCH_TOO_LARGE");
     assertThat(topic.readAll("")).isEmpty();
     problem(new TestTopic(http, "missing").produce("", "a"), 404, "UNKNOWN_TOPIC");
+  }
+
+  @Test
+  void pagesTailsAndValuesRespectTransactions() {
+    TestTopic topic = topic("isolated", 2);
+    try (var producer = TransactionalProducer.open(TestHttp.adminConfig(CLUSTER), "isolated")) {
+      transaction(producer, 0, "1").commit();
+      transaction(producer, 1, "2").commit();
+      transaction(producer, 0, "3").commit();
+      transaction(producer, 0, Collections.nCopies(3_000, "4").toArray(String[]::new)).abort();
+      Transaction open = transaction(producer, 0, "5");
+
+      assertThat(topic.values("limit=1")).containsExactly("1", "2", "3");
+      assertThat(topic.values("limit=1&order=newest")).containsExactly("3", "2", "1");
+      assertThat(topic.values("partition=0&from=-2")).containsExactly("1", "3");
+      assertThat(topic.read("partition=0&order=newest&limit=1").ok().get("records")).hasSize(1);
+      assertThat(topic.values("partition=0&from=-2&isolation=uncommitted"))
+          .containsExactly("4", "5");
+      problem(topic.read("isolation=dirty"), 400, "INVALID_ARGUMENT");
+      String records = topic.path() + "/partitions/0/records/";
+      problem(http.get(records + "1/value"), 404, "NOT_FOUND");
+      problem(http.get(records + "4/value"), 404, "NOT_FOUND");
+      assertThat(http.get(records + "4/value?isolation=uncommitted").text()).isEqualTo("4");
+      assertThat(http.get(topic.path()).ok().get("recordCount").asLong()).isEqualTo(3_004);
+      try (TestTail tail = topic.tail("from=end")) {
+        open.commit();
+        assertThat(tail.nextValue()).isEqualTo("5");
+      }
+    }
+  }
+
+  /** Sends numbers, each with its value as its timestamp. */
+  private static Transaction transaction(
+      TransactionalProducer producer, int partition, String... values) {
+    Transaction transaction = producer.begin();
+    for (String value : values) {
+      var _ =
+          transaction.send(
+              new ProducerRecord(
+                  "isolated",
+                  partition,
+                  null,
+                  NewRecord.utf8(value),
+                  List.of(),
+                  Long.parseLong(value)));
+    }
+    transaction.flush();
+    return transaction;
   }
 
   @Test
