@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.NodeEndpoint;
+import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ScrubLimits;
 import dev.funes.server.grpc.ApiLimits;
@@ -91,6 +92,8 @@ class NodeConfigTest {
                 + """
                 raft-groups: 4
                 checkpoint-bytes: 1048576
+                compaction-key-map-bytes: 2MiB
+                compaction-bytes-per-second: 3MiB
                 scrub-bytes-per-second: 4096
                 scrub-interval-millis: 5000
                 read-check-millis: 0
@@ -112,6 +115,7 @@ class NodeConfigTest {
 
     assertThat(config.placement().dataRaftGroupCount()).isEqualTo(4);
     assertThat(config.replicaLimits().checkpointBytes()).isEqualTo(1 << 20);
+    assertThat(config.compactionLimits()).isEqualTo(new CompactionLimits(2 << 20, 3 << 20));
     assertThat(config.replicaLimits().scrub()).isEqualTo(new ScrubLimits(4_096, 5_000, 0));
     assertThat(config.replicaLimits().partitionsMax()).isEqualTo(12);
     assertThat(config.replicaLimits().groups())

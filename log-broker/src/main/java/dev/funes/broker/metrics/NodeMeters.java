@@ -2,6 +2,7 @@ package dev.funes.broker.metrics;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.replication.compaction.CompactionStatus;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.scrub.ScrubStatus;
@@ -19,6 +20,7 @@ public final class NodeMeters {
   private final MeterRows<ClusterView> cluster;
   private final MeterRows<DiskReserve> disk;
   private final MeterRows<ScrubStatus> scrub;
+  private final MeterRows<CompactionStatus> compaction;
   private final MeterRows<Long> copies;
 
   NodeMeters(MeterRegistry registry, Replica replica) {
@@ -36,6 +38,7 @@ public final class NodeMeters {
     this.cluster = clusterColumns(new MeterRows<>(registry));
     this.disk = diskColumns(new MeterRows<>(registry));
     this.scrub = scrubColumns(new MeterRows<>(registry));
+    this.compaction = compactionColumns(new MeterRows<>(registry));
     this.copies =
         new MeterRows<Long>(registry)
             .counter("checkpoint.copies", "Checkpoints copied from other nodes", row -> row);
@@ -53,6 +56,7 @@ public final class NodeMeters {
     cluster.update(replica.view());
     disk.update(replica.diskReserve());
     scrub.update(replica.scrubber().status());
+    compaction.update(replica.compactor().status());
     var copied = replica.monitor().checkpointCopies();
     copies.update(
         Map.of(
@@ -83,6 +87,29 @@ public final class NodeMeters {
             "disk.short",
             "1 if appends are rejected because free space fell below the reserve",
             row -> row.own().isShort());
+  }
+
+  private static MeterRows<CompactionStatus> compactionColumns(MeterRows<CompactionStatus> rows) {
+    return rows.flag("compaction.running", "1 during a compaction pass", CompactionStatus::running)
+        .counter("compaction.passes", "Completed compaction passes", CompactionStatus::passes)
+        .counter("compaction.failures", "Failed compaction passes", CompactionStatus::failedPasses)
+        .counter("compaction.read.bytes", "Bytes that passes read", CompactionStatus::readBytes)
+        .counter(
+            "compaction.written.bytes",
+            "Bytes of rewritten segments sent to the replicas",
+            CompactionStatus::writtenBytes)
+        .counter(
+            "compaction.removed.bytes",
+            "Bytes by which completed passes shrank their partitions",
+            CompactionStatus::removedBytes)
+        .gauge(
+            "compaction.dirty.bytes",
+            "Cleanable bytes that no pass has covered",
+            CompactionStatus::dirtyBytes)
+        .gauge(
+            "compaction.failing.partitions",
+            "Partitions whose last pass failed",
+            CompactionStatus::failingPartitions);
   }
 
   private static MeterRows<ScrubStatus> scrubColumns(MeterRows<ScrubStatus> rows) {

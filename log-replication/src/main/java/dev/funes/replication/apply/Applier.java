@@ -61,7 +61,7 @@ final class Applier implements AutoCloseable {
     this.changes = new EntryChanges(keyed);
     this.slots = new SlotApplier(partitions, keyed, changes);
     this.groups = new GroupApplier(keyed, changes);
-    this.compaction = new CompactionApplier(partitions, keyed, changes);
+    this.compaction = new CompactionApplier(partitions, changes);
     this.transactions = new TransactionApplier(keyed, changes);
   }
 

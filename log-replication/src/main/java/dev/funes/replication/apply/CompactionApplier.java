@@ -13,7 +13,6 @@ import dev.funes.replication.command.Outcome.Done;
 import dev.funes.replication.command.Outcome.Invalid;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.disk.Partitions;
-import dev.funes.state.KeyedState;
 import dev.funes.state.RowChanges;
 import dev.funes.transaction.AbortedRows;
 import java.io.IOException;
@@ -48,7 +47,7 @@ final class CompactionApplier implements AutoCloseable {
     }
   }
 
-  CompactionApplier(Partitions partitions, KeyedState keyed, EntryChanges changes) {
+  CompactionApplier(Partitions partitions, EntryChanges changes) {
     this.partitions = partitions;
     this.changes = changes;
   }

@@ -5,6 +5,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
 import dev.funes.replication.SteadyPace;
 import dev.funes.replication.apply.CompactionProgress;
 import dev.funes.replication.command.CompactionCommand.DiscardRewrite;
@@ -217,6 +218,7 @@ public final class Compactor implements AutoCloseable {
       failures.add(id, e.toString());
     } finally {
       running = null;
+      UnmappedRead.recover();
     }
     discardOpenRewrite(planned.group);
     return false;

@@ -61,7 +61,10 @@ final class SourceBatches {
           }
           offset = batch.nextOffset();
         }
-      } catch (InvalidBatchException _) {
+      } catch (InvalidBatchException e) {
+        if (e.getCause() instanceof IllegalStateException unmapped) {
+          throw unmapped;
+        }
         throw corrupt(offset);
       }
     }

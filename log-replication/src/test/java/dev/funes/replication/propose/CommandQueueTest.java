@@ -8,7 +8,9 @@ import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.TrimBefore;
+import dev.funes.replication.command.CompactionCommand.RewritePiece;
 import dev.funes.replication.propose.CommandQueue.Pending;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,17 @@ class CommandQueueTest {
 
     assertThat(taken).containsExactlyElementsOf(sent);
     assertThat(queue.bytes()).isZero();
+  }
+
+  @Test
+  void thePiecesOfARewriteTakeTurnsWithLargeAppendsAndLetSmallOnesPass() {
+    Pending one = add(new RewritePiece(PARTITION, 0, 0, ByteBuffer.allocate(0)), LARGE);
+    Pending two = add(new RewritePiece(PARTITION, 0, LARGE, ByteBuffer.allocate(0)), LARGE);
+    Pending large = add(PARTITION, 1, LARGE);
+    Pending small = add(PARTITION, 2, 100);
+
+    assertThat(queue.takeSmall(Long.MAX_VALUE)).containsExactly(small);
+    assertThat(queue.take(Long.MAX_VALUE)).containsExactly(one, large, two);
   }
 
   @Test
