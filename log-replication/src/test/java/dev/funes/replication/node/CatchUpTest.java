@@ -3,15 +3,20 @@ package dev.funes.replication.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.log.PartitionLog;
+import dev.funes.record.Compression;
+import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.checkpoint.LocalCheckpoints;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.TestCommands;
+import dev.funes.replication.data.DataGroup;
 import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import java.io.IOException;
@@ -21,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,8 +54,11 @@ class CatchUpTest {
     try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
+      Topic prices = createCompactedTopic(trio);
+      writeOneKey(trio, prices);
       NodeId away = trio.ids().get(2);
       trio.stop(away);
+      writeOneKey(trio, prices);
       Topic another = trio.createTopic("payments", 2, TestCommands.SMALL);
       trio.onAny(
           replica ->
@@ -68,12 +77,15 @@ class CatchUpTest {
                   : null);
       writeUntilPurged(trio, topic);
       write(trio, another, 2);
+      awaitRewrittenSegment(trio, prices);
 
       trio.start(away);
       write(trio, topic, 4); // while it copies
 
       trio.awaitEqualReplicas();
-      assertThat(trio.checkpoints.reads).isNotEmpty();
+      assertThat(trio.checkpoints.reads)
+          .as("a rewritten segment")
+          .anyMatch(read -> read.matches(".*/prices-.*/\\d{20}\\.\\d+\\.log from 0"));
       for (RaftGroupId group :
           List.of(trio.raftGroupOf(topic, 0), trio.raftGroupOf(topic, 1), RaftGroupId.METADATA)) {
         lead(trio, group, away);
@@ -262,6 +274,47 @@ class CatchUpTest {
                     .get(20, TimeUnit.SECONDS);
               }
               return false;
+            });
+  }
+
+  private static Topic createCompactedTopic(ReplicaTrio trio) {
+    trio.onAny(
+        replica -> {
+          replica.metadata().setFeatureLevel(FeatureLevel.COMPACTION, trio.ids()).join();
+          return replica.view().featureLevel() == FeatureLevel.COMPACTION ? replica : null;
+        });
+    Map<String, String> configs = Map.of("cleanup.policy", "compact");
+    return trio.onAny(
+        replica -> {
+          replica.metadata().createTopic("prices", 1, TestCommands.SMALL, configs, false).join();
+          return replica.view().topic("prices");
+        });
+  }
+
+  /** More than a segment. */
+  private static void writeOneKey(ReplicaTrio trio, Topic topic) {
+    for (int i = 0; i < 5; i++) {
+      RecordBatchBuilder batch = new RecordBatchBuilder(Compression.NONE, 1 << 20);
+      batch.append(0, new byte[] {1}, new byte[VALUE.length()], List.of());
+      trio.append(topic, 0, batch.build());
+    }
+  }
+
+  /**
+   * Waits until the newest checkpoint of each running node has the first two segments compacted.
+   */
+  private static void awaitRewrittenSegment(ReplicaTrio trio, Topic topic) {
+    await()
+        .atMost(ReplicaTrio.PATIENCE)
+        .untilAsserted(
+            () -> {
+              for (Replica replica : trio.replicas().values()) {
+                PartitionLog log = replica.log(topic.partition(0));
+                assertThat(log.recordsBetween(0, 8).orElseThrow()).isLessThan(2);
+                long generation = log.lastGeneration();
+                DataGroup group = replica.dataGroup(trio.raftGroupOf(topic, 0));
+                assertThat(generation).isBetween(1L, group.groupState().latestCheckpoint().index());
+              }
             });
   }
 
