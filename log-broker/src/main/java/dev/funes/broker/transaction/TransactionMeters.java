@@ -19,10 +19,10 @@ final class TransactionMeters {
   private volatile long oldestMillis;
 
   TransactionMeters(MeterRegistry registry) {
-    Gauge.builder("funes.transactions.open", () -> open)
+    Gauge.builder("transactions.open", () -> open)
         .description("Transactions that this node coordinates and that are not complete")
         .register(registry);
-    Gauge.builder("funes.transactions.oldest.open", () -> oldestMillis / MILLIS_PER_SECOND)
+    Gauge.builder("transactions.oldest.open", () -> oldestMillis / MILLIS_PER_SECOND)
         .baseUnit("seconds")
         .description(
             "Age of the oldest transaction that this node coordinates and that is not complete")
@@ -30,7 +30,7 @@ final class TransactionMeters {
     for (Result result : EnumSet.complementOf(EnumSet.of(Result.UNDECIDED))) {
       ended.put(
           result,
-          Counter.builder("funes.transactions.ended")
+          Counter.builder("transactions.ended")
               .tag("result", result.name().toLowerCase(Locale.ROOT))
               .description("Transactions that this node has completed as their coordinator")
               .register(registry));
