@@ -10,5 +10,10 @@ public interface Check {
   /** What it makes sure of, for people. */
   String title();
 
+  /** False if the history lacks the workload that this check is for. */
+  default boolean appliesTo(History history) {
+    return true;
+  }
+
   Verdict run(History history);
 }

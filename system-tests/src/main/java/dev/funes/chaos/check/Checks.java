@@ -26,11 +26,22 @@ public record Checks(List<Check> checks) {
             new ReplicasEqual(),
             new CommitsKept(),
             new Availability(),
-            new Resources()));
+            new Resources(),
+            new RecordsUnchanged(),
+            new LatestValues(),
+            new KeyedReplicasEqual(),
+            new NoAbortedRead(),
+            new AtomicTransactions(),
+            new ExactlyOnceCopies(),
+            new NoHangingTransaction()));
   }
 
-  /** Runs them one after the other. */
+  /** Runs those that apply, one after the other. */
   public Report run(History history) {
-    return new Report(checks.stream().map(check -> check.run(history)).toList());
+    return new Report(
+        checks.stream()
+            .filter(check -> check.appliesTo(history))
+            .map(check -> check.run(history))
+            .toList());
   }
 }

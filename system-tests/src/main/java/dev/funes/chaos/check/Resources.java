@@ -54,7 +54,9 @@ final class Resources implements Check {
     Growth growth =
         new Growth(
             history.info().limits().growthPercent(),
-            diskBytesKept(history.info().topics()),
+            KeyedFacts.hasWorkload(history)
+                ? Growth.WITHOUT_END
+                : diskBytesKept(history.info().topics()),
             verdict);
     nodes.forEach((node, samples) -> judge(node, samples, growth, verdict));
     return verdict.done();

@@ -18,7 +18,7 @@ final class HistoryFiles {
     try (Stream<Path> all = Files.list(dir)) {
       files = all.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
     }
-    List<Op> ops = new ArrayList<>();
+    List<Op> ops = new ArrayList<>(KeyedLog.read(dir));
     for (Path file : files) {
       read(file, ops);
     }

@@ -6,7 +6,20 @@ import java.util.List;
  * One thing that happened in a run. Times are nanoseconds since the run began ({@link RunClock});
  * an end that nobody saw is {@link #NEVER}.
  */
-public sealed interface Op {
+public sealed interface Op
+    permits KeyedOp,
+        Op.Write,
+        Op.Read,
+        Op.End,
+        Op.Commit,
+        Op.Committed,
+        Op.Reset,
+        Op.Ownership,
+        Op.Fault,
+        Op.Mark,
+        Op.Sample,
+        Op.Replica,
+        Op.Files {
   /** The end of what was never answered. */
   long NEVER = Long.MAX_VALUE;
 

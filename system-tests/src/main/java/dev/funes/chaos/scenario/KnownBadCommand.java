@@ -3,6 +3,7 @@ package dev.funes.chaos.scenario;
 import dev.funes.chaos.check.Report;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.knownbad.TermLoss;
+import dev.funes.chaos.workload.KeyedLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +96,7 @@ public final class KnownBadCommand implements Callable<Integer> {
           ScenarioRun.run(
               new RunPlan(
                   scenario,
+                  KeyedLoad.NONE,
                   seed + i,
                   scenario.faultCount(),
                   Duration.ofDays(1),

@@ -1,6 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.Report;
+import dev.funes.chaos.workload.KeyedLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  funes-chaos run kill --seed 1 --faults 20",
+      "  funes-chaos run power-loss --compaction --transactions",
       "  funes-chaos run mixed --duration 1h",
       "  funes-chaos run short --seed 1",
       "",
@@ -65,6 +67,16 @@ public final class RunCommand implements Callable<Integer> {
       description =
           "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition and short.")
   private @Nullable Boolean kafka;
+
+  @Option(
+      names = "--compaction",
+      description = "Also write keyed records and tombstones to compacted topics.")
+  private boolean compaction;
+
+  @Option(
+      names = "--transactions",
+      description = "Also run transactions, and groups that copy their records exactly once.")
+  private boolean transactions;
 
   @Option(
       names = "--secure",
@@ -109,6 +121,7 @@ public final class RunCommand implements Callable<Integer> {
     RunPlan plan =
         new RunPlan(
             chosen,
+            new KeyedLoad(compaction, transactions),
             usedSeed,
             count,
             time,
@@ -137,6 +150,7 @@ public final class RunCommand implements Callable<Integer> {
     if (kafka != null) {
       command.append(kafka ? " --kafka" : " --no-kafka");
     }
+    command.append(compaction ? " --compaction" : "").append(transactions ? " --transactions" : "");
     return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.chaos.scenario;
 
+import dev.funes.chaos.workload.KeyedLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.List;
 /**
  * A run that was asked for.
  *
+ * @param keyed the workloads that run beside the scenario's
  * @param faults how many; {@link Integer#MAX_VALUE} for as many as the time allows
  * @param duration how long faults are inflicted
  * @param plain true: loopback and plain directories, whatever the machine could do
@@ -16,6 +18,7 @@ import java.util.List;
  */
 record RunPlan(
     Scenario scenario,
+    KeyedLoad keyed,
     long seed,
     int faults,
     Duration duration,

@@ -16,6 +16,7 @@ import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.timeline.Timeline;
 import dev.funes.chaos.workload.Access;
 import dev.funes.chaos.workload.FinalReads;
+import dev.funes.chaos.workload.KeyedWorkload;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.chaos.workload.SecureAccess;
 import dev.funes.chaos.workload.Workload;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ final class ScenarioRun {
   private final Path history;
   private final RunClock clock = RunClock.started();
   private final String runId;
+  private Optional<KeyedWorkload> keyed = Optional.empty();
 
   private ScenarioRun(RunPlan plan, RunJournal journal, String runId) {
     this.plan = plan;
@@ -93,6 +96,8 @@ final class ScenarioRun {
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
       inflict(cluster, info, nemesis);
+    } finally {
+      keyed.ifPresent(KeyedWorkload::close);
     }
   }
 
@@ -114,7 +119,11 @@ final class ScenarioRun {
                 info,
                 history,
                 clock)) {
+      if (plan.keyed().isEnabled()) {
+        keyed = Optional.of(KeyedWorkload.start(load, plan.keyed()));
+      }
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
+      keyed.ifPresent(KeyedWorkload::awaitStarted);
       sampling.atRestNow();
       sampling.start();
       nemesis.mark("load", "");
@@ -138,9 +147,14 @@ final class ScenarioRun {
         nemesis.mark("stuck", String.valueOf(e.getMessage()));
       }
       nemesis.mark("unload", "");
+      keyed.ifPresent(KeyedWorkload::stopWriting);
       load.stop();
       exits.look();
       journal.say(load.acknowledged() + " records acknowledged, " + faults.inflicted() + " faults");
+    }
+    if (keyed.isPresent()) {
+      journal.say("waiting for transactions and compaction to finish");
+      keyed.get().settle();
     }
     String problem = Quiescence.await(addresses(cluster), access, info.limits().healSeconds());
     nemesis.mark(problem.isEmpty() ? "quiescent" : "stuck", problem);
@@ -194,6 +208,7 @@ final class ScenarioRun {
       throws IOException {
     journal.say("reading everything from every node");
     FinalReads.fromNodes(addresses(cluster), access, patience, info, history, clock);
+    keyed.ifPresent(workload -> workload.readAll(patience));
     exits.look();
     Map<Integer, Path> data = new TreeMap<>();
     for (ChaosNode node : cluster.nodes()) {
@@ -201,7 +216,14 @@ final class ScenarioRun {
       data.put(node.id(), node.disk().data());
     }
     journal.say("verifying the files of the stopped nodes");
-    FinalReads.fromFiles(plan.funes(), data, info, history, clock);
+    FinalReads.fromFiles(
+        plan.funes(),
+        data,
+        info,
+        history,
+        clock,
+        (node, partition, end, sha256) ->
+            keyed.ifPresent(workload -> workload.verified(node, partition, end, sha256)));
   }
 
   private void awaitAcknowledged(Workload load, long count) throws IOException {

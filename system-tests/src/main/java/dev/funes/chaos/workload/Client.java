@@ -31,12 +31,16 @@ abstract class Client {
     thread.start();
   }
 
+  final boolean isAlive() {
+    return thread.isAlive();
+  }
+
   final boolean isStopped() {
     return stopped;
   }
 
   /** Asks it to stop; {@link #await} waits until it has. */
-  final void stop() {
+  void stop() {
     stopped = true;
   }
 

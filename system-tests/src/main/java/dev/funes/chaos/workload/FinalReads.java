@@ -33,6 +33,12 @@ public final class FinalReads {
   private final Channels channels;
   private final Duration patience;
 
+  /** Receives what {@code funes verify} found in one replica. */
+  @FunctionalInterface
+  public interface Verified {
+    void accept(int node, TopicPartition partition, long endOffset, String sha256);
+  }
+
   private FinalReads(RunInfo info, WorkLog log, Channels channels, Duration patience) {
     this.info = info;
     this.log = log;
@@ -84,12 +90,19 @@ public final class FinalReads {
    *
    * @param funes the launcher
    * @param data by node id
+   * @param others gets the partitions that are not in {@code info}
    */
   public static void fromFiles(
-      Path funes, Map<Integer, Path> data, RunInfo info, Path dir, RunClock clock) {
+      Path funes,
+      Map<Integer, Path> data,
+      RunInfo info,
+      Path dir,
+      RunClock clock,
+      Verified others) {
     Map<TopicPartition, Integer> numbers = info.numbers();
     try (WorkLog log = WorkLog.open(dir, "files", clock)) {
-      data.forEach((node, directory) -> OfflineFiles.verify(funes, node, directory, numbers, log));
+      data.forEach(
+          (node, directory) -> OfflineFiles.verify(funes, node, directory, numbers, log, others));
     }
   }
 

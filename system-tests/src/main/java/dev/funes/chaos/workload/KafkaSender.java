@@ -31,10 +31,17 @@ final class KafkaSender implements Sender {
 
   @Override
   public CompletableFuture<Long> send(TopicPartition partition, byte[] value) {
+    return send(
+        producer, new ProducerRecord<>(partition.topic(), partition.partition(), null, value));
+  }
+
+  /** Completes with the record's offset. */
+  static CompletableFuture<Long> send(
+      KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
     CompletableFuture<Long> offset = new CompletableFuture<>();
     var _ =
         producer.send(
-            new ProducerRecord<>(partition.topic(), partition.partition(), null, value),
+            record,
             (metadata, failure) -> {
               if (failure != null) {
                 offset.completeExceptionally(failure);

@@ -27,12 +27,16 @@ final class KafkaSource implements Source {
 
   private KafkaSource(Map<String, Object> config) {
     consumerProtocol = "consumer".equals(config.get(ConsumerConfig.GROUP_PROTOCOL_CONFIG));
+    consumer = open(config);
+  }
+
+  /** Adds the settings that all consumers of the workload share, and opens a consumer. */
+  static KafkaConsumer<byte[], byte[]> open(Map<String, Object> config) {
     config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     config.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
     config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MILLIS);
     config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
-    consumer =
-        new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    return new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 
   static KafkaSource member(Shared shared, KafkaLoad.Protocol protocol, String clientId) {
@@ -129,7 +133,7 @@ final class KafkaSource implements Source {
     consumer.close();
   }
 
-  private static org.apache.kafka.common.TopicPartition toKafka(TopicPartition partition) {
+  static org.apache.kafka.common.TopicPartition toKafka(TopicPartition partition) {
     return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
   }
 

@@ -24,7 +24,12 @@ final class OfflineFiles {
   private OfflineFiles() {}
 
   static void verify(
-      Path funes, int node, Path data, Map<TopicPartition, Integer> numbers, WorkLog log) {
+      Path funes,
+      int node,
+      Path data,
+      Map<TopicPartition, Integer> numbers,
+      WorkLog log,
+      FinalReads.Verified others) {
     // What a node has set aside because it was damaged is kept beside it, and damaged it is.
     String groups = data.resolve("groups").toString();
     String every = Integer.toString(Op.Piece.OFFSETS);
@@ -36,7 +41,7 @@ final class OfflineFiles {
               .start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       int exit = process.waitFor();
-      report(node, exit, output, numbers, log);
+      report(node, exit, output, numbers, log, others);
     } catch (IOException e) {
       log.files(node, false, "funes verify could not be run: " + e.getMessage());
     } catch (InterruptedException e) {
@@ -45,7 +50,12 @@ final class OfflineFiles {
   }
 
   private static void report(
-      int node, int exit, String output, Map<TopicPartition, Integer> numbers, WorkLog log)
+      int node,
+      int exit,
+      String output,
+      Map<TopicPartition, Integer> numbers,
+      WorkLog log,
+      FinalReads.Verified others)
       throws IOException {
     List<String> problems = new ArrayList<>();
     int partitions = 0;
@@ -56,12 +66,16 @@ final class OfflineFiles {
         problems.add(partition.path("directory").asText() + ": " + partition.path("problems"));
       }
       Matcher name = FOLDER.matcher(partition.path("partition").asText());
-      Integer part =
-          name.matches()
-              ? numbers.get(new TopicPartition(name.group(1), Integer.parseInt(name.group(2))))
-              : null;
+      if (!name.matches()) {
+        continue;
+      }
+      TopicPartition found = new TopicPartition(name.group(1), Integer.parseInt(name.group(2)));
+      Integer part = numbers.get(found);
       if (part != null) {
         log.replica(replica(node, part, partition));
+      } else {
+        others.accept(
+            node, found, partition.path("endOffset").asLong(), partition.path("sha256").asText());
       }
     }
     boolean clean = problems.isEmpty() && exit == 0;

@@ -63,10 +63,18 @@ public final class Workload implements AutoCloseable {
     return start(nodes, () -> "", Access.PLAINTEXT, settings, info, dir, clock);
   }
 
-  private void createTopics() {
+  Shared shared() {
+    return shared;
+  }
+
+  Admin adminForTopics() {
     ClientConfig config =
         shared.access.admin().servers(shared.servers()).requestTimeout(CREATE_TIMEOUT).build();
-    try (Admin admin = Admin.open(config)) {
+    return Admin.open(config);
+  }
+
+  private void createTopics() {
+    try (Admin admin = adminForTopics()) {
       for (RunInfo.TopicPlan topic : shared.info.topics()) {
         TopicSettings settings = TopicSettings.DEFAULTS;
         if (topic.segmentBytes() != 0) {

@@ -61,6 +61,7 @@ final class ChecksTest {
     Checks.all().checks().forEach(check -> checks.add(check.name()));
     TreeSet<String> covered = new TreeSet<>();
     Mutators.all().forEach(mutator -> covered.add(mutator.check()));
+    KeyedMutator.all().forEach(mutator -> covered.add(mutator.check()));
 
     assertThat(covered).isEqualTo(checks);
   }

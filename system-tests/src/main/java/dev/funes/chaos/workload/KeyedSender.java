@@ -1,0 +1,16 @@
+package dev.funes.chaos.workload;
+
+import dev.funes.client.TopicPartition;
+import java.util.concurrent.CompletableFuture;
+
+/** A producer of keyed records. One thread uses it. */
+interface KeyedSender extends AutoCloseable {
+  /** Completes with the record's offset. */
+  CompletableFuture<Long> send(TopicPartition partition, KeyedRecord record);
+
+  /** Waits until every record is acknowledged or has failed. */
+  void flush();
+
+  @Override
+  void close();
+}
