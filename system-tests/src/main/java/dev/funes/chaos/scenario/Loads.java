@@ -90,6 +90,15 @@ final class Loads {
     return load.equals(WITH_KAFKA) ? STANDARD : load.withKafka(KafkaLoad.NONE);
   }
 
+  /** Reduces the small records and the Kafka clients, to leave CPU time for a keyed workload. */
+  static WorkloadSettings besideKeyed(WorkloadSettings load) {
+    return load.withRecordsPerSecond(Math.min(load.recordsPerSecond(), 100))
+        .withKafka(
+            load.kafka().isEnabled()
+                ? new KafkaLoad(1, 50, List.of(KafkaLoad.Protocol.CONSUMER))
+                : KafkaLoad.NONE);
+  }
+
   /** One partition for each raft group, so that every node both leads and follows bulk load. */
   private static TopicPlan bulkTopic(long retentionMib) {
     return TopicPlan.of(BULK_TOPIC, 3, 4 * MIB).keeping(retentionMib * MIB);

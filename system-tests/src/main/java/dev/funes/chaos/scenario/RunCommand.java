@@ -104,6 +104,10 @@ public final class RunCommand implements Callable<Integer> {
           chosen.withLoad(
               kafka ? chosen.load().withKafka(Loads.KAFKA) : Loads.withoutKafka(chosen.load()));
     }
+    KeyedLoad keyed = new KeyedLoad(compaction, transactions);
+    if (keyed.isEnabled()) {
+      chosen = chosen.withLoad(Loads.besideKeyed(chosen.load()));
+    }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
     }
@@ -121,7 +125,7 @@ public final class RunCommand implements Callable<Integer> {
     RunPlan plan =
         new RunPlan(
             chosen,
-            new KeyedLoad(compaction, transactions),
+            keyed,
             usedSeed,
             count,
             time,
