@@ -59,6 +59,21 @@ public final class SecuritySetup {
         ErrorCode.PERMISSION_DENIED);
   }
 
+  /** Lets the user write under the transactional ids with a prefix. */
+  public void allowTransactions(String servers, String idPrefix) throws IOException {
+    funes(
+        "",
+        "acl",
+        "add",
+        USER,
+        "--operation",
+        "write",
+        "--transactional-id-prefix",
+        idPrefix,
+        "--server",
+        servers);
+  }
+
   private static void requireRejected(ClientConfig.Builder config, ErrorCode expected)
       throws IOException {
     String result = "success";

@@ -15,7 +15,7 @@ final class Loads {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
 
-  /** How the name of every topic starts. */
+  /** How the name of every topic and transactional id starts. */
   static final String TOPIC_PREFIX = "chaos-";
 
   private static final String BULK_TOPIC = "chaos-bulk";

@@ -174,6 +174,9 @@ final class ScenarioRun {
       return Access.PLAINTEXT;
     }
     security.addUser(cluster.servers(), Loads.TOPIC_PREFIX);
+    if (plan.keyed().transactions()) {
+      security.allowTransactions(cluster.servers(), Loads.TOPIC_PREFIX);
+    }
     journal.say("security is on: requests without credentials or rights are rejected");
     int node = cluster.nodeIds().getFirst();
     return new SecureAccess(
