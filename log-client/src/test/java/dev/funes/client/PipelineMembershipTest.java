@@ -16,13 +16,15 @@ class PipelineMembershipTest extends FakeGroupMembers {
   private static final Duration INTERVAL = Duration.ofMinutes(5);
 
   private final List<String> read = new CopyOnWriteArrayList<>();
+  private Duration timeout = TransactionalProducer.TIMEOUT_MAX;
+  private Duration transformTime = Duration.ZERO;
 
   /** Runs a pipeline during the script, and returns what it asked the coordinator. */
   private List<String> run(Duration interval, Runnable script) {
     cluster.topic("output", 1);
     try (Pipeline pipeline =
         Pipeline.builder(cluster.config().build(), "group", "id")
-            .transactionTimeout(TransactionalProducer.TIMEOUT_MAX)
+            .transactionTimeout(timeout)
             .commitInterval(interval)
             .open()) {
       CompletableFuture<Void> running =
@@ -41,6 +43,7 @@ class PipelineMembershipTest extends FakeGroupMembers {
   }
 
   private List<ProducerRecord> transform(ConsumedRecord record) {
+    await().pollDelay(transformTime).until(() -> true);
     read.add(record.partition() + "@" + record.offset());
     return List.of(ProducerRecord.of("output", null, record.record().value()));
   }
@@ -81,6 +84,27 @@ class PipelineMembershipTest extends FakeGroupMembers {
     assertThat(read).containsExactlyInAnyOrder("0@0", "1@0", "1@0");
     assertThat(requests)
         .containsExactly("init", "abort 100", "stage orders-1=1 in 2", "commit 101");
+  }
+
+  @Test
+  void commitsWithinAPollIfTheTransformIsSlow() {
+    timeout = Duration.ofMillis(2); // The scripted coordinator does not enforce it.
+    transformTime = timeout;
+    ProducerRecord record = ProducerRecord.of("orders", null, new byte[1]);
+    try (Producer producer = Producer.open(cluster.config().build())) {
+      producer.appendAtomically(P0, List.of(record, record)).join();
+    }
+    cluster.transactions.endErrors.add(ErrorCode.TRANSACTION_ABORTED);
+    List<String> requests =
+        run(
+            Duration.ZERO,
+            () -> {
+              group.push(group.link(0), FakeGroup.assignment(1, "orders-0@1=0"));
+              awaitRead(3);
+            });
+    assertThat(read).containsExactly("0@0", "0@0", "0@1");
+    assertThat(requests)
+        .endsWith("stage orders-0=1 in 1", "commit 101", "stage orders-0=2 in 1", "commit 102");
   }
 
   @Test

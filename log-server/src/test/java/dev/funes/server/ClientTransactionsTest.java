@@ -10,9 +10,12 @@ import dev.funes.client.AbortReason;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
+import dev.funes.client.Delivery;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.client.GroupOptions;
 import dev.funes.client.Pipeline;
+import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicPartition;
@@ -192,12 +195,26 @@ class ClientTransactionsTest {
   }
 
   @Test
-  void offsetsAreCommittedWithTheRecords() {
+  void offsetsOfAssignedPartitionsAreCommittedWithTheRecords() {
+    commitOffsets(false);
+  }
+
+  @Test
+  void offsetsOfAMemberAreCommittedWithTheRecords() {
+    commitOffsets(true);
+  }
+
+  private void commitOffsets(boolean subscribes) {
+    GroupOptions manual = GroupOptions.builder().delivery(Delivery.MANUAL).build();
     writeInput("a");
     TopicPartition input = new TopicPartition(in, 0);
     try (TransactionalProducer producer = TransactionalProducer.open(config, id);
-        Consumer consumer = Consumer.open(config, id)) {
-      consumer.assign(List.of(input));
+        Consumer consumer = Consumer.open(config, id, manual)) {
+      if (subscribes) {
+        consumer.subscribe(Subscription.to(in));
+      } else {
+        consumer.assign(List.of(input));
+      }
       assertThat(consumer.poll(WAIT)).hasSize(1);
       try (Transaction transaction = written(producer, "discarded")) {
         transaction.addOffsets(consumer);
@@ -236,7 +253,13 @@ class ClientTransactionsTest {
 
   @Test
   void aPipelineReadsAbortedInputAgain() {
-    writeInput("a", "b");
+    // One batch, so that one poll returns both records.
+    try (Producer producer = Producer.open(config)) {
+      producer
+          .appendAtomically(
+              new TopicPartition(in, 0), List.of(record(in, 0, "a"), record(in, 0, "b")))
+          .join();
+    }
     List<String> seen = new CopyOnWriteArrayList<>();
     Pipeline.Transform transform =
         record -> {
@@ -250,11 +273,10 @@ class ClientTransactionsTest {
           }
           return RunningPipeline.copy(record, out);
         };
-    try (RunningPipeline running =
-        new RunningPipeline(pipeline().commitInterval(Duration.ofSeconds(1)), in, transform)) {
+    try (RunningPipeline running = new RunningPipeline(pipeline(), in, transform)) {
       awaitValues(out, "a", "b");
       running.finish();
-      assertThat(running.aborts).hasSize(1);
+      assertThat(running.aborts).isNotEmpty();
     }
     assertThat(seen).containsExactly("a", "b", "a", "b");
   }

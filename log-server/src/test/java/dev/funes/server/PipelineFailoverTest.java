@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Pipelines copy a topic while members come and go, and a node is killed. */
+@Tag("slow")
 class PipelineFailoverTest {
   private static final int PARTITIONS = 4;
   private static final Duration WAIT = Duration.ofMinutes(2);
@@ -80,7 +82,7 @@ class PipelineFailoverTest {
         try (RunningPipeline second = start("second")) {
           feedUntilCommits(producer, second);
 
-          // Each node leads some of the partitions.
+          // A coordinator is the leader of a data Raft group, and of that group's partitions.
           CLUSTER.kill(admin.transactions().describe("second").info().coordinatorId());
           feedUntilCommits(producer, second);
           feedUntilCommits(producer, first);
