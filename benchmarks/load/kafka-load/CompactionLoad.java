@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * The client of {@code benchmarks/compaction}. It fills one partition, turns compaction on, and
+ * The client of {@code benchmarks/harness/compaction}. It fills one partition, turns compaction on, and
  * measures the time until the last superseded record is gone. A second producer measures latency
  * before and meanwhile. Prints one JSON object.
  */

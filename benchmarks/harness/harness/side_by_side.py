@@ -1,0 +1,149 @@
+"""What the scripts share that load Kafka and Funes with one Kafka client and print a table."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from . import kafka, machine
+from .cluster import Failed, last_json
+from .funes import Funes
+from .processes import end_leftovers
+from .settings import KAFKA_VERSION, SYSTEMS, Places, Settings
+
+ROOT = Path(__file__).resolve().parents[3]
+CACHE = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache")) / "funes-bench"
+NAMES = {"kafka": f"Kafka {KAFKA_VERSION}", "funes": "Funes"}
+NODES = 3
+PARTITIONS = 6
+PORTS_PER_SYSTEM = 20
+CLIENT_TIMEOUT_S = 900
+
+
+class KafkaNodes(kafka.Kafka):
+    """Its cleaner looks for work once a second, as Funes does, instead of every 15 seconds."""
+
+    def _configuration(self, node: int) -> str:
+        return super()._configuration(node) + "log.cleaner.backoff.ms=1000\n"
+
+    def kafka_client(self) -> kafka.KafkaLoad:
+        return self._client()
+
+
+class FunesNodes(Funes):
+    def kafka_client(self) -> kafka.KafkaLoad:
+        return self._kafka_load()
+
+
+def parser_for(name: str, description: str | None) -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        description=description, formatter_class=argparse.ArgumentDefaultsHelpFormatter
+    )
+    add = parser.add_argument
+    add("--heap", default="512m", help="heap of each node")
+    add("--one-system", choices=SYSTEMS, help="measure only this system")
+    add("--funes", type=Path, help="the funes command, instead of the release build")
+    add("--work", type=Path, default=ROOT / "target" / name, help="for data and logs")
+    add("--cache", type=Path, default=CACHE, help="for Kafka's jars and the compiled client")
+    add("--port-base", type=int, default=19_300, help="the next 40 ports must be free")
+    add("--force", action="store_true", help="run even if the machine is busy")
+    return parser
+
+
+def require_positive(
+    parser: argparse.ArgumentParser, options: argparse.Namespace, names: Sequence[str]
+) -> None:
+    for name in names:
+        if getattr(options, name) < 1:
+            parser.error(f"--{name.replace('_', '-')} must be 1 or more")
+
+
+def as_words(options: argparse.Namespace, names: Sequence[str]) -> list[str]:
+    pairs = ((f"--{name.replace('_', '-')}", str(getattr(options, name))) for name in names)
+    return [word for pair in pairs for word in pair]
+
+
+def systems_of(options: argparse.Namespace) -> Sequence[str]:
+    return (options.one_system,) if options.one_system else SYSTEMS
+
+
+def prepare(options: argparse.Namespace) -> Places:
+    """Finds the JDK and Funes, checks that the machine is idle, and installs Kafka."""
+    found = subprocess.run([ROOT / "deploy" / "find-jdk"], capture_output=True, text=True)
+    if found.returncode != 0:
+        raise Failed(found.stderr.strip())
+    jdk = Path(found.stdout.strip())
+    caches = (ROOT / "log-cli" / "target").glob("funes-*/lib/funes-node.aot")
+    funes = options.funes or next((cache.parents[1] / "bin" / "funes" for cache in caches), None)
+    if funes is None or not os.access(funes, os.X_OK):
+        raise Failed("no funes command: run mvn -Prelease -DskipTests package, or use --funes")
+    work, cache = options.work.resolve(), options.cache.resolve()
+    work.mkdir(parents=True, exist_ok=True)
+    objections = machine.objections(work)
+    if objections and not options.force:
+        raise Failed("; ".join(objections) + "; use --force to run anyway")
+    places = Places(ROOT, work, cache, funes.resolve(), jdk, jdk, None, options.port_base)
+    kafka.install(places)
+    return places
+
+
+@contextmanager
+def cluster_of(system: str, places: Places, heap: str) -> Iterator[KafkaNodes | FunesNodes]:
+    """Runs three nodes. Each system has its own ports."""
+    settings = Settings(
+        scenarios=(),
+        pairs=1,
+        seconds=0,
+        warm_up=0,
+        client_warm_up=0,
+        consume_mib=0,
+        kafka_heap=heap,
+        funes_heap=heap,
+        funes_client="kafka",
+    )
+    own = replace(places, port_base=places.port_base + PORTS_PER_SYSTEM * SYSTEMS.index(system))
+    end_leftovers(places.work / system / "run")
+    machine.settle()
+    cluster = (KafkaNodes if system == "kafka" else FunesNodes)(own, settings, NODES)
+    with cluster:
+        yield cluster
+
+
+def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> dict[str, Any]:
+    """Runs a program of benchmarks/load/kafka-load, and returns the JSON object that it prints."""
+    client = cluster.kafka_client()
+    pids = ",".join(map(str, cluster.pids()))
+    argv, env = client.command("run", *client.topic(PARTITIONS), *words, "--pid", pids)
+    argv[argv.index("KafkaLoad")] = main_class
+    finished = cluster.finish(cluster.client((argv, env)), cluster.system, CLIENT_TIMEOUT_S)
+    if len(cluster.pids()) < NODES:
+        raise Failed(f"a {cluster.system} node has ended; its log is in {cluster.home / 'run'}")
+    result = last_json(finished.out)
+    if result is None:
+        raise Failed(f"{cluster.system}: the client printed no result")
+    return result
+
+
+def table(heading: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    lines = [heading, ["---"] * len(heading), *rows]
+    return "\n".join(f"| {' | '.join(line)} |" for line in lines)
+
+
+def exit_code(name: str, run: Callable[[], None]) -> int:
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # unwinds, which ends the nodes
+    try:
+        run()
+    except (Failed, OSError) as e:
+        print(f"{name}: {e}", file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        return 130
+    return 0
