@@ -36,6 +36,7 @@ import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
+import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.ProduceRequest;
@@ -43,6 +44,7 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.testing.FreePorts;
 import io.grpc.CallOptions;
@@ -111,7 +113,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void aTransactionalBatchIsRejectedUntilTheLevelIsRaised() throws Exception {
+  void transactionsAreRejectedUntilTheLevelIsRaised() throws Exception {
     try (DevCluster _ = start(1, 1);
         Admin admin = admin()) {
       admin.createTopic("plain", 1, TopicSettings.DEFAULTS);
@@ -124,6 +126,10 @@ class FeatureLevelTest {
 
         assertThat(call.read(PATIENCE.toSeconds(), TimeUnit.SECONDS).getError().getMessage())
             .contains("a transaction requires feature level 3");
+        RawTransactions transactions = new RawTransactions(channel);
+        assertThatThrownBy(() -> transactions.init("app"))
+            .hasMessageContaining("a transaction requires feature level 3");
+        assertThat(transactions.list(ListTransactionsRequest.newBuilder())).isEmpty();
       } finally {
         channel.shutdownNow();
       }

@@ -106,7 +106,7 @@ final class Applier implements AutoCloseable {
       case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
-      case TransactionCommand transaction -> transactions.apply(transaction, index, timeMillis);
+      case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
   }
 

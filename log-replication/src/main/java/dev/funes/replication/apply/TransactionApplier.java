@@ -45,7 +45,7 @@ final class TransactionApplier {
     this.changes = new TransactionChanges(() -> entry.now().rows());
   }
 
-  Applied apply(TransactionCommand command, long index, long timeMillis) throws IOException {
+  Applied apply(TransactionCommand command, long timeMillis) throws IOException {
     nowMillis = timeMillis;
     return switch (command) {
       case InitTransactions init -> init(init, load(init.id(), init.delivered()));
