@@ -9,7 +9,6 @@ import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
 import dev.funes.broker.DiagnosticsApi;
-import dev.funes.broker.Enlister;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
@@ -137,13 +136,13 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.traffic = new Traffic(registry, replica::view, load);
     this.transactions =
         new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
-    Enlister enlister = transactions.enlister();
+
     this.log =
         traffic.measure(
             access.protect(
                 new LogOperations(
                     routing,
-                    enlister,
+                    transactions.enlister(),
                     limits,
                     new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
                     audit(),
@@ -155,7 +154,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     GroupOperations groupOperations =
         new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
     this.groups = access.protect(groupOperations, coordinator);
-    this.offsets = access.protect(new OffsetOperations(routing, coordinator, enlister));
+    this.offsets =
+        access.protect(new OffsetOperations(routing, coordinator, transactions.enlister()));
     this.securityAdmin =
         access.protect(
             new SecurityAdmin(routing, peers, access.authorizer(), security, threads.requests()));
