@@ -93,7 +93,7 @@ final class LogRecovery {
   }
 
   /** Whether the file may hold direct batches that replay needs. Its index is not kept. */
-  private static boolean isLater(Path file, PartitionCheckpoint checkpoint) {
+  static boolean isLater(Path file, PartitionCheckpoint checkpoint) {
     if (!SegmentFiles.isLog(file) || SegmentFiles.generation(file) != 0) {
       return false;
     }

@@ -208,9 +208,12 @@ final class SegmentSync {
     boolean deleted = false;
     for (Iterator<Segment> segments = retired.iterator(); segments.hasNext(); ) {
       Segment segment = segments.next();
-      // A later one than the checkpoint knows is needed by a start that goes back to it.
+      // A restart needs the listed files and the later ones. The first part of a segment that a
+      // swap has split still uses its file.
       boolean needed =
-          segment.baseOffset() >= durable.endOffset() || listed.contains(segment.file());
+          listed.contains(segment.file())
+              || LogRecovery.isLater(segment.file(), durable)
+              || isInUse(segment.file());
       if (!needed && close(segment)) {
         segment.deleteFiles();
         segments.remove();
@@ -220,6 +223,12 @@ final class SegmentSync {
     if (deleted) {
       deleteAbandoned(durable);
     }
+  }
+
+  private boolean isInUse(Path file) {
+    LogView view = views.get();
+    return !view.segments().isEmpty()
+        && view.segments().get(view.segmentOf(SegmentFiles.baseOffset(file))).file().equals(file);
   }
 
   /**

@@ -279,6 +279,21 @@ class SegmentSwapTest {
   }
 
   @Test
+  void keepsTheFileOfASegmentThatWasSplitTwiceSinceTheCheckpoint() throws IOException {
+    try (PartitionLog odd = PartitionLog.create(parent.resolve("odd"), SETTINGS)) {
+      for (int offset = 0; offset < 5; offset++) {
+        odd.append(Batches.at(offset), 1, offset / 4 * 1000L);
+      }
+      PartitionCheckpoint before = odd.checkpoint();
+      Rewrite.of(odd, 0, 1, _ -> false).swapInto(odd, 5);
+      Rewrite.of(odd, 2, 3, _ -> false).swapInto(odd, 6);
+      odd.deleteRetired(before);
+
+      assertThat(Rewrite.readOffsets(odd)).containsExactly(1L, 3L, 4L);
+    }
+  }
+
+  @Test
   void deletesTheFileOfARejectedDirectBatchWithTheSegmentsAroundIt() throws IOException {
     Files.write(SegmentFiles.log(directory, 6), new byte[10]);
     Rewrite.of(log, 4, 8, _ -> false).swapInto(log, 5);
