@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 final class RecordInput implements AutoCloseable {
   private static final int WINDOW_BYTES = 4 * 1024;
 
+  private final ByteBuffer payload;
   private final InputStream source;
 
   /** No more can come, by the size of the records or by the limit. */
@@ -24,7 +25,8 @@ final class RecordInput implements AutoCloseable {
   /** How many bytes ever came from the source. */
   private long filledBytes;
 
-  private RecordInput(InputStream source, int bytesMax) {
+  private RecordInput(ByteBuffer payload, InputStream source, int bytesMax) {
+    this.payload = payload;
     this.source = source;
     this.bytesMax = bytesMax;
     this.window = new byte[Math.min(WINDOW_BYTES, bytesMax)];
@@ -39,9 +41,10 @@ final class RecordInput implements AutoCloseable {
       most = payload.remaining();
     }
     try {
-      return new RecordInput(Codec.decompress(compression, payload, bytesMax), most);
+      return new RecordInput(
+          payload, Codec.decompress(compression, payload.duplicate(), bytesMax), most);
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      throw damaged(e);
+      throw damaged(payload, e);
     }
   }
 
@@ -140,7 +143,7 @@ final class RecordInput implements AutoCloseable {
     try {
       count = source.readNBytes(target, offset, length);
     } catch (IOException | RuntimeException | StackOverflowError e) { // JDK: many empty members.
-      throw damaged(e);
+      throw damaged(payload, e);
     }
     filledBytes += count;
     checkLimit(filledBytes, bytesMax);
@@ -158,7 +161,11 @@ final class RecordInput implements AutoCloseable {
     return new InvalidBatchException("batch.records", "the last record is truncated");
   }
 
-  private static InvalidBatchException damaged(Throwable cause) {
+  /** Throws IllegalStateException instead if the cause is that the payload was unmapped. */
+  private static InvalidBatchException damaged(ByteBuffer payload, Throwable cause) {
+    if (payload.limit() > 0) {
+      payload.get(0);
+    }
     return cause instanceof InvalidBatchException invalid
         ? invalid
         : new InvalidBatchException("batch.records", "cannot be decompressed: " + cause, cause);
@@ -169,7 +176,7 @@ final class RecordInput implements AutoCloseable {
     try {
       source.close();
     } catch (IOException e) {
-      throw damaged(e);
+      throw damaged(payload, e);
     }
   }
 }

@@ -61,10 +61,7 @@ final class SourceBatches {
           }
           offset = batch.nextOffset();
         }
-      } catch (InvalidBatchException e) {
-        if (e.getCause() instanceof IllegalStateException unmapped) {
-          throw unmapped;
-        }
+      } catch (InvalidBatchException _) {
         throw corrupt(offset);
       }
     }
