@@ -265,7 +265,10 @@ final class Fetcher implements FetchStream.Events {
       case TOPIC_RECREATED -> topicRecreated(from, position);
       case ERROR -> partitionFailed(from, partition, Failure.of(response.getError()));
       // Bounded reading only; whether it is the end that we want shows when the stream completes.
-      case END_REACHED -> backoff.reset(partition);
+      case END_REACHED -> {
+        backoff.reset(partition);
+        positions.endReached(position, response);
+      }
       // A newer node's outcome is not understood.
       case OUTCOME_NOT_SET -> throw unexpected(partition);
     }

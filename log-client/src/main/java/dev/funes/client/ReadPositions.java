@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.StoredOffset;
@@ -24,6 +25,7 @@ final class ReadPositions {
   private final @Nullable String group;
   private SortedMap<TopicPartition, ReadPosition> positions = new TreeMap<>();
   private boolean bounded;
+  private boolean waitsForTransaction;
   private String filter = "";
 
   ReadPositions(Admin admin, @Nullable String group) {
@@ -47,6 +49,7 @@ final class ReadPositions {
       assigned.put(partition, position);
     }
     positions = assigned;
+    waitsForTransaction = false;
     bounded = false;
   }
 
@@ -239,6 +242,11 @@ final class ReadPositions {
     return position != null && !position.isAtStop();
   }
 
+  /** If an open transaction has ended a fetch before its stop, the next one waits on the node. */
+  void endReached(ReadPosition position, FetchResponse response) {
+    waitsForTransaction |= response.hasStableOffset() && !position.isAtStop();
+  }
+
   boolean isBounded() {
     return bounded;
   }
@@ -247,7 +255,7 @@ final class ReadPositions {
   FetchRequest request(List<TopicPartition> partitions, ClientConfig config) {
     FetchRequest.Builder request =
         FetchRequest.newBuilder()
-            .setFollow(!bounded)
+            .setFollow(!bounded || waitsForTransaction)
             .setResponseBytesMax(config.fetchResponseBytesMax())
             .setIsolation(PositionCalls.message(config.isolation()))
             .setFilter(filter)

@@ -140,14 +140,23 @@ class IsolationTest {
     TopicPartition partition = new TopicPartition("waking", 0);
     admin.createTopic(partition.topic(), 1, TopicSettings.DEFAULTS);
     try (var producer = TransactionalProducer.open(config, "waking", OPEN_MAX);
+        Consumer bounded = Consumer.open(config, null);
         Consumer consumer = Consumer.open(config, null)) {
       plain.send(record(partition, "a0")).join();
       Transaction open = send(producer, partition, "x1");
       plain.send(record(partition, "b2")).join();
       consumer.assign(List.of(partition));
-      assertThat(values(consumer.poll(Duration.ofMinutes(1)))).containsExactly("a0");
+      bounded.assign(List.of(partition));
+      bounded.stopAt(Map.of(partition, 3L));
+      for (Consumer each : List.of(consumer, bounded)) {
+        assertThat(values(each.poll(Duration.ofMinutes(1)))).containsExactly("a0");
+        assertThat(each.poll(Duration.ofMillis(100))).isEmpty();
+      }
       open.abort();
-      assertThat(values(consumer.poll(Duration.ofMinutes(1)))).containsExactly("b2");
+      for (Consumer each : List.of(consumer, bounded)) {
+        assertThat(values(each.poll(Duration.ofMinutes(1)))).containsExactly("b2");
+      }
+      assertThat(bounded.atEnd()).isTrue();
     }
   }
 
