@@ -1,8 +1,8 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchRequest;
+import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.StoredOffset;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
@@ -29,6 +30,7 @@ import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.record.RecordBatch;
 import dev.funes.server.testing.FunesCluster;
@@ -131,6 +133,18 @@ class IsolationTest {
       assertFetch(node, request, 11, "a0", "x1", "x2", "b4", "c5", "x7", "o9", "d10");
     }
     assertThat(consumeAll(uncommitted(), MIXED, 11)).hasSize(8);
+  }
+
+  @Test
+  void anUnknownIsolationAndANegativeShiftAreRejected() {
+    ManagedChannel node = CHANNELS.getFirst();
+    ListOffsetsRequest.Builder lookup = ListOffsetsRequest.newBuilder();
+    lookup.addPartitionsBuilder().setTopic(MIXED.topic()).setOffset(1).setShiftFrom(-1);
+
+    assertThatThrownBy(() -> fetch(node, request(MIXED, 0).setIsolationValue(9).build()))
+        .hasMessageStartingWith("INVALID_ARGUMENT: isolation must be");
+    assertThatThrownBy(() -> LogServiceGrpc.newBlockingStub(node).listOffsets(lookup.build()))
+        .hasMessageStartingWith("INVALID_ARGUMENT: shift_from");
   }
 
   @Test
