@@ -6,9 +6,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Chooses the error codes of a transaction coordinator. Java clients before 3.6 retry only four
- * codes and treat any other as fatal, so every transient error and unknown outcome gets one of
- * them.
+ * Chooses the error codes of a transaction coordinator. The Java client 2.8 retries only four codes
+ * and treats any other as fatal, so every transient error and unknown outcome gets one of them.
  */
 final class TransactionErrors {
   private static final int INIT_FENCED_VERSION = 4;
