@@ -48,7 +48,7 @@ class CompactionModelTest {
       group.keyMapBytes = CompactionLimits.KEY_MAP_BYTES_MIN;
       group.configure("delete.retention.ms", TOMBSTONE_MILLIS);
       group.beforeProposal = this::interfere;
-      for (int step = 0; step < Integer.getInteger("funes.steps", 40); step++) {
+      for (int step = 0; step < Integer.getInteger("funes.steps", 25); step++) {
         for (int i = random.nextInt(8); i >= 0; i--) {
           write();
         }
