@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupSlotRows {
   private static final byte SLOT = 's';
   private static final byte OFFSET = 'o';
-  private static final byte LAYOUT = 1;
-  private static final int SLOT_BYTES = 2 + Short.BYTES + Integer.BYTES + 2 * Long.BYTES;
+  private static final int SLOT_BYTES = Byte.BYTES + Short.BYTES + Integer.BYTES + 2 * Long.BYTES;
 
   private GroupSlotRows() {}
 
@@ -62,15 +61,15 @@ public final class GroupSlotRows {
   }
 
   public static void putSlot(RowChanges rows, String group, long producerId, GroupSlot slot) {
-    ByteBuffer value =
-        ByteBuffer.allocate(SLOT_BYTES)
-            .put(LAYOUT)
+    byte[] value =
+        RowLayout.writer(SLOT_BYTES)
             .putShort(slot.epoch())
             .putLong(slot.number())
             .put((byte) (slot.open() ? 1 : 0))
             .putInt(slot.offsetCount())
-            .putLong(slot.timeMillis());
-    rows.put(GROUP_SLOTS, producerKey(SLOT, group, producerId), value.array());
+            .putLong(slot.timeMillis())
+            .array();
+    rows.put(GROUP_SLOTS, producerKey(SLOT, group, producerId), value);
   }
 
   public static void deleteSlot(RowChanges rows, String group, long producerId) {
@@ -101,14 +100,18 @@ public final class GroupSlotRows {
     CommittedOffset offset = staged.offset().offset();
     byte[] metadata = offset.metadata().getBytes(UTF_8);
     byte[] member = staged.memberId().getBytes(UTF_8);
-    int fixedBytes = 1 + 2 * Long.BYTES + Integer.BYTES + 2 * Short.BYTES;
-    ByteBuffer value =
-        ByteBuffer.allocate(fixedBytes + metadata.length + member.length)
-            .put(LAYOUT)
+    int fixedBytes = 2 * Long.BYTES + Integer.BYTES + 2 * Short.BYTES;
+    byte[] value =
+        RowLayout.writer(fixedBytes + metadata.length + member.length)
             .putLong(offset.offset())
-            .putInt(offset.leaderEpoch());
-    putText(putText(value, metadata), member).putLong(staged.generation());
-    rows.put(GROUP_SLOTS, offsetKey(group, staged.producerId(), staged.partition()), value.array());
+            .putInt(offset.leaderEpoch())
+            .putShort((short) metadata.length)
+            .put(metadata)
+            .putShort((short) member.length)
+            .put(member)
+            .putLong(staged.generation())
+            .array();
+    rows.put(GROUP_SLOTS, offsetKey(group, staged.producerId(), staged.partition()), value);
   }
 
   public static void unstage(
@@ -117,24 +120,17 @@ public final class GroupSlotRows {
   }
 
   private static GroupSlot decodeSlot(byte[] value) {
-    ByteBuffer in = afterLayout(value);
+    ByteBuffer in = RowLayout.reader(value);
     return new GroupSlot(in.getShort(), in.getLong(), in.get() == 1, in.getInt(), in.getLong());
   }
 
   private static StagedOffset decodeOffset(byte[] key, byte[] value) {
     ByteBuffer ids = ByteBuffer.wrap(key).position(key.length - 2 * Long.BYTES - Integer.BYTES);
     long producerId = ids.getLong();
-    ByteBuffer in = afterLayout(value);
+    ByteBuffer in = RowLayout.reader(value);
     CommittedOffset offset = new CommittedOffset(in.getLong(), in.getInt(), text(in), 0);
     return new StagedOffset(
         producerId, new GroupOffset(ids.getLong(), ids.getInt(), offset), text(in), in.getLong());
-  }
-
-  private static ByteBuffer afterLayout(byte[] value) {
-    if (value[0] != LAYOUT) {
-      throw new IllegalStateException("unknown layout " + value[0] + " of a group's slot");
-    }
-    return ByteBuffer.wrap(value).position(1);
   }
 
   private static byte[] producerKey(byte kind, String group, long producerId) {
@@ -151,11 +147,10 @@ public final class GroupSlotRows {
 
   private static ByteBuffer key(byte kind, String group, int moreBytes) {
     byte[] name = group.getBytes(UTF_8);
-    return putText(ByteBuffer.allocate(1 + Short.BYTES + name.length + moreBytes).put(kind), name);
-  }
-
-  private static ByteBuffer putText(ByteBuffer out, byte[] text) {
-    return out.putShort((short) text.length).put(text);
+    return ByteBuffer.allocate(1 + Short.BYTES + name.length + moreBytes)
+        .put(kind)
+        .putShort((short) name.length)
+        .put(name);
   }
 
   private static String text(ByteBuffer in) {

@@ -34,7 +34,6 @@ import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import dev.funes.security.ResourceType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +85,7 @@ final class AuthorizedOffsets implements OffsetApi {
     Stream<String> topics = request.getOffsetsList().stream().map(StoredOffset::getTopic);
     return guard.call(
         context,
-        toWrite(request.getTransactionalId())
+        Need.onTransactionalId(Operation.WRITE, request.getTransactionalId())
             .and(needs(Operation.READ, request.getGroup(), topics)),
         () -> offsets.stage(context, request));
   }
@@ -101,7 +100,7 @@ final class AuthorizedOffsets implements OffsetApi {
       List<OffsetCommit> commits) {
     return guard.call(
         context,
-        toWrite(producer.transactionalId()),
+        Need.onTransactionalId(Operation.WRITE, producer.transactionalId()),
         () ->
             each(
                 context,
@@ -109,11 +108,6 @@ final class AuthorizedOffsets implements OffsetApi {
                 commits,
                 commit -> new NamedPartition(commit.topic(), commit.partition()),
                 allowed -> offsets.stageEach(context, producer, adds, group, committer, allowed)));
-  }
-
-  private static Need toWrite(String transactionalId) {
-    return new Need(
-        Operation.WRITE, new Resource(ResourceType.TRANSACTIONAL_ID, transactionalId), "");
   }
 
   @Override

@@ -67,7 +67,7 @@ final class GroupCommandCodec {
               commitBytes(stage.commit())
                   + Wire.stringBytes(stage.commit().instanceId())
                   + SLOT_BYTES;
-          case CloseGroupSlot _ -> SLOT_BYTES;
+          case CloseGroupSlot _ -> Wire.TRANSACTION_END_BYTES;
           case CommitOffsets commit ->
               commitBytes(commit)
                   + (commit.instanceId().isEmpty() ? 0 : Wire.stringBytes(commit.instanceId()));
@@ -123,8 +123,7 @@ final class GroupCommandCodec {
         yield STAGE_OFFSETS;
       }
       case CloseGroupSlot(_, TransactionEnd end) -> {
-        out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number());
-        out.put((byte) (end.commit() ? 1 : 0));
+        Wire.putTransactionEnd(out, end);
         yield CLOSE_GROUP_SLOT;
       }
       case ExpireGroupSlots(_, long beforeMillis) -> {
@@ -236,14 +235,10 @@ final class GroupCommandCodec {
           new StageOffsets(
               readCommitAsInstance(in),
               Wire.readLong(in),
-              readEpoch(in),
+              Wire.readShort(in),
               Wire.readLong(in),
               Wire.readFlag(in));
-      case CLOSE_GROUP_SLOT ->
-          new CloseGroupSlot(
-              Wire.readString(in),
-              new TransactionEnd(
-                  Wire.readLong(in), readEpoch(in), Wire.readLong(in), Wire.readFlag(in)));
+      case CLOSE_GROUP_SLOT -> new CloseGroupSlot(Wire.readString(in), Wire.readTransactionEnd(in));
       case EXPIRE_GROUP_SLOTS -> new ExpireGroupSlots(Wire.readString(in), Wire.readLong(in));
       case UPDATE_CLASSIC_GROUP ->
           new UpdateClassicGroup(Wire.readString(in), readRecord(in, ClassicRecord.class));
@@ -273,11 +268,6 @@ final class GroupCommandCodec {
         Wire.readLong(in),
         readOffsets(in),
         Wire.readString(in));
-  }
-
-  private static short readEpoch(ByteBuffer in) {
-    Wire.need(in, Short.BYTES);
-    return in.getShort();
   }
 
   private static List<GroupOffset> readOffsets(ByteBuffer in) {

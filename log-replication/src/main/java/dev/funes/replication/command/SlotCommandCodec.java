@@ -27,7 +27,7 @@ final class SlotCommandCodec {
   static int sizeBytes(OfSlots command) {
     return switch (command) {
       case OpenSlot open -> SLOT_BYTES + Wire.stringBytes(open.transactionalId());
-      case CloseSlot _ -> SLOT_BYTES + Byte.BYTES;
+      case CloseSlot _ -> Wire.PARTITION_BYTES + Wire.TRANSACTION_END_BYTES;
       case ExpireSlots _ -> Long.BYTES;
     };
   }
@@ -43,8 +43,7 @@ final class SlotCommandCodec {
       }
       case CloseSlot(PartitionId partition, TransactionEnd end) -> {
         Wire.putPartition(out, partition);
-        out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number());
-        out.put((byte) (end.commit() ? 1 : 0));
+        Wire.putTransactionEnd(out, end);
         yield CLOSE_SLOT;
       }
       case ExpireSlots(long beforeMillis) -> {
@@ -61,19 +60,10 @@ final class SlotCommandCodec {
               Wire.readPartition(in),
               Wire.readString(in),
               Wire.readPositive(in),
-              readEpoch(in),
+              Wire.readShort(in),
               Wire.readLong(in));
-      case CLOSE_SLOT ->
-          new CloseSlot(
-              Wire.readPartition(in),
-              new TransactionEnd(
-                  Wire.readPositive(in), readEpoch(in), Wire.readLong(in), Wire.readFlag(in)));
+      case CLOSE_SLOT -> new CloseSlot(Wire.readPartition(in), Wire.readTransactionEnd(in));
       default -> new ExpireSlots(Wire.readLong(in));
     };
-  }
-
-  private static short readEpoch(ByteBuffer in) {
-    Wire.need(in, Short.BYTES);
-    return in.getShort();
   }
 }

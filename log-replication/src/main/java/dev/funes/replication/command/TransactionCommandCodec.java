@@ -28,7 +28,6 @@ final class TransactionCommandCodec {
 
   private static final int FLAG_BYTES = Byte.BYTES;
   private static final int PAIR_BYTES = Long.BYTES + Short.BYTES;
-  private static final int END_BYTES = PAIR_BYTES + Long.BYTES + FLAG_BYTES;
 
   private TransactionCommandCodec() {}
 
@@ -51,7 +50,8 @@ final class TransactionCommandCodec {
       case EndTransaction end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES;
       case EndKeepingEpoch end -> Wire.stringBytes(end.id()) + PAIR_BYTES + FLAG_BYTES + Long.BYTES;
       case AbortTransaction abort -> Wire.stringBytes(abort.id()) + Long.BYTES + FLAG_BYTES;
-      case CompleteTransaction complete -> Wire.stringBytes(complete.id()) + END_BYTES;
+      case CompleteTransaction complete ->
+          Wire.stringBytes(complete.id()) + Wire.TRANSACTION_END_BYTES;
       case ExpireTransactions _ -> Long.BYTES;
     };
   }
@@ -95,7 +95,7 @@ final class TransactionCommandCodec {
       }
       case CompleteTransaction(String id, var delivered) -> {
         Wire.putString(out, id);
-        putEnd(out, delivered);
+        Wire.putTransactionEnd(out, delivered);
         yield COMPLETE;
       }
       case ExpireTransactions(long beforeMillis) -> {
@@ -123,13 +123,13 @@ final class TransactionCommandCodec {
       case END_KEEPING_EPOCH ->
           new EndKeepingEpoch(id, readPair(in), Wire.readFlag(in), Wire.readLong(in));
       case ABORT -> new AbortTransaction(id, Wire.readLong(in), Wire.readFlag(in));
-      case COMPLETE -> new CompleteTransaction(id, readEnd(in));
+      case COMPLETE -> new CompleteTransaction(id, Wire.readTransactionEnd(in));
       default -> throw new IllegalArgumentException("expected a transaction command, was " + type);
     };
   }
 
   private static int headBytes(String id, @Nullable TransactionEnd delivered) {
-    return Wire.stringBytes(id) + FLAG_BYTES + (delivered == null ? 0 : END_BYTES);
+    return Wire.stringBytes(id) + FLAG_BYTES + (delivered == null ? 0 : Wire.TRANSACTION_END_BYTES);
   }
 
   private static int participantBytes(Participant participant) {
@@ -148,19 +148,12 @@ final class TransactionCommandCodec {
     Wire.putString(out, id);
     out.put(flag(delivered != null));
     if (delivered != null) {
-      putEnd(out, delivered);
+      Wire.putTransactionEnd(out, delivered);
     }
   }
 
   private static ByteBuffer putPair(ByteBuffer out, ProducerPair pair) {
     return out.putLong(pair.producerId()).putShort(pair.epoch());
-  }
-
-  private static void putEnd(ByteBuffer out, TransactionEnd end) {
-    out.putLong(end.producerId())
-        .putShort(end.epoch())
-        .putLong(end.number())
-        .put(flag(end.commit()));
   }
 
   private static void putParticipant(ByteBuffer out, Participant participant) {
@@ -183,13 +176,8 @@ final class TransactionCommandCodec {
     return new ProducerPair(in.getLong(), in.getShort());
   }
 
-  private static TransactionEnd readEnd(ByteBuffer in) {
-    Wire.need(in, END_BYTES);
-    return new TransactionEnd(in.getLong(), in.getShort(), in.getLong(), Wire.readFlag(in));
-  }
-
   private static @Nullable TransactionEnd readDelivered(ByteBuffer in) {
-    return Wire.readFlag(in) ? readEnd(in) : null;
+    return Wire.readFlag(in) ? Wire.readTransactionEnd(in) : null;
   }
 
   private static List<Participant> readParticipants(ByteBuffer in) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.LogSettings;
+import dev.funes.transaction.TransactionEnd;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
@@ -16,6 +17,7 @@ public final class Wire {
   static final int STRING_BYTES_MAX = 0xffff;
   public static final int PARTITION_BYTES = Long.BYTES + Integer.BYTES;
   public static final int SETTINGS_BYTES = Integer.BYTES + 3 * Long.BYTES;
+  static final int TRANSACTION_END_BYTES = 2 * Long.BYTES + Short.BYTES + Byte.BYTES;
 
   private Wire() {}
 
@@ -29,6 +31,11 @@ public final class Wire {
   public static byte readByte(ByteBuffer in) {
     need(in, Byte.BYTES);
     return in.get();
+  }
+
+  static short readShort(ByteBuffer in) {
+    need(in, Short.BYTES);
+    return in.getShort();
   }
 
   public static int readInt(ByteBuffer in) {
@@ -120,6 +127,15 @@ public final class Wire {
     } catch (IllegalArgumentException e) {
       throw new MalformedEntryException(String.valueOf(e.getMessage()));
     }
+  }
+
+  static void putTransactionEnd(ByteBuffer out, TransactionEnd end) {
+    out.putLong(end.producerId()).putShort(end.epoch()).putLong(end.number());
+    out.put((byte) (end.commit() ? 1 : 0));
+  }
+
+  static TransactionEnd readTransactionEnd(ByteBuffer in) {
+    return new TransactionEnd(readPositive(in), readShort(in), readLong(in), readFlag(in));
   }
 
   public static void putSettings(ByteBuffer out, LogSettings settings) {
