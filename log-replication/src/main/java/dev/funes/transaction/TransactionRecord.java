@@ -25,8 +25,17 @@ public record TransactionRecord(
    */
   public record Previous(ProducerPair producer, Result raisedBy) {}
 
-  public static TransactionRecord first(ProducerPair producer, int timeoutMillis, long nowMillis) {
-    return new TransactionRecord(producer, null, timeoutMillis, nowMillis, Transaction.empty(0));
+  /**
+   * The record of a new id.
+   *
+   * @param expired the caller's pair from before the id expired, with which it may repeat its
+   *     request
+   */
+  public static TransactionRecord first(
+      ProducerPair producer, @Nullable ProducerPair expired, int timeoutMillis, long nowMillis) {
+    Previous previous = expired == null ? null : new Previous(expired, Result.FENCED);
+    return new TransactionRecord(
+        producer, previous, timeoutMillis, nowMillis, Transaction.empty(0));
   }
 
   /** Returns why the epoch was raised if the caller has the previous pair, and otherwise null. */

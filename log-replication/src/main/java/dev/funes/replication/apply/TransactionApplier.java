@@ -119,7 +119,8 @@ final class TransactionApplier {
       return Rejection.TOO_MANY_IDS;
     }
     ProducerPair producer = ProducerPair.first(init.raftGroup(), changes.allocateSerial());
-    TransactionRecord record = TransactionRecord.first(producer, init.timeoutMillis(), nowMillis);
+    TransactionRecord record =
+        TransactionRecord.first(producer, init.previous(), init.timeoutMillis(), nowMillis);
     changes.create(init.id(), record);
     return new Accepted(record);
   }

@@ -215,8 +215,12 @@ class TransactionApplierTest {
     assertThat(coordinator.rows().idle(Long.MAX_VALUE)).containsExactly("recent");
     assertThat(coordinator.rows().active()).containsOnlyKeys(ID);
     assertThat(coordinator.apply(add("idle", idle, partition(0)))).isEqualTo(Rejection.UNKNOWN_ID);
-    assertThat(coordinator.accept(init("idle", idle)).producer().producerId())
-        .isNotEqualTo(idle.producerId());
+    ProducerPair resumed = coordinator.accept(init("idle", idle)).producer();
+    assertThat(resumed.producerId()).isNotEqualTo(idle.producerId());
+    assertThat(coordinator.accept(init("idle", idle)).producer())
+        .as("a repeated request")
+        .isEqualTo(resumed);
+    coordinator.accept(init("idle", null));
     assertThat(coordinator.apply(init("idle", idle))).isEqualTo(Rejection.FENCED);
   }
 
