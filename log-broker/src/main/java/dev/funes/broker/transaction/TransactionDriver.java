@@ -1,25 +1,20 @@
 package dev.funes.broker.transaction;
 
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.TransactionCommand.AbortTransaction;
 import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
-import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.StateClosedException;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionEnd;
-import dev.funes.transaction.TransactionLimits;
 import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.TransactionRows;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,23 +32,15 @@ final class TransactionDriver implements Runnable {
   /** A busy producer's next command records the delivery within this time, and saves a write. */
   private static final long COMPLETE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
 
-  private static final long EXPIRE_EVERY_MILLIS = 10 * 60_000;
-
   private final Replica replica;
   private final Deliveries deliveries;
   private final TransactionMeters meters;
   private final InstantSource clock;
   private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
-  private final Map<RaftGroupId, Long> expiredAtMillis = new HashMap<>();
-
-  /** When each open transaction was first seen. It limits the effect of a clock that is behind. */
-  private Map<Open, Long> seenNanos = Map.of();
-
-  private record Open(long producerId, long number) {}
+  private final TransactionTimers timers;
 
   /** What one round has found. */
   private static final class Round {
-    final Map<Open, Long> seenNanos = new HashMap<>();
     final Set<TransactionEnd> owed = new HashSet<>();
     int incomplete;
     long oldestMillis;
@@ -65,6 +52,7 @@ final class TransactionDriver implements Runnable {
     this.deliveries = deliveries;
     this.meters = meters;
     this.clock = clock;
+    this.timers = new TransactionTimers(clock, System::nanoTime);
   }
 
   @Override
@@ -75,7 +63,7 @@ final class TransactionDriver implements Runnable {
         if (group.leads()) {
           TransactionRows rows = new TransactionRows(group.state().rows());
           rows.active().forEach((id, record) -> drive(group, id, record, round));
-          expire(group, rows);
+          propose(group, timers.expiry(group.id(), rows));
         }
       } catch (StateClosedException e) {
         LOG.debug("Raft group {} has stopped on this node", group.id(), e);
@@ -83,7 +71,7 @@ final class TransactionDriver implements Runnable {
         LOG.error("could not drive the transactions of Raft group {}", group.id(), e);
       }
     }
-    seenNanos = round.seenNanos;
+    timers.endRound();
     deliveries.forgetAllBut(round.owed);
     meters.sampled(round.incomplete, round.oldestMillis);
   }
@@ -97,7 +85,7 @@ final class TransactionDriver implements Runnable {
       round.oldestMillis = Math.max(round.oldestMillis, clock.millis() - latest.startMillis());
     }
     if (end == null) {
-      enforceTimeout(group, id, record, round);
+      propose(group, timers.timeout(id, record));
       return;
     }
     round.owed.add(end);
@@ -108,31 +96,9 @@ final class TransactionDriver implements Runnable {
     }
   }
 
-  private void enforceTimeout(DataGroup group, String id, TransactionRecord record, Round round) {
-    Open open = new Open(record.producer().producerId(), record.latest().number());
-    long sinceNanos = seenNanos.getOrDefault(open, System.nanoTime());
-    round.seenNanos.put(open, sinceNanos);
-    long seenMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
-    if (record.isOverdue(clock.millis()) || seenMillis > record.timeoutMillis()) {
-      propose(group, new AbortTransaction(id, open.number, true));
-    }
-  }
-
-  /** Proposes nothing unless an id is stored, which implies the feature level. */
-  private void expire(DataGroup group, TransactionRows rows) {
-    long nowMillis = clock.millis();
-    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(group.id(), 0L)) >= EXPIRE_EVERY_MILLIS) {
-      expiredAtMillis.put(group.id(), nowMillis);
-      long beforeMillis = nowMillis - TransactionLimits.IDLE_MILLIS_MAX;
-      if (!rows.idle(beforeMillis).isEmpty()) {
-        var _ = group.propose(new ExpireTransactions(beforeMillis));
-      }
-    }
-  }
-
   /** A later round repeats a command that has failed. */
-  private void propose(DataGroup group, Command command) {
-    if (inFlight.add(command)) {
+  private void propose(DataGroup group, @Nullable Command command) {
+    if (command != null && inFlight.add(command)) {
       var _ = group.propose(command).whenComplete((_, _) -> inFlight.remove(command));
     }
   }

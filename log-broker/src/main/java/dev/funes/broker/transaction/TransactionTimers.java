@@ -1,0 +1,64 @@
+package dev.funes.broker.transaction;
+
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.command.TransactionCommand.AbortTransaction;
+import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.transaction.TransactionLimits;
+import dev.funes.transaction.TransactionRecord;
+import dev.funes.transaction.TransactionRows;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when open transactions time out and idle ids expire. The driver's thread only. */
+final class TransactionTimers {
+  static final long EXPIRE_EVERY_MILLIS = 10 * 60_000;
+
+  private final InstantSource clock;
+  private final LongSupplier nanoClock;
+  private final Map<RaftGroupId, Long> expiredAtMillis = new HashMap<>();
+
+  /** When each open transaction was first seen. It limits the effect of a clock that is behind. */
+  private Map<Open, Long> seenNanos = Map.of();
+
+  private Map<Open, Long> seenInRound = new HashMap<>();
+
+  private record Open(long producerId, long number) {}
+
+  TransactionTimers(InstantSource clock, LongSupplier nanoClock) {
+    this.clock = clock;
+    this.nanoClock = nanoClock;
+  }
+
+  /** Returns null unless the record's open transaction has timed out. */
+  @Nullable AbortTransaction timeout(String id, TransactionRecord record) {
+    Open open = new Open(record.producer().producerId(), record.latest().number());
+    long nowNanos = nanoClock.getAsLong();
+    long sinceNanos = seenNanos.getOrDefault(open, nowNanos);
+    seenInRound.put(open, sinceNanos);
+    long seenMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
+    return record.isOverdue(clock.millis()) || seenMillis > record.timeoutMillis()
+        ? new AbortTransaction(id, open.number, true)
+        : null;
+  }
+
+  /** Forgets the transactions that {@link #timeout} has not seen since the previous call. */
+  void endRound() {
+    seenNanos = seenInRound;
+    seenInRound = new HashMap<>();
+  }
+
+  /** Returns null unless an id has expired. A stored id implies the command's feature level. */
+  @Nullable ExpireTransactions expiry(RaftGroupId raftGroup, TransactionRows rows) {
+    long nowMillis = clock.millis();
+    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(raftGroup, 0L)) < EXPIRE_EVERY_MILLIS) {
+      return null;
+    }
+    expiredAtMillis.put(raftGroup, nowMillis);
+    long beforeMillis = nowMillis - TransactionLimits.IDLE_MILLIS_MAX;
+    return rows.idle(beforeMillis).isEmpty() ? null : new ExpireTransactions(beforeMillis);
+  }
+}
