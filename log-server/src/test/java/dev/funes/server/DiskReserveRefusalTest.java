@@ -1,6 +1,8 @@
 package dev.funes.server;
 
+import static dev.funes.server.grpc.RawTransactions.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.funes.client.Admin;
@@ -10,9 +12,20 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeDescription;
 import dev.funes.client.TopicSettings;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.LogSettings;
+import dev.funes.proto.v1.ProducerEpoch;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Outcome;
+import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.testing.FunesCluster;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -49,5 +62,69 @@ class DiskReserveRefusalTest {
           .filteredOn(problem -> problem.contains("free disk space"))
           .hasSize(3);
     }
+  }
+
+  @Test
+  void anOpenTransactionCanStillCommit() {
+    ManagedChannel channel =
+        Grpc.newChannelBuilder(CLUSTER.address(1), InsecureChannelCredentials.create()).build();
+    try {
+      RawTransactions transactions = new RawTransactions(channel);
+      PartitionId partition = createDespiteTheReserve("earlier");
+      ProducerEpoch producer = transactions.init("app");
+      patiently()
+          .untilAsserted(
+              () -> {
+                // The rejected batch opens the slot.
+                assertThatThrownBy(
+                        () -> transactions.write("app", producer, "earlier", 0, "rejected"))
+                    .hasMessageStartingWith("DISK_FULL");
+                assertThat(appendDespiteTheReserve(partition, producer, "stored")).isTrue();
+              });
+      transactions.stage("app", producer, "readers", "earlier", 0);
+      assertThat(transactions.read("earlier", 0)).isEmpty();
+
+      transactions.end("app", producer, true);
+
+      patiently()
+          .untilAsserted(
+              () -> {
+                assertThat(transactions.read("earlier", 0)).containsExactly("stored");
+                assertThat(transactions.committedOffsets("readers")).containsExactly(0L);
+              });
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  private static PartitionId createDespiteTheReserve(String name) {
+    Topic topic =
+        patiently()
+            .until(
+                () -> {
+                  CLUSTER
+                      .nodes()
+                      .forEach(
+                          node ->
+                              node.replica()
+                                  .metadata()
+                                  .createTopic(name, 1, LogSettings.DEFAULTS)
+                                  .join());
+                  return CLUSTER.node(1).replica().view().topic(name);
+                },
+                Objects::nonNull);
+    return Objects.requireNonNull(topic).partition(0);
+  }
+
+  /** Stands in for a batch that was written before the disk filled up. */
+  private static boolean appendDespiteTheReserve(
+      PartitionId partition, ProducerEpoch producer, String value) {
+    Append append =
+        new Append(partition, RawTransactions.batch("app", producer, value), Append.ANY_OFFSET);
+    return CLUSTER.nodes().stream()
+        .map(node -> node.replica().dataGroup(node.replica().placement().raftGroupOf(partition)))
+        .anyMatch(
+            group ->
+                group != null && group.append(append, false).join() instanceof Outcome.Appended);
   }
 }

@@ -20,6 +20,7 @@ import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.CommittedOffset;
+import dev.funes.client.FunesException;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
 import dev.funes.client.QuotaLimits;
@@ -27,6 +28,7 @@ import dev.funes.client.SecurityAdmin;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
+import dev.funes.client.TransactionalProducer;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -40,6 +42,7 @@ import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.ProduceRequest;
+import dev.funes.proto.v1.ProducerEpoch;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
@@ -130,9 +133,24 @@ class FeatureLevelTest {
         assertThatThrownBy(() -> transactions.init("app"))
             .hasMessageContaining("a transaction requires feature level 3");
         assertThat(transactions.list(ListTransactionsRequest.newBuilder())).isEmpty();
+        assertThatThrownBy(
+                () ->
+                    transactions.stage(
+                        "app", ProducerEpoch.getDefaultInstance(), "group", "missing", 0))
+            .as("the level is checked before the request is routed and its topics are looked up")
+            .hasMessageContaining("a transaction requires feature level 3");
       } finally {
         channel.shutdownNow();
       }
+      assertThatThrownBy(
+              () ->
+                  TransactionalProducer.open(
+                      TestClients.config(nodes.getFirst().clientAddress()), "app"))
+          .isInstanceOfSatisfying(
+              FunesException.class, e -> assertThat(e.field()).isEqualTo("feature_level"))
+          .hasMessageContaining("a transaction requires feature level 3")
+          .hasMessageContaining("funes cluster upgrade");
+      assertThat(admin.transactions().list()).isEmpty();
     }
   }
 

@@ -57,10 +57,16 @@ final class TransactionalOffsets {
     routes.groups().requireCreatable(group);
     Committer committer = new Committer(request.getMemberId(), "", request.getGeneration());
     Target target = new Target(producer(request), true, group, committer, true);
+    // Checked before forwarding, because an older coordinator does not have the method.
+    return requireFeatureLevel().thenCompose(_ -> route(context, target, request));
+  }
+
+  private CompletableFuture<StageOffsetsResponse> route(
+      RequestContext context, Target target, StageOffsetsRequest request) {
     return routes
         .groups()
         .route(
-            group,
+            target.group,
             context.forwarded(),
             () -> stageAll(context, target, OffsetCommit.allOf(request.getOffsetsList())),
             leader ->
@@ -119,9 +125,7 @@ final class TransactionalOffsets {
             offsets,
             member ? committer.instanceId() : "");
     TransactionalProducer producer = target.producer;
-    return routes
-        .features()
-        .require(FeatureLevel.TRANSACTIONS, "a transaction")
+    return requireFeatureLevel()
         .thenCompose(_ -> enlist(target))
         .thenCompose(
             number ->
@@ -136,6 +140,10 @@ final class TransactionalOffsets {
                             number,
                             target.checksOwners)))
         .thenAccept(outcome -> requireDone(target, outcome));
+  }
+
+  private CompletableFuture<Void> requireFeatureLevel() {
+    return routes.features().require(FeatureLevel.TRANSACTIONS, "a transaction");
   }
 
   private CompletableFuture<Long> enlist(Target target) {
@@ -153,6 +161,13 @@ final class TransactionalOffsets {
   }
 
   private void requireDone(Target target, Outcome outcome) {
+    if (outcome instanceof Outcome.Fenced || outcome instanceof Outcome.NoOpenSlot) {
+      // The retry reaches the coordinator, which tells a timeout from a newer instance.
+      throw new BrokerException(
+          Errors.retry(
+              "the offsets were not staged because their transaction is not open in the group",
+              RETRY_MILLIS));
+    }
     if (outcome instanceof Outcome.NotOwner) {
       OutcomeMapping.requireDone(routes.replica().placement(), target.group, outcome);
     } else if (!(outcome instanceof Outcome.Done)) {

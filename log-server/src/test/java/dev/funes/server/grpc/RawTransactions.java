@@ -82,18 +82,23 @@ public final class RawTransactions {
     return retry(() -> stub.initTransactions(request.build())).getProducer();
   }
 
-  /** Writes the first batch of the epoch to a partition. An empty id makes it a plain batch. */
-  public void write(String id, ProducerEpoch producer, String topic, int partition, String value) {
+  /** Returns the first batch of the epoch. An empty id makes it a plain batch. */
+  public static ByteBuffer batch(String id, ProducerEpoch producer, String value) {
     RecordBatchBuilder builder = new RecordBatchBuilder(Compression.NONE, 1 << 10);
     builder.append(1_000, null, value.getBytes(UTF_8), List.of());
     RecordBatch plain = RecordBatch.at(builder.build(), 0);
     short epoch = (short) producer.getEpoch();
-    ByteBuffer batch =
-        id.isEmpty()
-            ? plain.withProducer(producer.getProducerId(), epoch, 0)
-            : plain.withTransaction(producer.getProducerId(), epoch, 0);
+    return id.isEmpty()
+        ? plain.withProducer(producer.getProducerId(), epoch, 0)
+        : plain.withTransaction(producer.getProducerId(), epoch, 0);
+  }
+
+  /** Writes a {@link #batch} to a partition. */
+  public void write(String id, ProducerEpoch producer, String topic, int partition, String value) {
     ProduceRequest.Builder request =
-        ProduceCalls.batch(topic, batch).setPartition(partition).setTransactionalId(id);
+        ProduceCalls.batch(topic, batch(id, producer, value))
+            .setPartition(partition)
+            .setTransactionalId(id);
     retry(
         () -> {
           try (ProduceCalls calls = new ProduceCalls(channel)) {
@@ -108,15 +113,19 @@ public final class RawTransactions {
 
   /** Stages an offset for partition 0. */
   public void stage(String id, ProducerEpoch producer, String group, String topic, long offset) {
-    StageOffsetsRequest request =
-        StageOffsetsRequest.newBuilder()
-            .setTransactionalId(id)
-            .setProducerId(producer.getProducerId())
-            .setProducerEpoch(producer.getEpoch())
-            .setGroup(group)
-            .addOffsets(StoredOffset.newBuilder().setTopic(topic).setOffset(offset))
-            .build();
+    StageOffsetsRequest request = staging(id, producer, group, topic, offset);
     retry(() -> OffsetServiceGrpc.newBlockingStub(channel).stageOffsets(request));
+  }
+
+  static StageOffsetsRequest staging(
+      String id, ProducerEpoch producer, String group, String topic, long offset) {
+    return StageOffsetsRequest.newBuilder()
+        .setTransactionalId(id)
+        .setProducerId(producer.getProducerId())
+        .setProducerEpoch(producer.getEpoch())
+        .setGroup(group)
+        .addOffsets(StoredOffset.newBuilder().setTopic(topic).setOffset(offset))
+        .build();
   }
 
   public ProducerEpoch end(String id, ProducerEpoch producer, boolean commit) {
@@ -188,7 +197,7 @@ public final class RawTransactions {
         .toList();
   }
 
-  static ConditionFactory patiently() {
+  public static ConditionFactory patiently() {
     return await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))

@@ -10,16 +10,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.DescribeTransactionResponse;
+import dev.funes.proto.v1.ErrorCode;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsRequest;
+import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ProducerEpoch;
+import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TransactionAbortReason;
 import dev.funes.proto.v1.TransactionState;
 import dev.funes.proto.v1.TransactionSummary;
+import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
+import dev.funes.replication.command.Outcome;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.transaction.TransactionEnd;
 import io.grpc.ConnectivityState;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -105,6 +112,46 @@ class TransactionServiceTest {
     writeEverywhere("twin", current, "fenced", "new");
     via(2).end("twin", current, true);
     awaitEverywhere("fenced", "new");
+  }
+
+  @Test
+  void aGroupLeavesItToTheCoordinatorToExplainAClosedSlot() {
+    create("overtaken");
+    ProducerEpoch producer = via(1).init("late");
+    via(1).stage("late", producer, "readers", "overtaken", 0);
+    // An abort overtakes offsets that the coordinator has already admitted.
+    CloseGroupSlot close =
+        new CloseGroupSlot(
+            "readers",
+            new TransactionEnd(
+                producer.getProducerId(), (short) (producer.getEpoch() + 1), 1, false));
+    RaftGroupId raftGroup =
+        CLUSTER.node(1).replica().placement().raftGroupOfConsumerGroup("readers");
+    patiently()
+        .until(
+            () ->
+                CLUSTER.nodes().stream()
+                    .map(node -> node.replica().dataGroup(raftGroup))
+                    .anyMatch(
+                        group ->
+                            group != null && group.propose(close).join() instanceof Outcome.Done));
+
+    StageOffsetsRequest late = RawTransactions.staging("late", producer, "readers", "overtaken", 0);
+    var offsets = OffsetServiceGrpc.newBlockingStub(CHANNELS.getFirst());
+    patiently()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> offsets.stageOffsets(late))
+                    .hasMessageContaining("not open in the group")
+                    .isInstanceOfSatisfying(
+                        StatusRuntimeException.class,
+                        e -> assertThat(Statuses.error(e).getCode()).isEqualTo(ErrorCode.RETRY)));
+
+    via(1).abort("late", 1);
+    assertRejected(
+        () -> via(1).stage("late", producer, "readers", "overtaken", 0),
+        "TRANSACTION_ABORTED",
+        "operator");
   }
 
   @Test
