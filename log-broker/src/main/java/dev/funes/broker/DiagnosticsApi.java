@@ -4,6 +4,8 @@ import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.ReportPartitionsRequest;
+import dev.funes.proto.v1.ReportPartitionsResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Explains lag and unavailability. {@code diagnostics.proto} describes the messages. */
@@ -12,4 +14,7 @@ public interface DiagnosticsApi {
 
   CompletableFuture<CheckNodesResponse> checkNodes(
       RequestContext context, CheckNodesRequest request);
+
+  /** Serves another node. No access rules apply, so a listener must not offer this to clients. */
+  CompletableFuture<ReportPartitionsResponse> reportPartitions(ReportPartitionsRequest request);
 }

@@ -6,6 +6,8 @@ import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.ReportPartitionsRequest;
+import dev.funes.proto.v1.ReportPartitionsResponse;
 import dev.funes.security.Operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,5 +42,11 @@ final class AuthorizedDiagnostics implements DiagnosticsApi {
   public CompletableFuture<CheckNodesResponse> checkNodes(
       RequestContext context, CheckNodesRequest request) {
     return guard.call(context, DESCRIBE, () -> api.checkNodes(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ReportPartitionsResponse> reportPartitions(
+      ReportPartitionsRequest request) {
+    return api.reportPartitions(request);
   }
 }

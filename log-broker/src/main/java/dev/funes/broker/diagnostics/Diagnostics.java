@@ -19,8 +19,11 @@ import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
+import dev.funes.proto.v1.GroupPartition;
 import dev.funes.proto.v1.HostReport;
 import dev.funes.proto.v1.Node;
+import dev.funes.proto.v1.ReportPartitionsRequest;
+import dev.funes.proto.v1.ReportPartitionsResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +34,13 @@ public final class Diagnostics implements DiagnosticsApi {
   private final MonitoredNode node;
   private final Broker broker;
   private final HostReports reports;
+  private final PartitionReports partitions;
 
   public Diagnostics(MonitoredNode node, Broker broker) {
     this.node = node;
     this.broker = broker;
     this.reports = new HostReports(node, () -> broker.metrics().recent());
+    this.partitions = new PartitionReports(node);
   }
 
   @Override
@@ -57,18 +62,39 @@ public final class Diagnostics implements DiagnosticsApi {
     var cluster = sources.cluster();
     var group = sources.group(name);
     var recent = sources.recent(GetActivityHistoryRequest.newBuilder().setGroup(name));
+    var transactions = group.thenCompose(described -> ofGroup(sources, described));
     return when(
-        List.of(cluster, group, recent),
+        List.of(cluster, group, recent, transactions),
         () -> {
           ClusterView view = broker.view();
           Optional<DescribeGroupResponse> described = group.join();
           return described.isPresent()
               ? GroupRules.explain(
                   new GroupFacts(
-                      described.get(), view, cluster.join(), recent.join(), node.clock().millis()))
+                      described.get(),
+                      view,
+                      cluster.join(),
+                      recent.join(),
+                      transactions.join(),
+                      node.clock().millis()))
               : GroupRules.explainUndescribed(
                   cluster.join(), view.placement().raftGroupOfConsumerGroup(name).value());
         });
+  }
+
+  private CompletableFuture<TransactionFacts> ofGroup(
+      Sources sources, Optional<DescribeGroupResponse> described) {
+    if (described.isEmpty()) {
+      return CompletableFuture.completedFuture(TransactionFacts.NONE);
+    }
+    List<String> topics =
+        described.get().getPartitionsList().stream()
+            .map(GroupPartition::getTopic)
+            .distinct()
+            .toList();
+    return sources
+        .transactions()
+        .ofGroup(described.get().getGroup(), partitions.collect(topics, false));
   }
 
   private CompletableFuture<ExplainResponse> explainTopic(Sources sources, String name) {
@@ -76,14 +102,21 @@ public final class Diagnostics implements DiagnosticsApi {
     var topic = sources.topic(name);
     var recent = sources.recent(GetActivityHistoryRequest.newBuilder().setTopic(name));
     var groups = sources.groups();
+    var replicas = partitions.collect(List.of(name), true);
+    var transactions = sources.transactions().ofPartitions(replicas);
     return when(
-        List.of(cluster, topic, recent, groups),
+        List.of(cluster, topic, recent, groups, transactions),
         () ->
             new TopicRules(
                     topic.join().orElseGet(() -> placed(name)),
                     cluster.join(),
                     recent.join(),
-                    groups.join())
+                    groups.join(),
+                    broker.view(),
+                    transactions.join(),
+                    replicas.join().stream()
+                        .flatMap(each -> each.getCompactionList().stream())
+                        .toList())
                 .explain());
   }
 
@@ -156,6 +189,12 @@ public final class Diagnostics implements DiagnosticsApi {
     return when(
         List.of(cluster, probes),
         () -> new ClusterChecks(cluster.join().getNodesList(), probes.join()).check());
+  }
+
+  @Override
+  public CompletableFuture<ReportPartitionsResponse> reportPartitions(
+      ReportPartitionsRequest request) {
+    return partitions.own(request);
   }
 
   private CompletableFuture<ClusterChecks.Probed> probe(NodeId id) {

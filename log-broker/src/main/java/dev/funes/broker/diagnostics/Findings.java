@@ -25,6 +25,11 @@ final class Findings {
       return this;
     }
 
+    Draft append(String text) {
+      finding.setText(finding.getText() + text);
+      return this;
+    }
+
     Draft with(Figure figure) {
       finding.addFigures(figure);
       return this;
@@ -33,6 +38,12 @@ final class Findings {
 
   Draft ok(String code, String text) {
     return add(Severity.SEVERITY_OK, code, text);
+  }
+
+  /** Adds the finding that becomes the summary if there is no warning and no problem. */
+  void okFirst(String code, String text) {
+    ok(code, text);
+    findings.addFirst(findings.removeLast());
   }
 
   Draft warning(String code, String text) {

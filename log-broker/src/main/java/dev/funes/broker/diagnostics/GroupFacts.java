@@ -15,6 +15,7 @@ record GroupFacts(
     ClusterView view,
     ClusterFacts cluster,
     Recent recent,
+    TransactionFacts transactions,
     long nowMillis) {
 
   /** Consumers commit every few seconds, so a smaller lag is normal. */
@@ -27,6 +28,19 @@ record GroupFacts(
   /** The name of the group in a suggested command. */
   String argument() {
     return Words.argument(group.getGroup(), "GROUP");
+  }
+
+  /** The partitions whose next committed offset has been waiting in a transaction for a while. */
+  List<GroupPartition> staged() {
+    // A consumer that commits many short transactions nearly always has staged offsets.
+    return partitions().stream()
+        .filter(transactions::isStaged)
+        .filter(
+            each ->
+                !transactions.stagers().isEmpty()
+                    || (isBehind(each)
+                        && nowMillis - each.getCommitTimeMillis() > NORMAL_LAG_MILLIS))
+        .toList();
   }
 
   boolean isBehind() {

@@ -20,17 +20,23 @@ final class GroupRules {
     MemberRules members = new MemberRules(facts, findings);
     LagRules lag = new LagRules(facts, findings);
     leaderless(facts, findings);
+    TransactionRules transactions =
+        new TransactionRules(facts.transactions(), facts.view(), facts.cluster(), findings);
     if (members.reportIfStopped()) {
+      transactions.reportStaged(facts.staged());
+      transactions.reportHolders();
       lag.reportRetention();
     } else {
+      transactions.reportStaged(facts.staged());
       members.reportMembers();
       boolean hasAbandoned = members.reportAbandoned();
       if (facts.isBehind() && !hasAbandoned) {
-        if (findings.isEmpty()) {
+        if (findings.isOk()) {
           lag.reportTrend();
         }
         lag.reportConcentration();
       }
+      transactions.reportHolders();
       lag.reportRetention();
       if (findings.isEmpty()) {
         lag.reportNormalLag();

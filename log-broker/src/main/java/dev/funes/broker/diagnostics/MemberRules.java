@@ -151,6 +151,7 @@ final class MemberRules {
   /** Some clients repeat the same commit, which shows in the rate but not in the commit time. */
   private boolean isStuck(GroupMember member, List<GroupPartition> partitions) {
     return partitions.stream().anyMatch(GroupFacts::isBehind)
+        && partitions.stream().noneMatch(facts.transactions()::isStaged)
         && GroupFacts.lagMillis(partitions) > COMMIT_MILLIS_MAX
         && facts.nowMillis() - member.getJoinedMillis() > COMMIT_MILLIS_MAX
         && (sinceCommit(partitions) > COMMIT_MILLIS_MAX || GroupFacts.rate(partitions) == 0);

@@ -39,6 +39,7 @@ final class Sources {
   private final Broker broker;
   private final RequestContext context;
   private final long nowMillis;
+  private final long startNanos = System.nanoTime();
 
   Sources(Broker broker, RequestContext context, long nowMillis) {
     this.broker = broker;
@@ -97,8 +98,12 @@ final class Sources {
         .exceptionally(_ -> List.of());
   }
 
+  TransactionSources transactions() {
+    return new TransactionSources(broker, context, startNanos);
+  }
+
   /** The result is empty if the cluster cannot respond in time. Other errors fail the future. */
-  private static <T> CompletableFuture<Optional<T>> read(Supplier<CompletableFuture<T>> call) {
+  static <T> CompletableFuture<Optional<T>> read(Supplier<CompletableFuture<T>> call) {
     return attempt(call, ATTEMPTS)
         .completeOnTimeout(Optional.empty(), READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }

@@ -1,5 +1,8 @@
 package dev.funes.broker.diagnostics;
 
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.CompactionReport;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.Figure;
@@ -22,9 +25,16 @@ import java.util.stream.Collectors;
  * Explains the state of a topic.
  *
  * @param groups the activity of the consumer groups that the principal may describe
+ * @param compaction the partitions of a compacted topic that a replica has reported on
  */
 record TopicRules(
-    DescribeTopicResponse topic, ClusterFacts cluster, Recent recent, List<GroupActivity> groups) {
+    DescribeTopicResponse topic,
+    ClusterFacts cluster,
+    Recent recent,
+    List<GroupActivity> groups,
+    ClusterView view,
+    TransactionFacts transactions,
+    List<CompactionReport> compaction) {
 
   /** Clients retry a few requests whenever leadership moves. */
   private static final double ERRORS_PER_SECOND_MAX = 1;
@@ -53,11 +63,17 @@ record TopicRules(
       }
     }
     redundancy(raftGroups, findings);
+    new TransactionRules(transactions, view, cluster, findings).reportHolders();
     errors(findings);
     laggingGroups(findings);
     skew(findings);
-    if (findings.isEmpty()) {
-      findings.ok(
+    Topic stored = view.topic(topic.getTopic().getName());
+    if (stored != null && stored.isCompacted()) {
+      new CompactionRules(stored, compaction, findings)
+          .report(view.featureLevel(), transactions, cluster.detailed());
+    }
+    if (findings.isOk()) {
+      findings.okFirst(
           "healthy",
           "The topic is available: every partition has a leader, and every replica is running.");
     }

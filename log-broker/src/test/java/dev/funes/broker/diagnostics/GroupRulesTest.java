@@ -15,9 +15,11 @@ import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.GetActivityHistoryResponse;
 import dev.funes.proto.v1.GroupPartition;
 import dev.funes.proto.v1.GroupState;
+import dev.funes.proto.v1.PendingOffset;
 import dev.funes.proto.v1.Series;
 import dev.funes.proto.v1.Severity;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,7 @@ class GroupRulesTest {
           .setGeneration(3);
   private LogSettings settings = LogSettings.DEFAULTS;
   private Recent recent = Recent.NONE;
+  private TransactionFacts transactions = TransactionFacts.NONE;
 
   /** Members a and b are caught up on two partitions each, and commit 400 records per second. */
   @BeforeEach
@@ -96,7 +99,8 @@ class GroupRulesTest {
     Placement placement =
         Placement.of("test", List.of(new NodeEndpoint(new NodeId(1), "host", 1, 2)));
     ClusterView view = ClusterView.empty(placement).with(new Topic("orders", 1, 4, settings));
-    return GroupRules.explain(new GroupFacts(group.build(), view, cluster.facts(), recent, NOW));
+    return GroupRules.explain(
+        new GroupFacts(group.build(), view, cluster.facts(), recent, transactions, NOW));
   }
 
   private void assertExplains(Severity severity, String... codes) {
@@ -111,6 +115,34 @@ class GroupRulesTest {
     assertExplains(Severity.SEVERITY_OK, "keeping-up");
     lagEverywhere(500, 1_000 * HOUR);
     assertExplains(Severity.SEVERITY_OK, "keeping-up");
+  }
+
+  @Test
+  void groupAtTheStableOffsetIsWaitingRatherThanCaughtUp() {
+    transactions = TestTransactions.holding(TestTransactions.open("import", 40_000));
+    assertExplains(Severity.SEVERITY_WARNING, "open-transaction");
+  }
+
+  @Test
+  void memberWithStagedOffsetsIsNotReportedAsStuck() {
+    Set<PendingOffset> staged = Set.of(PendingOffset.newBuilder().setTopic("orders").build());
+    transactions = new TransactionFacts(List.of(), staged, List.of());
+    assertExplains(Severity.SEVERITY_OK, "caught-up");
+
+    group
+        .getPartitionsBuilderList()
+        .forEach(each -> each.setRecordsPerSecond(0).setCommitTimeMillis(NOW - 50_000));
+    lag(0, 500, 50_000);
+    assertExplains(Severity.SEVERITY_WARNING, "staged-offsets", "lag-on-one-partition");
+
+    transactions =
+        new TransactionFacts(
+            List.of(), staged, List.of(TestTransactions.open("pricing-1", 40_000).build()));
+    assertThat(explain().getSummary())
+        .isEqualTo("Transaction \"pricing-1\" has staged offsets of the group.");
+
+    transactions = TransactionFacts.NONE;
+    assertThat(codes(explain())).contains("member-not-committing");
   }
 
   @Test

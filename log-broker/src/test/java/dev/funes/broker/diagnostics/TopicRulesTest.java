@@ -3,6 +3,9 @@ package dev.funes.broker.diagnostics;
 import static dev.funes.broker.diagnostics.TestCluster.codes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.CompactionReport;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.GetActivityHistoryResponse;
@@ -10,6 +13,7 @@ import dev.funes.proto.v1.GroupActivity;
 import dev.funes.proto.v1.Series;
 import dev.funes.proto.v1.Severity;
 import dev.funes.proto.v1.TopicLag;
+import dev.funes.proto.v1.TransactionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,6 +25,9 @@ class TopicRulesTest {
   private final List<GroupActivity> groups = new ArrayList<>();
   private TestCluster cluster = new TestCluster(3);
   private Recent recent = Recent.NONE;
+  private final List<CompactionReport> compaction = new ArrayList<>();
+  private ClusterView view = TestTransactions.view("delete");
+  private TransactionFacts transactions = TransactionFacts.NONE;
 
   /** The topic is in Raft groups 1 and 2. */
   @BeforeEach
@@ -31,7 +38,9 @@ class TopicRulesTest {
   }
 
   private ExplainResponse explain() {
-    return new TopicRules(topic.build(), cluster.facts(), recent, groups).explain();
+    return new TopicRules(
+            topic.build(), cluster.facts(), recent, groups, view, transactions, compaction)
+        .explain();
   }
 
   private void addGroup(String name, String topicName, long lagMillis) {
@@ -93,6 +102,78 @@ class TopicRulesTest {
     topic.getPartitionsBuilder(0).setEndOffset(500_000);
     assertThat(codes(explain())).containsExactly("request-errors", "lagging-group", "skew");
     assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_WARNING);
+  }
+
+  @Test
+  void openTransactionIsNamedAndBecomesAWarningWithAge() {
+    transactions = TestTransactions.holding(TestTransactions.open("import", 3_000));
+    assertThat(codes(explain())).containsExactly("healthy", "open-transaction");
+
+    transactions = TestTransactions.holding(TestTransactions.open("import", 40_000));
+    assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_WARNING);
+    assertThat(explain().getSummary())
+        .isEqualTo("Transaction \"import\" holds back the readers of partition orders/0.");
+    assertThat(explain().getFindings(0).getText()).contains("open for 40 s", "aborted after");
+    assertThat(explain().getFindings(0).getAdvice())
+        .contains("'funes transaction abort import --number 7'");
+  }
+
+  @Test
+  void transactionalIdStaysOutOfCommandsIfAShellCouldMisreadIt() {
+    transactions = TestTransactions.holding(TestTransactions.open("a; reboot", 40_000));
+    assertThat(explain().getFindings(0).getAdvice()).contains("abort ID --number 7");
+  }
+
+  @Test
+  void decidedTransactionIsAProblemIfAParticipantHasNoLeader() {
+    var decided = TestTransactions.open("import", 3_000);
+    decided.getTransactionBuilder().setState(TransactionState.TRANSACTION_STATE_COMMITTING);
+    transactions = TestTransactions.holding(decided);
+    assertThat(codes(explain())).containsExactly("healthy", "transaction-ending");
+
+    cluster.stop(2, 3);
+    assertThat(codes(explain())).containsExactly("no-leader", "transaction-ending");
+    assertThat(explain().getFindings(1).getSeverity()).isEqualTo(Severity.SEVERITY_PROBLEM);
+    assertThat(explain().getFindings(1).toString())
+        .contains("cannot reach its participants")
+        .doesNotContain("abort");
+  }
+
+  @Test
+  void eachCompactedPartitionGetsItsFirstCause() {
+    view = TestTransactions.view("compact");
+    transactions = TestTransactions.holding(TestTransactions.open("import", 3_000));
+    CompactionReport.Builder report = CompactionReport.newBuilder().setHasNewerRecords(true);
+    compaction.add(report.setPartition(1).build());
+    compaction.add(report.setPartition(0).setDirtyBytes(10).build());
+    compaction.add(report.setPartition(2).build());
+    compaction.add(report.setPartition(3).setDue(true).build());
+    assertThat(codes(explain()))
+        .containsExactly(
+            "healthy",
+            "open-transaction",
+            "compaction-due",
+            "compaction-held",
+            "compaction-below-ratio",
+            "compaction-open-segment");
+
+    compaction.add(
+        report.setPartition(4).setProblem("node 2 has too little free disk space").build());
+    assertThat(explain().getSummary()).isEqualTo("Compaction fails on partition 4.");
+    assertThat(explain().getFindings(0).getText()).contains("disk space");
+    ClusterFacts limited = new ClusterFacts(cluster.facts().description(), false);
+    assertThat(
+            new TopicRules(topic.build(), limited, recent, groups, view, transactions, compaction)
+                .explain()
+                .toString())
+        .contains("compaction-failing")
+        .doesNotContain("disk space");
+  }
+
+  @Test
+  void compactionWaitsForItsFeatureLevel() {
+    view = TestTransactions.view("compact").withFeatureLevel(FeatureLevel.COMPACTION - 1);
+    assertThat(codes(explain())).containsExactly("compaction-disabled");
   }
 
   @Test

@@ -6,6 +6,8 @@ import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.ReportPartitionsRequest;
+import dev.funes.proto.v1.ReportPartitionsResponse;
 import dev.funes.server.grpc.transport.Unary;
 import io.grpc.stub.StreamObserver;
 
@@ -27,5 +29,11 @@ final class DiagnosticsService extends DiagnosticsServiceGrpc.DiagnosticsService
   @Override
   public void checkNodes(CheckNodesRequest request, StreamObserver<CheckNodesResponse> responses) {
     unary.call(responses, false, context -> api.checkNodes(context, request));
+  }
+
+  @Override
+  public void reportPartitions(
+      ReportPartitionsRequest request, StreamObserver<ReportPartitionsResponse> responses) {
+    unary.call(responses, false, _ -> api.reportPartitions(request));
   }
 }

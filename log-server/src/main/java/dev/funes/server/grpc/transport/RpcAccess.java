@@ -108,6 +108,7 @@ public enum RpcAccess {
                   "ListRaftGroupTransactions"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
+              NODES.to(DiagnosticsServiceGrpc.SERVICE_NAME, "ReportPartitions"),
               NODES.to(ActivityServiceGrpc.SERVICE_NAME, "SampleNode"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
