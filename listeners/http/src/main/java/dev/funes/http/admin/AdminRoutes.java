@@ -7,7 +7,7 @@ import dev.funes.http.web.Route;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes for topics, groups, offsets and the cluster. */
+/** The routes for topics, groups, offsets, transactions and the cluster. */
 public final class AdminRoutes {
   static final String TOPICS = "/api/v1/topics";
   static final String TOPIC = TOPICS + "/{topic}";
@@ -26,6 +26,7 @@ public final class AdminRoutes {
             new BookmarkRoutes(broker).routes(),
             new HistoryRoutes(broker).routes(),
             new ResetRoutes(broker).routes(),
+            new TransactionRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())

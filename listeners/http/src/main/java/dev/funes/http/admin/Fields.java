@@ -20,6 +20,10 @@ final class Fields {
           "timeMillis",
           "node_id",
           "node",
+          "transactional_id",
+          "id",
+          "id_prefix",
+          "prefix",
           "undo_id",
           "historyId");
 

@@ -24,16 +24,24 @@ final class TopicJson {
       String name,
       long id,
       int partitionCount,
+      @Nullable String cleanupPolicy,
       @Nullable Long sizeBytes,
       @Nullable Long recordCount,
       @Nullable RatesJson rates,
       List<Group> groups) {
-    static Summary of(String name, long id, int partitionCount, Sample sample, List<Group> groups) {
+    static Summary of(
+        String name,
+        long id,
+        int partitionCount,
+        @Nullable String cleanupPolicy,
+        Sample sample,
+        List<Group> groups) {
       TopicActivity sampled = sample.topic(name);
       return new Summary(
           name,
           id,
           partitionCount,
+          cleanupPolicy,
           Values.when(sampled.hasSizeBytes(), sampled.getSizeBytes()),
           Values.when(sampled.hasRecordCount(), sampled.getRecordCount()),
           RatesJson.when(sampled.hasRates(), sampled.getRates()),
@@ -45,6 +53,7 @@ final class TopicJson {
       String name,
       long id,
       int partitionCount,
+      @Nullable String cleanupPolicy,
       @Nullable Long sizeBytes,
       @Nullable Long recordCount,
       @Nullable RatesJson rates,
@@ -59,6 +68,7 @@ final class TopicJson {
           topic.name(),
           topic.id(),
           topic.partitionCount(),
+          topic.cleanupPolicy(),
           isComplete ? Values.sum(partitions, PartitionRow::sizeBytes) : topic.sizeBytes(),
           isComplete ? Values.sum(partitions, PartitionRow::recordCount) : topic.recordCount(),
           topic.rates(),

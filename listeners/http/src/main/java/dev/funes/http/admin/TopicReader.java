@@ -1,6 +1,7 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.http.admin.TopicJson.Config;
 import dev.funes.http.admin.TopicJson.Details;
 import dev.funes.http.admin.TopicJson.Group;
@@ -16,6 +17,7 @@ import dev.funes.security.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Collects what one request's principal may see of a topic. */
 record TopicReader(Broker broker, Request request) {
@@ -33,7 +35,13 @@ record TopicReader(Broker broker, Request request) {
     Sample sample = Sample.latest(broker, request);
     List<Group> groups = groupsByTopic(sample).getOrDefault(name, List.of());
     return Details.of(
-        Summary.of(name, topic.getTopicId(), topic.getPartitionCount(), sample, groups),
+        Summary.of(
+            name,
+            topic.getTopicId(),
+            topic.getPartitionCount(),
+            cleanupPolicy(name, topic.getConfigsMap()),
+            sample,
+            groups),
         partitions,
         allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of());
   }
@@ -59,6 +67,14 @@ record TopicReader(Broker broker, Request request) {
             ? sampled
             : BestEffort.groups(broker, request).orElse(sampled),
         sample);
+  }
+
+  /** Returns null if the principal may not describe the topic's configs. */
+  @Nullable String cleanupPolicy(String topic, Map<String, String> configs) {
+    TopicConfig policy = TopicConfig.CLEANUP_POLICY;
+    return allows(Operation.DESCRIBE_CONFIGS, topic)
+        ? configs.getOrDefault(policy.key(), policy.defaultValue(configs))
+        : null;
   }
 
   private boolean allows(Operation operation, String topic) {

@@ -51,7 +51,8 @@ record TopicRoutes(Broker broker) {
     Topology topology =
         request.await(broker.topology().describeTopics(request.context(), List.of()));
     Sample sample = Sample.latest(broker, request);
-    Map<String, List<Group>> groups = new TopicReader(broker, request).groupsByTopic(sample);
+    TopicReader reader = new TopicReader(broker, request);
+    Map<String, List<Group>> groups = reader.groupsByTopic(sample);
     List<Summary> topics =
         topology.view().topics().stream()
             .filter(topic -> listing.matches(topic.name()))
@@ -61,6 +62,7 @@ record TopicRoutes(Broker broker) {
                         topic.name(),
                         topic.topicId(),
                         topic.partitionCount(),
+                        reader.cleanupPolicy(topic.name(), topic.configs()),
                         sample,
                         groups.getOrDefault(topic.name(), List.of())))
             .toList();

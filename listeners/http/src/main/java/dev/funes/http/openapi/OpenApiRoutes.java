@@ -24,6 +24,7 @@ public final class OpenApiRoutes {
           "topics.yaml",
           "records.yaml",
           "groups.yaml",
+          "transactions.yaml",
           "cluster.yaml",
           "monitoring.yaml");
 

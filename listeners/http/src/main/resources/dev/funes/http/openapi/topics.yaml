@@ -102,24 +102,26 @@ components:
         topics: {type: array, items: {$ref: "#/components/schemas/TopicSummary"}}
     TopicSummary:
       type: object
-      required: [name, id, partitionCount, sizeBytes, recordCount, rates, groups]
+      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: A re-created topic has another id.}
         partitionCount: {type: integer}
+        cleanupPolicy: {type: [string, "null"], description: "The config cleanup.policy: a comma-separated list of compact and delete. Null without DESCRIBE_CONFIGS on the topic."}
         sizeBytes: {type: [integer, "null"], format: int64, description: The size of one replica.}
-        recordCount: {type: [integer, "null"], format: int64, description: The sum of end offset minus log start offset.}
+        recordCount: {type: [integer, "null"], format: int64, description: The stored records. Compacted records and transaction markers do not count.}
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
     Topic:
       type: object
-      required: [name, id, partitionCount, sizeBytes, recordCount, rates, groups, leaderlessPartitionCount, configs]
+      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups, leaderlessPartitionCount, configs]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: A re-created topic has another id.}
         partitionCount: {type: integer}
+        cleanupPolicy: {type: [string, "null"], description: "The config cleanup.policy: a comma-separated list of compact and delete. Null without DESCRIBE_CONFIGS on the topic."}
         sizeBytes: {type: [integer, "null"], format: int64, description: The size of one replica.}
-        recordCount: {type: [integer, "null"], format: int64, description: The sum of end offset minus log start offset.}
+        recordCount: {type: [integer, "null"], format: int64, description: The stored records. Compacted records and transaction markers do not count.}
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
         leaderlessPartitionCount: {type: integer, description: The partitions for which this node knows no leader.}

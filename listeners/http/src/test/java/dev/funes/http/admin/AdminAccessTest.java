@@ -76,6 +76,7 @@ class AdminAccessTest {
     assertThat(alice.get("/activity?topic=orders").at("/series/producedRecords").isArray())
         .isTrue();
     assertThat(alice.get("/topics/orders").get("configs")).isEmpty();
+    assertThat(rows(alice.get("/topics").get("topics"), "cleanupPolicy")).containsExactly("null");
     assertThat(alice.get("/nodes/1/explanation").toString()).doesNotContain("secret");
   }
 

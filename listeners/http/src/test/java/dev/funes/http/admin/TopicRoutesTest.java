@@ -39,6 +39,34 @@ class TopicRoutesTest {
   }
 
   @Test
+  void aCompactedTopicShowsItsPolicyAndWhyItsRecordsAreNotCompactedYet() {
+    String configs = "{'cleanup.policy':'compact','min.cleanable.dirty.ratio':0.25}";
+    JsonNode created = api.post("/topics", "{'name':'latest','configs':" + configs + "}");
+    api.post("/topics/latest/records?key=k", "{}");
+
+    assertThat(row(created, "cleanupPolicy")).isEqualTo("compact");
+    assertThat(configs(created))
+        .contains(
+            "min.cleanable.dirty.ratio 0.25 0.5 true",
+            "delete.retention.ms 86400000 86400000 false");
+    assertThat(rows(api.get("/topics?search=latest").get("topics"), "cleanupPolicy"))
+        .containsExactly("compact");
+    eventually()
+        .until(() -> findings("latest"), codes -> codes.contains("compaction-open-segment"));
+
+    api.send("PATCH", "/topics/latest", "{'configs':{'max.compaction.lag.ms':1}}").ok();
+    eventually().until(() -> findings("latest"), List.of("healthy")::equals);
+
+    JsonNode reverted =
+        api.send("PATCH", "/topics/latest", "{'configs':{'cleanup.policy':null}}").ok();
+    assertThat(row(reverted, "cleanupPolicy")).isEqualTo("delete");
+  }
+
+  private List<String> findings(String topic) {
+    return rows(api.get("/topics/" + topic + "/explanation").get("findings"), "code");
+  }
+
+  @Test
   void configsShowTheirDefaultsAndReturnToThem() {
     api.post("/topics", "{'name':'tuned','configs':{'retention.ms':60000,'preallocate':true}}");
     assertThat(configs(api.get("/topics/tuned")))
