@@ -239,6 +239,58 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "a rejects connections."}
 
+  - name: FunesTransactionOpenTooLong
+    interval: 1m
+    input_series:
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="a"}', values: 0+60x30}
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="b"}', values: 59x30}
+    alert_rule_test:
+      - {alertname: FunesTransactionOpenTooLong, eval_time: 2m, exp_alerts: []}
+      - alertname: FunesTransactionOpenTooLong
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "A transaction that a coordinates has been open for more than 2 minutes."}
+
+  - name: FunesTransactionNotCompleting
+    interval: 1m
+    input_series:
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="a"}', values: 0+60x30}
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="b"}', values: 0+60x15 0x15}
+    alert_rule_test:
+      - {alertname: FunesTransactionNotCompleting, eval_time: 16m, exp_alerts: []}
+      - alertname: FunesTransactionNotCompleting
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "A transaction that a coordinates is incomplete after its timeout."}
+
+  - name: FunesCompactionFailing
+    interval: 1m
+    input_series:
+      - {series: 'funes_compaction_failing_partitions{job="funes", instance="a"}', values: 2x30}
+      - {series: 'funes_compaction_failing_partitions{job="funes", instance="b"}', values: 0x15 1x5 0x10}
+    alert_rule_test:
+      - {alertname: FunesCompactionFailing, eval_time: 10m, exp_alerts: []}
+      - alertname: FunesCompactionFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "Compaction keeps failing on a."}
+
+  - name: FunesCompactionBehind
+    interval: 1m
+    input_series:
+      - {series: 'funes_compaction_running{job="funes", instance="a"}', values: 1x60}
+      - {series: 'funes_compaction_running{job="funes", instance="b"}', values: 1x10 0x10 1x10 0x10 1x20}
+    alert_rule_test:
+      - {alertname: FunesCompactionBehind, eval_time: 20m, exp_alerts: []}
+      - alertname: FunesCompactionBehind
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "Compaction on a runs more than 90% of the time."}
+
   - name: FunesOpenFilesNearLimit
     interval: 1m
     input_series:

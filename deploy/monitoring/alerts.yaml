@@ -113,6 +113,35 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} rejects connections."
 
+  - name: funes-transactions-and-compaction
+    rules:
+      - alert: FunesTransactionOpenTooLong
+        expr: funes_transactions_oldest_open_seconds > 120
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction that {{ $labels.instance }} coordinates has been open for more than 2 minutes."
+      # The longest timeout is 15 minutes.
+      - alert: FunesTransactionNotCompleting
+        expr: funes_transactions_oldest_open_seconds > 16 * 60
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A transaction that {{ $labels.instance }} coordinates is incomplete after its timeout."
+      - alert: FunesCompactionFailing
+        expr: funes_compaction_failing_partitions > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Compaction keeps failing on {{ $labels.instance }}."
+      # Dirty bytes alone show no backlog: a partition stays dirty until it reaches its ratio.
+      - alert: FunesCompactionBehind
+        expr: avg_over_time(funes_compaction_running[30m]) > 0.9
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "Compaction on {{ $labels.instance }} runs more than 90% of the time."
+
   - name: funes-process
     rules:
       - alert: FunesOpenFilesNearLimit
