@@ -103,3 +103,27 @@ pageTest("the command that an empty topic offers produces a record", async ({ pa
     ["hello"],
   );
 });
+
+pageTest("a compacted topic is created, and its maximum lag is removed", async ({ page, cluster, open }) => {
+  const dialog = page.getByRole("dialog");
+  await open("/topics");
+  await button(page, "Create topic").click();
+  await dialog.getByLabel("Name", { exact: true }).fill("ui-compact");
+  await dialog.getByLabel("Retention time", { exact: true }).fill("3");
+  await dialog.getByLabel("Cleanup policy").selectOption("compact");
+  await dialog.getByLabel("Unit of maximum compaction lag").selectOption("hours");
+  await dialog.getByLabel("Maximum compaction lag", { exact: true }).fill("2");
+  await button(dialog, "Create").click();
+  await page.getByText("Compacted", { exact: true }).waitFor();
+  assert.deepEqual(await explicitConfigs(cluster, "ui-compact"), {
+    "cleanup.policy": "compact",
+    "max.compaction.lag.ms": "7200000",
+  });
+
+  await tab(page, "Settings").click();
+  await button(page, "Edit Maximum compaction lag").click();
+  await dialog.getByLabel("Unit of maximum compaction lag").selectOption("unlimited");
+  await button(dialog, "Save").click();
+  await page.getByText("Maximum compaction lag is now unlimited.").waitFor();
+  assert.equal((await explicitConfigs(cluster, "ui-compact"))["max.compaction.lag.ms"], "9223372036854775807");
+});

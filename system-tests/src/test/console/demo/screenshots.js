@@ -26,6 +26,7 @@ const PAGES = {
   settings: ["/topics/orders/settings"],
   retention: ["/topics/orders/settings", "Edit Retention time"],
   delete: ["/topics/orders", "Delete topic"],
+  transactions: ["/transactions"],
   groups: ["/groups"],
   history: ["/groups/warehouse-export/history"],
   reset: ["/groups/warehouse-export", "Reset offsets"],

@@ -98,8 +98,14 @@ export class Cluster {
 
   /** Starts a client command such as `consume`, and returns a function that ends it. */
   startCommand(...words) {
-    const child = this.#spawn([...words, "--server", `127.0.0.1:${this.#nodes[0].port}`], "ignore");
+    return this.startWriter("", ...words);
+  }
+
+  /** Like `startCommand`, but writes `input` to the command and leaves its standard input open. */
+  startWriter(input, ...words) {
+    const child = this.#spawn([...words, "--server", `127.0.0.1:${this.#nodes[0].port}`], ["pipe", "ignore", "ignore"]);
     this.#processes.set(child, child);
+    child.stdin.write(input);
     return () => end(child);
   }
 

@@ -6,6 +6,7 @@ export const navigation = [
   { label: "Overview", path: "/", icon: "overview", sections: ["", "nodes"] },
   { label: "Topics", path: "/topics", icon: "topic", sections: ["topics"] },
   { label: "Groups", path: "/groups", icon: "group", sections: ["groups"] },
+  { label: "Transactions", path: "/transactions", icon: "transaction", sections: ["transactions"] },
 ];
 
 /** @type {Route[]} */
@@ -16,4 +17,5 @@ export const routes = [
   { path: "/topics/:name", tabs: true, load: () => import("./topics/page.js") },
   { path: "/groups", load: () => import("./groups/list.js") },
   { path: "/groups/:name", tabs: true, load: () => import("./groups/page.js") },
+  { path: "/transactions", load: () => import("./transactions/list.js") },
 ];

@@ -1,6 +1,7 @@
 // Shows and edits topic configs in units for people. The API uses Kafka's names, milliseconds and bytes.
-import { html } from "../lib.js";
+import { html, nothing } from "../lib.js";
 import { field, formText, options } from "../ui/dialog.js";
+import { badge } from "../ui/layout.js";
 
 /** @typedef {[name: string, size: number][]} Units from the largest to the smallest */
 
@@ -22,20 +23,38 @@ const SIZE = [
 ];
 
 const NO_LIMIT = "-1";
+export const LONG_MAX = "9223372036854775807";
 
 /**
- * In the order of the settings tab. `noLimit` is the word for the value -1, and `unit` the first suggestion.
- * @type {Record<string, {label: string, units?: Units, unit?: string, noLimit?: string, choices?: string[]} | undefined>}
+ * In the order of the settings tab. `noLimit` is the word for the value `noLimitValue`, which is -1 by default, and
+ * `unit` the first suggestion.
+ * @type {Record<string, {label: string, units?: Units, unit?: string, noLimit?: string, noLimitValue?: string, choices?: string[]} | undefined>}
  */
 export const CONFIGS = {
   "retention.ms": { label: "Retention time", units: TIME, unit: "days", noLimit: "forever" },
   "retention.bytes": { label: "Retention size per partition", units: SIZE, unit: "GiB", noLimit: "unlimited" },
   "cleanup.policy": { label: "Cleanup policy", choices: ["delete", "compact", "compact,delete"] },
+  "max.compaction.lag.ms": {
+    label: "Maximum compaction lag",
+    units: TIME,
+    unit: "hours",
+    noLimit: "unlimited",
+    noLimitValue: LONG_MAX,
+  },
+  "min.compaction.lag.ms": { label: "Minimum compaction lag", units: TIME, unit: "hours" },
+  "min.cleanable.dirty.ratio": { label: "Dirty ratio for compaction" },
+  "delete.retention.ms": { label: "Tombstone retention", units: TIME, unit: "days" },
   "max.message.bytes": { label: "Largest batch", units: SIZE, unit: "KiB" },
   "message.timestamp.type": { label: "Timestamps", choices: ["CreateTime", "LogAppendTime"] },
   "segment.bytes": { label: "Segment size", units: SIZE, unit: "MiB" },
   "segment.ms": { label: "Segment age", units: TIME, unit: "days" },
 };
+
+/** @param {string | null | undefined} cleanupPolicy */
+export function compactedBadge(cleanupPolicy) {
+  if (!cleanupPolicy?.includes("compact")) return nothing;
+  return badge(cleanupPolicy.includes("delete") ? "Compacted, with retention" : "Compacted", "info");
+}
 
 /** @param {string} name */
 export function configLabel(name) {
@@ -57,9 +76,9 @@ function inUnits(value, units) {
  * @param {string | null} value
  */
 export function configText(name, value) {
-  const { units, noLimit } = CONFIGS[name] ?? {};
+  const { units, noLimit, noLimitValue = NO_LIMIT } = CONFIGS[name] ?? {};
   if (value === null) return "the node's limit";
-  if (value === NO_LIMIT && noLimit) return noLimit;
+  if (value === noLimitValue && noLimit) return noLimit;
   if (!units || value === "0") return value;
   const { amount, unit } = inUnits(value, units);
   return `${amount.toLocaleString("en-US")} ${amount === 1n ? unit.replace(/(\w{3})s$/, "$1") : unit}`;
@@ -71,7 +90,7 @@ export function configText(name, value) {
  * @param {FormData} form
  */
 export function configField(name, initial, form) {
-  const { units, unit: suggested, noLimit, choices } = CONFIGS[name] ?? {};
+  const { units, unit: suggested, noLimit, noLimitValue = NO_LIMIT, choices } = CONFIGS[name] ?? {};
   const label = configLabel(name);
   if (choices) {
     return field(
@@ -83,7 +102,7 @@ export function configField(name, initial, form) {
   }
   if (!units) return field(label, html`<input name=${name} value=${initial ?? ""} spellcheck="false" />`);
   const { amount, unit } =
-    initial === null || initial === NO_LIMIT
+    initial === null || initial === noLimitValue
       ? { amount: "", unit: initial ? noLimit : suggested }
       : inUnits(initial, units);
   const unlimited = (form.get(`${name}/unit`) ?? unit) === noLimit;
@@ -113,10 +132,10 @@ function valueOptions(values, selected) {
  */
 export function configValue(name, form) {
   const text = formText(form, name);
-  const { units } = CONFIGS[name] ?? {};
+  const { units, noLimitValue = NO_LIMIT } = CONFIGS[name] ?? {};
   if (!units) return text;
   const size = units.find(([unit]) => unit === form.get(`${name}/unit`))?.[1];
-  if (size === undefined) return NO_LIMIT;
+  if (size === undefined) return noLimitValue;
   if (text === "") return "";
   return String(/^\d+$/.test(text) ? BigInt(text) * BigInt(size) : Math.round(Number(text) * size));
 }

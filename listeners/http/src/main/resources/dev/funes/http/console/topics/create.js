@@ -1,14 +1,23 @@
 import { apiUrl, request } from "../app/api.js";
 import { navigate, path } from "../app/location.js";
-import { html } from "../lib.js";
+import { html, nothing } from "../lib.js";
 import { command, curl } from "../ui/copy.js";
 import { field, formText, openDialog } from "../ui/dialog.js";
 import { empty } from "../ui/states.js";
 import { toast } from "../ui/toast.js";
-import { configField, configValue, parseConfigLines } from "./configs.js";
+import { LONG_MAX, configField, configValue, parseConfigLines } from "./configs.js";
 
-/** The configs that the form shows, with their defaults. A config that keeps its default is not sent. */
-const INITIAL = { "retention.ms": "604800000", "retention.bytes": "-1" };
+const POLICY = "cleanup.policy";
+const DEFAULT_POLICY = "delete";
+
+/** The configs that the form shows for each cleanup policy, with their defaults. A default is not sent. */
+const INITIAL = {
+  delete: { "retention.ms": "604800000", "retention.bytes": "-1" },
+  compact: { "max.compaction.lag.ms": LONG_MAX, "delete.retention.ms": "86400000" },
+};
+
+/** @param {FormData} form */
+const policy = (form) => formText(form, POLICY) || DEFAULT_POLICY;
 
 export function createTopic() {
   void openDialog({ title: "Create a topic", submit: "Create", body, onSubmit });
@@ -26,7 +35,15 @@ function body(form) {
       html`<input name="partitions" type="number" required min="1" value="1" />`,
       "Records are ordered within a partition. You can add partitions later, but not remove them.",
     )}
-    <div class="fields">${Object.entries(INITIAL).map(([name, value]) => configField(name, value, form))}</div>
+    ${configField(POLICY, DEFAULT_POLICY, form)}
+    ${Object.entries(INITIAL).map(([kind, configs]) =>
+      policy(form).includes(kind)
+        ? html`<div class="fields">
+            ${Object.entries(configs).map(([name, value]) => configField(name, value, form))}
+          </div>`
+        : nothing,
+    )}
+    ${policy(form).includes("compact") ? html`<p class="field-hint">Compaction keeps the latest record of each key. Records without a key are rejected.</p>` : nothing}
     <details>
       <summary>More configs</summary>
       ${field(
@@ -45,10 +62,15 @@ function body(form) {
 /** @param {FormData} form */
 async function onSubmit(form) {
   const name = formText(form, "name");
-  const changed = Object.entries(INITIAL).flatMap(([config, initial]) => {
-    const value = configValue(config, form);
-    return value === initial ? [] : [[config, value]];
-  });
+  const shown = Object.entries(INITIAL).flatMap(([kind, configs]) =>
+    policy(form).includes(kind) ? Object.entries(configs) : [],
+  );
+  const changed = Object.entries({ [POLICY]: DEFAULT_POLICY, ...Object.fromEntries(shown) }).flatMap(
+    ([config, initial]) => {
+      const value = configValue(config, form);
+      return value === initial ? [] : [[config, value]];
+    },
+  );
   const configs = { ...Object.fromEntries(changed), ...parseConfigLines(formText(form, "configs")) };
   await request("POST", "/topics", { json: { name, partitionCount: Number(formText(form, "partitions")), configs } });
   toast(`Created the topic ${name}.`);

@@ -16,6 +16,11 @@ const GROUPS_SHOWN_MAX = 3;
 const COLUMNS = [
   { title: "Topic", sort: "name", cell: (topic) => topicLink(topic.name) },
   {
+    title: "Cleanup",
+    optional: true,
+    cell: ({ cleanupPolicy }) => html`<span class="muted">${cleanupPolicy || UNKNOWN}</span>`,
+  },
+  {
     title: "Partitions",
     sort: "partitionCount",
     numeric: true,

@@ -8,8 +8,9 @@ import { icon } from "../ui/icons.js";
 import { pageHeader, tabs } from "../ui/layout.js";
 import { topicHref } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
-import { failure, show } from "../ui/states.js";
+import { failure, notice, show } from "../ui/states.js";
 import { toast } from "../ui/toast.js";
+import { compactedBadge } from "./configs.js";
 import { groupsCard } from "./groups.js";
 import { partitionsTab } from "./partitions.js";
 import { settings } from "./settings.js";
@@ -22,9 +23,12 @@ export default function topicPage(page) {
   /** @type {import("../app/poll.js").Poll<Api.Topic>} */
   const topic = page.poll((signal) => get(path`/topics/${page.name}`, {}, signal));
 
+  /** @type {import("../app/poll.js").Poll<Api.Explanation>} */
+  const explained = page.poll((signal) => get(path`/topics/${page.name}/explanation`, {}, signal), 5000);
+
   /** @type {PageFunction} */
   const summaryTab = (tab) => {
-    const view = summary(tab);
+    const view = summary(tab, explained);
     return () => show(topic, view);
   };
   /** @type {PageFunction} */
@@ -40,6 +44,7 @@ export default function topicPage(page) {
     const header = pageHeader({
       title: page.name,
       parent: { label: "Topics", href: "#/topics" },
+      badges: compactedBadge(data?.cleanupPolicy),
       actions: data ? deleteButton(page, data) : nothing,
     });
     const items = [
@@ -52,9 +57,21 @@ export default function topicPage(page) {
     const content =
       error && !error.transient
         ? failure(error)
-        : html`${tabs(page, topicHref(page.name), items)} ${page.tabContent(items)}`;
+        : html`${heldBack(explained.data)} ${tabs(page, topicHref(page.name), items)} ${page.tabContent(items)}`;
     return html`${header} ${content}`;
   };
+}
+
+/** @param {Api.Explanation | undefined} explained */
+function heldBack(explained) {
+  const held =
+    explained?.findings.filter(({ code }) => code === "open-transaction" || code === "transaction-ending") ?? [];
+  if (held.length === 0) return nothing;
+  return notice(
+    held.some(({ severity }) => severity !== "ok") ? "warning" : "info",
+    html`${held.length === 1 ? "An open transaction holds" : "Open transactions hold"} back the readers of this topic.
+      <a href="#/transactions">Show transactions</a>`,
+  );
 }
 
 /**

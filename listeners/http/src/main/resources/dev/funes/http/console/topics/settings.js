@@ -94,6 +94,14 @@ function edit(page, config) {
           deletesMore(config, chosen(form) ?? defaultValue)
             ? notice("warning", "Records beyond the retention will be deleted. This cannot be undone.")
             : nothing
+        }
+        ${
+          startsCompaction(config, chosen(form))
+            ? notice(
+                "warning",
+                "Only the latest record of each key will be kept, and records without a key will be rejected. Removed records cannot be restored.",
+              )
+            : nothing
         }`,
     onSubmit: async (form) => {
       await request("PATCH", path`/topics/${page.name}`, { json: { configs: { [name]: chosen(form) } } });
@@ -112,6 +120,14 @@ function deletesMore({ name, value }, next) {
   if (name === "cleanup.policy") return next.includes("delete") && !value.includes("delete");
   const limit = (/** @type {string} */ text) => (Number(text) < 0 ? Infinity : Number(text));
   return name.startsWith("retention.") && limit(next) < limit(value);
+}
+
+/**
+ * @param {Api.TopicConfig} config
+ * @param {string | null} next
+ */
+function startsCompaction({ name, value }, next) {
+  return name === "cleanup.policy" && next?.includes("compact") && !value?.includes("compact");
 }
 
 /**

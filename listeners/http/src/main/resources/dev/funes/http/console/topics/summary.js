@@ -1,6 +1,6 @@
 // The first tab of a topic.
 import { pollActivity } from "../app/activity.js";
-import { apiUrl, get } from "../app/api.js";
+import { apiUrl } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { lagTone } from "../ui/cells.js";
@@ -17,15 +17,15 @@ import { groupsCard } from "./groups.js";
 
 /**
  * @param {import("../app/page.js").Page} page
+ * @param {import("../app/poll.js").Poll<Api.Explanation>} explained
  * @returns {(topic: Api.Topic) => unknown}
  */
-export function summary(page) {
-  const explained = page.poll((signal) => get(path`/topics/${page.name}/explanation`, {}, signal), 5000);
+export function summary(page, explained) {
   const activity = pollActivity(page, { topic: page.name });
   const list = new ListState(page, { limit: 10 });
   return (topic) =>
     html`${explanation(explained)} ${totals(topic, activity.data)}
-      ${topic.recordCount === 0 ? noRecords(topic.name) : nothing}
+      ${topic.recordCount === 0 ? noRecords(topic) : nothing}
       <div class="charts">${recordsChart(activity.data)} ${bytesChart(activity.data)} ${lagChart(activity.data)}</div>
       ${groupsCard(topic, list)}`;
 }
@@ -63,18 +63,20 @@ function retention({ configs }) {
   const limits = ["retention.ms", "retention.bytes"]
     .filter((name) => value(name) !== "-1")
     .map((name) => configText(name, value(name)));
-  return limits.length > 0 && value("cleanup.policy").includes("delete")
-    ? `retention: ${limits.join(", ")}`
-    : "kept forever";
+  const policy = value("cleanup.policy");
+  if (limits.length > 0 && policy.includes("delete")) return `retention: ${limits.join(", ")}`;
+  return policy.includes("compact") ? "latest of each key is kept" : "kept forever";
 }
 
-/** @param {string} name */
-function noRecords(name) {
+/** @param {Api.Topic} topic */
+function noRecords({ name, cleanupPolicy }) {
+  // A compacted topic rejects records without a key.
+  const url = apiUrl(path`/topics/${name}/records`, cleanupPolicy?.includes("compact") ? { key: "greeting" } : {});
   return html`<div class="card">
     ${empty({
       title: "This topic has no records",
       text: html`Produce one in the <a href="${topicHref(name)}/records">Records tab</a>, or from a terminal:`,
-      content: command(curl(apiUrl(path`/topics/${name}/records`), "-H", "Content-Type: text/plain", "-d", "hello")),
+      content: command(curl(url, "-H", "Content-Type: text/plain", "-d", "hello")),
     })}
   </div>`;
 }
