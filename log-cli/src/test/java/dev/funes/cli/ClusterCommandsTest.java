@@ -152,13 +152,13 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 2");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 3");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 2\n");
+        .endsWith("the cluster is already at feature level 3\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":2,\"featureLevel\":2,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":2");
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":3,\"featureLevel\":3,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":3");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

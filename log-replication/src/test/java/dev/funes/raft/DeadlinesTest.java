@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,12 +13,15 @@ class DeadlinesTest {
 
   @Test
   void allThatAreNotDoneInTimeGetTheAnswer() {
-    Deadlines<String> deadlines = new Deadlines<>(20, () -> "late");
+    AtomicReference<CompletableFuture<String>> late = new AtomicReference<>();
+    Deadlines<String> deadlines = new Deadlines<>(20, () -> late.get().join());
     for (int round = 0; round < 3; round++) {
+      late.set(new CompletableFuture<>()); // The timer cannot win, however slow this thread is.
       CompletableFuture<String> done = deadlines.watch(new CompletableFuture<>());
       List<CompletableFuture<String>> others =
           Stream.generate(() -> deadlines.watch(new CompletableFuture<>())).limit(10).toList();
       done.complete("in time");
+      late.get().complete("late");
 
       others.forEach(other -> assertThat(other.orTimeout(30, SECONDS).join()).isEqualTo("late"));
       assertThat(done.join()).isEqualTo("in time");
