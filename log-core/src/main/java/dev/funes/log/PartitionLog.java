@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
@@ -30,9 +29,9 @@ public final class PartitionLog implements AutoCloseable {
   public static final long NO_OPEN_TRANSACTION = Long.MAX_VALUE;
 
   private final Path directory;
-  private final BatchWriter writer;
   private final OpenFiles files;
   private final SegmentSync sync;
+  private final LogAppender appender;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final long foundEndOffset;
 
@@ -46,9 +45,9 @@ public final class PartitionLog implements AutoCloseable {
     this.directory = directory;
     this.settings = settings;
     this.view = view;
-    this.writer = writer;
     this.files = files;
     this.sync = new SegmentSync(directory, this::view, files);
+    this.appender = new LogAppender(directory, writer, files, sync);
     this.foundEndOffset = view.endOffset();
   }
 
@@ -135,22 +134,9 @@ public final class PartitionLog implements AutoCloseable {
    * @throws IOException when the disk is full or fails; nothing was published then
    */
   public long append(ByteBuffer batch, int leaderEpoch, long nowMillis) throws IOException {
-    RecordBatch header = RecordBatch.at(batch, batch.position());
     LogView now = view;
-    long offset = now.endOffset();
-    int size = batch.remaining();
-    Segment active = now.last();
-    List<Segment> segments = now.segments();
-    if (active == null
-        || active.isFull(
-            settings, active.position(), size, offset + header.lastOffsetDelta(), nowMillis)) {
-      active = roll(batch, header, offset, leaderEpoch, nowMillis);
-      segments = with(segments, active);
-    } else {
-      active.append(batch, header, offset, leaderEpoch, nowMillis, files, writer);
-    }
-    publish(now.startOffset(), offset + header.lastOffsetDelta() + 1, segments, active);
-    return offset;
+    publish(appender.append(now, settings, batch, leaderEpoch, nowMillis));
+    return now.endOffset();
   }
 
   /** Where the log ends in its last segment; null when it has none. Any thread. */
@@ -168,15 +154,7 @@ public final class PartitionLog implements AutoCloseable {
    * @param lastOffset of the last record in them
    */
   public boolean fits(AppendPlace place, int bytes, long lastOffset, long nowMillis) {
-    Segment active = view.last();
-    if (active != null && active.isRewritten() && isTaken(place)) {
-      return false;
-    }
-    if (active == null || active.baseOffset() < place.segment()) {
-      return (long) place.position() + bytes <= settings.segmentBytes(); // Not there yet.
-    }
-    return active.baseOffset() == place.segment()
-        && !active.isFull(settings, place.position(), bytes, lastOffset, nowMillis);
+    return LogAppender.fits(view, settings, place, bytes, lastOffset, nowMillis);
   }
 
   /** Whether batches of this log lie in this place, or did before a swap. Any thread. */
@@ -197,61 +175,17 @@ public final class PartitionLog implements AutoCloseable {
    */
   public boolean appendWritten(
       AppendPlace place, RecordBatch header, long nowMillis, boolean isWhole) throws IOException {
-    LogView now = view;
-    Segment active = now.last();
-    List<Segment> segments = now.segments();
-    if (place.equals(new AppendPlace(header.baseOffset(), 0))) {
-      Segment next = begin(header.baseOffset(), header.sizeBytes(), nowMillis);
-      seal(active);
-      active = next;
-      segments = with(segments, next);
-    } else if (active == null || active.isRewritten() || !place.equals(endPlace())) {
-      return false;
+    LogView next = appender.appendWritten(view, settings, place, header, nowMillis, isWhole);
+    if (next != null) {
+      publish(next);
     }
-    active.appendWritten(header, nowMillis, isWhole);
-    publish(now.startOffset(), header.nextOffset(), segments, active);
-    return true;
+    return next != null;
   }
 
-  private static List<Segment> with(List<Segment> segments, Segment next) {
-    List<Segment> more = new ArrayList<>(segments);
-    more.add(next);
-    return List.copyOf(more);
-  }
-
-  private void publish(long startOffset, long endOffset, List<Segment> segments, Segment active) {
-    view = new LogView(startOffset, endOffset, segments, active.position());
+  private void publish(LogView next) {
+    view = next;
     for (Runnable listener : listeners) {
       listener.run();
-    }
-  }
-
-  /** A new segment that begins with the batch; the full one is sealed only when that succeeded. */
-  private Segment roll(
-      ByteBuffer batch, RecordBatch header, long offset, int leaderEpoch, long nowMillis)
-      throws IOException {
-    Segment next = begin(offset, batch.remaining(), nowMillis);
-    try {
-      next.append(batch, header, offset, leaderEpoch, nowMillis, files, writer);
-      seal(view.last());
-      return next;
-    } catch (IOException e) {
-      files.close(next);
-      next.close();
-      throw e;
-    }
-  }
-
-  private Segment begin(long offset, int bytes, long nowMillis) throws IOException {
-    sync.directoryChanges();
-    Path file = SegmentFiles.log(directory, offset);
-    return Segment.create(file, settings.segmentBytes(), bytes, nowMillis);
-  }
-
-  private void seal(@Nullable Segment full) throws IOException {
-    if (full != null) {
-      full.seal();
-      files.close(full);
     }
   }
 
