@@ -82,7 +82,7 @@ final class BatchWalk {
   void add(RecordBatch batch) {
     index.add((int) (batch.baseOffset() - baseOffset), position, maxTimestampMillis);
     epochs.add(batch.baseOffset(), batch.leaderEpoch());
-    gaps.add(batch, batch.baseOffset(), index.count());
+    gaps.add(batch, batch.baseOffset());
     headersCrc.update(batch.bytes().limit(PREFIX_BYTES));
     maxTimestampMillis = Math.max(maxTimestampMillis, OffsetIndex.maxTimestamp(batch));
     position += batch.sizeBytes();

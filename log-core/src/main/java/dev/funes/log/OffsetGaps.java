@@ -5,16 +5,19 @@ import java.util.Arrays;
 
 /**
  * Counts the offsets of a segment that have no data record: those of fillers, of markers and of
- * records that compaction removed. It keeps one sample for each index unit from the first such
- * offset on, and nothing for a segment without gaps. One thread adds, any thread reads.
+ * records that compaction removed. It keeps samples from the first such offset on, and nothing for
+ * a segment without gaps. One thread adds, any thread reads.
  */
 final class OffsetGaps {
+  /** The samples of all segments stay on the heap: at most 64 KiB for each GiB of batches. */
+  static final int SAMPLE_INTERVAL_BYTES = 256 << 10;
+
   private static final Samples NONE = new Samples(new long[0], 0);
 
   private final long baseOffset;
   private volatile Samples samples = NONE;
   private volatile long latest; // The sample after the last batch; 0 while there is no gap.
-  private int sampledUnit = -1;
+  private int bytesUntilSample;
 
   /** The number of gaps in the segment before an offset, at which a batch starts. */
   record Sample(long offset, long gaps) {}
@@ -31,21 +34,22 @@ final class OffsetGaps {
     return header.isControl() ? 0 : header.recordCount();
   }
 
-  /** Adds the next batch, which starts at {@code offset} in the given index unit. */
-  void add(RecordBatch header, long offset, int unit) {
+  /** Adds the next batch, which starts at {@code offset}. */
+  void add(RecordBatch header, long offset) {
     long added = Math.max(0, header.lastOffsetDelta() + 1L - dataRecords(header));
     long before = unpack(latest).gaps;
     if (before + added == 0) {
       return;
     }
-    if (unit != sampledUnit) {
-      sampledUnit = unit;
+    if (bytesUntilSample <= 0) {
+      bytesUntilSample = SAMPLE_INTERVAL_BYTES;
       Samples now = samples;
       long[] values =
           now.count < now.values.length ? now.values : Arrays.copyOf(now.values, 2 * now.count + 2);
       values[now.count] = pack(offset, before);
       samples = new Samples(values, now.count + 1);
     }
+    bytesUntilSample -= header.sizeBytes();
     latest = pack(offset + header.lastOffsetDelta() + 1, before + added);
   }
 

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 
 /**
  * Counts the data records in a range of one view of a log. At each end of the range it reads at
- * most the headers of one index unit and the records of one batch.
+ * most the headers between two samples of {@link OffsetGaps} and the records of one batch.
  */
 final class RecordCount {
   private static final int READ_BYTES = 64 << 10;

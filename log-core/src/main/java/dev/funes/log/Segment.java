@@ -175,7 +175,7 @@ final class Segment {
       }
       epochs.add(offset, leaderEpoch); // First: whoever finds the batch asks for it.
       growing.add((int) (offset - baseOffset), at, maxTimestampMillis);
-      gaps.add(header, offset, growing.count());
+      gaps.add(header, offset);
       headersCrc.update(stamped.rewind().limit(BatchWalk.PREFIX_BYTES));
       position = at + size;
     }
@@ -192,7 +192,7 @@ final class Segment {
       writeBack(1); // What is before it; the batch itself is on the disk.
       epochs.add(header.baseOffset(), header.leaderEpoch());
       growing.add((int) (header.baseOffset() - baseOffset), position, maxTimestampMillis);
-      gaps.add(header, header.baseOffset(), growing.count());
+      gaps.add(header, header.baseOffset());
       headersCrc.update(header.bytes().limit(BatchWalk.PREFIX_BYTES));
       position += header.sizeBytes();
       askedBytes = position;
