@@ -7,6 +7,7 @@ import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.Corruption;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
 import dev.funes.proto.v1.ReadStoredBatchesRequest;
 import dev.funes.proto.v1.ReadStoredBatchesResponse;
 import dev.funes.proto.v1.ScrubServiceGrpc;
@@ -54,6 +55,16 @@ public final class ScrubService extends ScrubServiceGrpc.ScrubServiceImplBase {
     if (log == null) {
       throw new BrokerException(Errors.unavailable("no replica of the partition"));
     }
+    try {
+      return read(request, id, log);
+    } catch (IllegalStateException _) {
+      UnmappedRead.recover();
+      throw new BrokerException(Errors.unavailable("the segment was deleted"));
+    }
+  }
+
+  private ReadStoredBatchesResponse read(
+      ReadStoredBatchesRequest request, PartitionId id, PartitionLog log) {
     int bytes = Math.clamp(request.getBytesMax(), 1, BYTES_MAX);
     return switch (log.stored(request.getOffset(), bytes)) {
       case PartitionLog.Fetch.Batches read
