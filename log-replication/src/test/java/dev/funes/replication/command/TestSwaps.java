@@ -18,10 +18,13 @@ public final class TestSwaps {
   /** Two pieces and a swap that replace a range with one filler. */
   public static List<Command> emptying(
       PartitionId id, long from, long to, long earlierSwaps, long logStartOffset) {
+    return emptying(id, from, to, new Expected(earlierSwaps, logStartOffset, false));
+  }
+
+  public static List<Command> emptying(PartitionId id, long from, long to, Expected expected) {
     ByteBuffer filler = Filler.of(from, to, 3);
     CRC32C crc = new CRC32C();
     crc.update(filler.duplicate());
-    Expected expected = new Expected(earlierSwaps, logStartOffset, false);
     return List.of(
         new RewritePiece(id, from, 0, filler.slice(0, CUT)),
         new RewritePiece(id, from, CUT, filler.slice(CUT, Filler.BYTES - CUT)),

@@ -12,13 +12,16 @@ import dev.funes.record.Compression;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.command.Command;
+import dev.funes.replication.command.CompactionCommand.PassDone;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,6 +194,24 @@ class PassTest {
   }
 
   @Test
+  void aMergeEndsBeforeItSpansMoreOffsetsThanAFillerCanCover() throws IOException {
+    long half = 1L << 30;
+    for (String record : List.of("b=1", "c=1")) {
+      group.append(spanning(batch(Compression.NONE, record), (int) half));
+      group.nowMillis += SEGMENT_MILLIS;
+    }
+    group.commit(new PassDone(ID, 2 * half, PassDone.NONE, 0, false));
+    group.appendSegment("a=1");
+
+    group.compact();
+
+    assertThat(group.log().segments())
+        .extracting(SegmentInfo::baseOffset)
+        .containsExactly(0L, half);
+    assertThat(group.records()).containsExactly("0:b=1", half + ":c=1", 2 * half + ":a=1");
+  }
+
+  @Test
   void retentionStillAppliesAndMergesDelayItByAQuarterAtMost() throws IOException {
     group.retainFor(8_000);
     long startMillis = group.nowMillis;
@@ -248,5 +269,13 @@ class PassTest {
     assertThatThrownBy(group::compact).hasMessage("no room");
 
     assertThat(directory.resolve("compaction.tmp")).doesNotExist();
+  }
+
+  /** Sets the last offset delta of a batch, and then its checksum. */
+  private static ByteBuffer spanning(ByteBuffer batch, int offsets) {
+    ByteBuffer copy = ByteBuffer.allocate(batch.remaining()).put(batch).putInt(23, offsets - 1);
+    CRC32C crc = new CRC32C();
+    crc.update(copy.position(21));
+    return copy.putInt(17, (int) crc.getValue()).flip();
   }
 }
