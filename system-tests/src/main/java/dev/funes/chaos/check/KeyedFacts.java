@@ -164,7 +164,8 @@ final class KeyedFacts {
   }
 
   String name(int part) {
-    return plan.parts().get(part).name().toString();
+    KeyedOp.Part found = plan.parts().get(part);
+    return found.topic() + "-" + found.partition();
   }
 
   /** The subject of a finding, such as "chaos-tx-0: the final read by keyed-scanner of node 2". */
