@@ -121,6 +121,7 @@ pageTest("a compacted topic is created, and its maximum lag is removed", async (
   });
 
   await tab(page, "Settings").click();
+  await page.getByRole("row", { name: "Retention time" }).getByText("not in effect").waitFor();
   await button(page, "Edit Maximum compaction lag").click();
   await dialog.getByLabel("Unit of maximum compaction lag").selectOption("unlimited");
   await button(dialog, "Save").click();

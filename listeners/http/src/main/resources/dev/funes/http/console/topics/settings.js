@@ -16,7 +16,7 @@ const ORDER = Object.keys(CONFIGS);
  * @param {Page} page
  * @param {Api.Topic} topic
  */
-export function settings(page, { configs }) {
+export function settings(page, { configs, cleanupPolicy }) {
   if (configs.length === 0) {
     const text = "The configs need the DESCRIBE_CONFIGS permission on this topic.";
     return card({ title: "Configs" }, empty({ icon: "lock", title: "No permission", text }));
@@ -35,7 +35,7 @@ export function settings(page, { configs }) {
             html`<div class="wrap">${configLabel(name)}</div>
               <code class="muted optional">${name}</code>`,
         },
-        { title: "Value", cell: value },
+        { title: "Value", cell: (config) => value(config, cleanupPolicy ?? "") },
         {
           title: "Description",
           optional: true,
@@ -47,8 +47,15 @@ export function settings(page, { configs }) {
   );
 }
 
-/** @param {Api.TopicConfig} config */
-function value({ name, value, defaultValue, explicit }) {
+/**
+ * @param {Api.TopicConfig} config
+ * @param {string} cleanupPolicy
+ */
+function value({ name, value, defaultValue, explicit }, cleanupPolicy) {
+  if (name.startsWith("retention.") && !cleanupPolicy.includes("delete")) {
+    return html`<div class="wrap muted">${configText(name, value)}</div>
+      <div class="muted wrap field-hint">not in effect with this cleanup policy</div>`;
+  }
   return html`<div class="wrap">${explicit ? html`<b>${configText(name, value)}</b>` : configText(name, value)}</div>
     <div class="muted wrap field-hint">
       ${explicit && defaultValue !== null ? `default: ${configText(name, defaultValue)}` : explicit ? "" : "default"}
