@@ -89,11 +89,20 @@ final class EntryIntake implements InvocationHandler {
       RaftServer.Division division, AppendEntriesRequestProto request) {
     try {
       adapter(division).data().leaderCommitted(request.getLeaderCommit());
+      CatchUpWindow window = adapter(division).catchUpWindow();
+      window.awaitRoom(division.getInfo()::getLastAppliedIndex);
       Lock turn = turn(division);
       turn.lock();
       try {
-        return append(division, ReceivedEntries.detached(request))
-            .thenApply(reply -> confirmed(division, request.getLeaderTerm(), reply));
+        CompletableFuture<AppendEntriesReplyProto> appended =
+            append(division, ReceivedEntries.detached(request));
+        long lastIndex = request.getEntries(request.getEntriesCount() - 1).getIndex();
+        if (lastIndex <= request.getLeaderCommit()
+            && lastIndex < division.getRaftLog().getNextIndex()) {
+          window.received(lastIndex, request.getSerializedSize());
+        }
+        long leaderTerm = request.getLeaderTerm(); // The callback must not keep the message.
+        return appended.thenApply(reply -> confirmed(division, leaderTerm, reply));
       } finally {
         turn.unlock();
       }

@@ -75,6 +75,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
   private final LeaderRequests leaderRequests = new LeaderRequests();
+  private final CatchUpWindow catchUpWindow = new CatchUpWindow(System::nanoTime);
   private final Map<RaftPeerId, RetryingAppender> appenders = new ConcurrentHashMap<>();
   private final DataBesideLog data;
   private final PurgeableFiles purgeable = new PurgeableFiles(this::where, this::raftLog);
@@ -117,6 +118,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   public LeaderRequests leaderRequests() {
     return leaderRequests;
+  }
+
+  CatchUpWindow catchUpWindow() {
+    return catchUpWindow;
   }
 
   /** The newest appender of each follower; Ratis does not expose them. */
