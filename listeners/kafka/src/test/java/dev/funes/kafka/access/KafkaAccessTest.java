@@ -113,8 +113,10 @@ final class KafkaAccessTest {
       producer.send(new ProducerRecord<>("ledger", "aborted")).get();
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("orders", "denied")).get())
           .hasCauseInstanceOf(TopicAuthorizationException.class);
+      // The client wraps the error only if it has recorded it before the commit begins.
       assertThatThrownBy(producer::commitTransaction)
-          .hasCauseInstanceOf(TopicAuthorizationException.class);
+          .extracting(thrown -> Objects.requireNonNullElse(thrown.getCause(), thrown))
+          .isInstanceOf(TopicAuthorizationException.class);
       producer.abortTransaction();
 
       producer.beginTransaction();
