@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -79,8 +80,10 @@ final class Segment {
    */
   static Segment create(Path file, int segmentBytes, int bytesNeeded, long nowMillis)
       throws IOException {
-    if (!Files.exists(file)) {
+    try {
       Files.createFile(file);
+    } catch (FileAlreadyExistsException _) {
+      // A DirectWriter can create it at any moment, so checking first would be a race.
     }
     BatchWalk nothing = BatchWalk.ofNothing(SegmentFiles.baseOffset(file));
     return unforced(file, Math.max(segmentBytes, bytesNeeded), nothing, nowMillis, nowMillis);
