@@ -99,7 +99,7 @@ final class TransactionApplier {
       return create(init);
     }
     ProducerPair caller = init.previous();
-    // The epoch was raised on behalf of this caller, and nobody has used the new one.
+    // The epoch was raised on behalf of this caller, and no producer has used the new one.
     boolean resumes = caller != null && record.raisedSince(caller) != null;
     if (caller != null && !resumes && !caller.equals(record.producer())) {
       return Rejection.FENCED;

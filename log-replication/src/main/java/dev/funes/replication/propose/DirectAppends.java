@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Has large batches written once, directly into their segments, and not into the Raft log first.
  *
- * <p>The leader says where they go, and so has to know at which offset their partition will end
- * when it comes to them. It does as long as all that is under way to the partition are appends, or
- * markers that are certain to be written. Otherwise batches go through the Raft log, until nothing
- * is under way. If one of them is refused after all, those under way behind it are, too, and their
- * producers send them again. Small ones always go through the Raft log.
+ * <p>The leader chooses their positions, so it must predict the partition's end offset. It can do
+ * so while only appends, or markers that are certain to be written, are in flight. Otherwise
+ * batches go through the Raft log until nothing is in flight. If apply rejects a batch, it also
+ * rejects those in flight behind it, and their producers retry. Small batches always go through the
+ * Raft log.
  *
  * <p>Each leader begins a new segment with the first batch of a partition that it sends so: from
  * there on segments begin at the same offsets on all replicas, whatever was before. Where they do
