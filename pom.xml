@@ -31,6 +31,8 @@
     <module>listeners/common</module>
     <module>listeners/kafka</module>
     <module>listeners/http</module>
+    <module>listeners/gateway</module>
+    <module>listeners/amqp</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>
@@ -74,6 +76,8 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.3.1</kafka.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
+    <spring-rabbit.version>4.2.0</spring-rabbit.version>
     <!-- The version that grpc-netty is built with. -->
     <netty.version>4.2.17.Final</netty.version>
     <lit-html.version>3.3.2</lit-html.version>
@@ -197,6 +201,16 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>listener-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-amqp</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -401,6 +415,23 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-codec-http</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId>
+        <artifactId>amqp-client</artifactId>
+        <version>${amqp-client.version}</version>
+        <exclusions>
+          <!-- Only its optional Netty transport needs these. -->
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.amqp</groupId>
+        <artifactId>spring-rabbit</artifactId>
+        <version>${spring-rabbit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>

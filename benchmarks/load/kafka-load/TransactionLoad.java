@@ -9,21 +9,23 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The client of {@code benchmarks/harness/transactions}. One producer sends records of 1 KiB for
- * {@code --commit-millis}, at least one, and then commits. Prints one JSON object.
+ * The client of {@code benchmarks/harness/transactions}. One producer commits transactions with
+ * records of 1 KiB. It adjusts their number, at least one, so that a transaction and its commit take
+ * {@code --commit-millis}. Prints one JSON object.
  */
 public final class TransactionLoad {
   private static final int RECORD_BYTES = 1 << 10;
 
   private final KafkaProducer<byte[], byte[]> producer;
   private final String topic;
-  private final long sendNanos;
+  private final long periodNanos;
   private final byte[] value = new byte[RECORD_BYTES];
+  private double recordsPerTransaction = 1;
 
-  private TransactionLoad(KafkaProducer<byte[], byte[]> producer, String topic, long sendNanos) {
+  private TransactionLoad(KafkaProducer<byte[], byte[]> producer, String topic, long periodNanos) {
     this.producer = producer;
     this.topic = topic;
-    this.sendNanos = sendNanos;
+    this.periodNanos = periodNanos;
     new SplittableRandom(1).nextBytes(value);
   }
 
@@ -33,12 +35,12 @@ public final class TransactionLoad {
     config.put("bootstrap.servers", options.servers());
     config.put("transactional.id", "load");
     config.putAll(options.pairs("set"));
-    long sendNanos = TimeUnit.MILLISECONDS.toNanos(options.number("commit-millis", 0));
+    long periodNanos = TimeUnit.MILLISECONDS.toNanos(options.number("commit-millis", 0));
     try (Topics.Lease topic = Topics.lease(options);
         KafkaProducer<byte[], byte[]> producer =
             new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
       producer.initTransactions();
-      TransactionLoad load = new TransactionLoad(producer, topic.name(), sendNanos);
+      TransactionLoad load = new TransactionLoad(producer, topic.name(), periodNanos);
       load.run(options.nanos("warm-up", 0));
       Map<String, Object> result = load.run(options.nanos("duration", 0));
       System.out.println(new ObjectMapper().writeValueAsString(result));
@@ -63,13 +65,15 @@ public final class TransactionLoad {
 
   private long transaction() {
     long start = System.nanoTime();
-    long records = 0;
+    long records = Math.round(recordsPerTransaction);
     producer.beginTransaction();
-    do {
+    for (long i = 0; i < records; i++) {
       producer.send(new ProducerRecord<>(topic, value));
-      records++;
-    } while (System.nanoTime() - start < sendNanos);
+    }
     producer.commitTransaction();
+    // The root damps the effect of one slow commit.
+    double factor = Math.sqrt((double) periodNanos / (System.nanoTime() - start));
+    recordsPerTransaction = Math.max(1, recordsPerTransaction * factor);
     return records;
   }
 }

@@ -152,10 +152,10 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 3");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 4");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 3\n");
+        .endsWith("the cluster is already at feature level 4\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
         .startsWith("{\"done\":false,\"previousFeatureLevel\":3,\"featureLevel\":3,\"nodeList\":[")
         .contains("\"supportedFeatureLevel\":3");

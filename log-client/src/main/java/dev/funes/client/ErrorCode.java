@@ -96,5 +96,15 @@ public enum ErrorCode {
   /** The call does not fit the state of the transaction. Nothing was changed. */
   INVALID_TRANSACTION_STATE,
   /** The transaction timed out, or an operator aborted it. */
-  TRANSACTION_ABORTED
+  TRANSACTION_ABORTED,
+  /** The queue does not exist. */
+  UNKNOWN_QUEUE,
+  /** A queue with this name exists. */
+  QUEUE_EXISTS,
+  /**
+   * The queue has an exclusive consumer, or has other consumers and exclusive use was requested.
+   */
+  QUEUE_IN_USE,
+  /** The exchange does not exist. */
+  UNKNOWN_EXCHANGE
 }

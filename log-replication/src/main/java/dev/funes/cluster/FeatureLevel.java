@@ -24,8 +24,11 @@ public final class FeatureLevel {
   /** Adds transactions. The same level as {@link #COMPACTION}. */
   public static final int TRANSACTIONS = 3;
 
+  /** Adds the catalog and the rows of queues. */
+  public static final int QUEUES = 4;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = TRANSACTIONS;
+  public static final int SUPPORTED = QUEUES;
 
   private FeatureLevel() {}
 

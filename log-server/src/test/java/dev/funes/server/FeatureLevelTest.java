@@ -92,7 +92,7 @@ class FeatureLevelTest {
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 3";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 4";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -207,7 +207,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(3);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(4);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));

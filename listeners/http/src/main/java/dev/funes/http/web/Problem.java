@@ -118,6 +118,8 @@ public final class Problem extends RuntimeException {
           UNKNOWN_GROUP,
           UNKNOWN_MEMBER,
           UNKNOWN_BOOKMARK,
+          UNKNOWN_QUEUE,
+          UNKNOWN_EXCHANGE,
           UNKNOWN_TRANSACTIONAL_ID,
           UNKNOWN_USER ->
           404;
@@ -129,8 +131,10 @@ public final class Problem extends RuntimeException {
           MEMBER_KICKED,
           MEMBER_REPLACED,
           NOT_OWNER,
+          QUEUE_IN_USE,
           GROUP_NOT_EMPTY,
           GROUP_RESETTING,
+          QUEUE_EXISTS,
           BOOKMARK_EXISTS,
           NOTHING_TO_UNDO,
           USER_EXISTS,

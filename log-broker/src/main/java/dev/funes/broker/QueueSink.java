@@ -1,0 +1,16 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.Delivery;
+import java.util.List;
+
+/** The listener's side of a {@link QueueSession}. One thread at a time calls it. */
+public interface QueueSink {
+  /** False while the client has not read earlier deliveries. The session then leases nothing. */
+  boolean isReady();
+
+  /** Sends about 1 MiB of records at most, without blocking. */
+  void deliver(List<Delivery> deliveries);
+
+  /** The session has ended, because the queue was deleted or access was revoked, for example. */
+  void fail(BrokerError error);
+}

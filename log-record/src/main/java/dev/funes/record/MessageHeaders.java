@@ -1,0 +1,24 @@
+package dev.funes.record;
+
+/** The record headers that queues and exchanges interpret. Their values are UTF-8 text. */
+public final class MessageHeaders {
+  /** No queue delivers the record before this time, in milliseconds since 1970. */
+  public static final String DELIVER_AT = "funes-deliver-at";
+
+  /** The record expires at this time, in milliseconds since 1970, unless it is leased. */
+  public static final String EXPIRES_AT = "funes-expires-at";
+
+  /** The exchange that the record was published to. Only records that were routed have it. */
+  public static final String EXCHANGE = "funes-exchange";
+
+  /** The routing key. A record without this header is routed by its key. */
+  public static final String ROUTING_KEY = "funes-routing-key";
+
+  /** The identifier that the publisher gave the message. */
+  public static final String MESSAGE_ID = "funes-message-id";
+
+  /** The media type of the record's value. */
+  public static final String CONTENT_TYPE = "content-type";
+
+  private MessageHeaders() {}
+}
