@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -21,6 +22,13 @@ public record ListenerContext(
     List<Object> components) {
   public ListenerContext {
     components = List.copyOf(components);
+  }
+
+  /** Returns a context that also has this component. */
+  public ListenerContext with(Object component) {
+    List<Object> all = new ArrayList<>(components);
+    all.add(component);
+    return new ListenerContext(broker, executor, timer, clock, all);
   }
 
   /** Returns the address of a listener; empty if the node is not configured to run it. */

@@ -16,6 +16,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.MetricsApi;
 import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.SecurityApi;
@@ -94,6 +95,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final ClusterActivity activity;
   private final Diagnostics diagnostics;
   private final List<Listener.Running> listeners = new CopyOnWriteArrayList<>();
+  private final List<NodeService.Running> services = new CopyOnWriteArrayList<>();
 
   /**
    * The broker closes the network, but not the replica.
@@ -193,6 +195,10 @@ public final class LocalBroker implements Broker, AutoCloseable {
     }
     ListenerContext context =
         new ListenerContext(this, threads.requests(), threads.timer(), clock, components);
+    for (NodeService service : NodeService.installed()) {
+      services.add(service.start(context, replica.self()));
+      context = context.with(services.getLast());
+    }
     for (Listener listener : Listener.installed()) {
       listener.start(context).ifPresent(listeners::add);
     }
@@ -332,6 +338,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     coordinator.close(); // Before the connections close, so that members are told to move.
     classicGroups.close();
     listeners.forEach(Listener.Running::close);
+    services.forEach(NodeService.Running::close);
     transactions.close();
     activity.close();
     metrics.close();

@@ -1,0 +1,12 @@
+package dev.funes.gateway;
+
+/** What a client does with a message that it has received. */
+public enum Disposition {
+  ACK,
+  /** The queue delivers the message again. */
+  REQUEUE,
+  /** The message becomes a dead letter. */
+  REJECT,
+  /** The message was not sent to the client, so this delivery does not count. */
+  RETURN
+}

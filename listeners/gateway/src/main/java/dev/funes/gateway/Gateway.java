@@ -1,0 +1,16 @@
+package dev.funes.gateway;
+
+import dev.funes.broker.RequestContext;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The exchanges and queues of messaging protocols, on one node. A listener gets it with {@code
+ * context.component(Gateway.class)}. Thread-safe.
+ */
+public interface Gateway {
+  /**
+   * Opens the state of one authenticated connection. Every valid virtual host exists. Fails if the
+   * cluster's feature level is too low.
+   */
+  CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost);
+}

@@ -1,0 +1,84 @@
+package dev.funes.gateway;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The operations of one connection, with the access rules and quotas of its principal. Names are
+ * those that the client uses; the default exchange has the empty name.
+ *
+ * <p>Thread-safe. No method blocks or throws. A future fails with a cause that {@link
+ * GatewayException#from} explains, and may complete on any thread, including the caller's.
+ */
+public interface GatewayClient {
+  /** Creates the exchange, unless an equivalent one exists. */
+  CompletableFuture<Void> declareExchange(ExchangeSpec exchange);
+
+  /** Fails with NOT_FOUND unless the exchange exists. */
+  CompletableFuture<Void> checkExchange(String name);
+
+  /** Succeeds if the exchange does not exist. */
+  CompletableFuture<Void> deleteExchange(String name, boolean ifUnused);
+
+  /** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
+  CompletableFuture<QueueStatus> declareQueue(QueueSpec queue);
+
+  /** Fails with NOT_FOUND unless the queue exists. */
+  CompletableFuture<QueueStatus> checkQueue(String name);
+
+  /** Returns the number of messages that the queue had; 0 if it does not exist. */
+  CompletableFuture<Long> deleteQueue(String name, boolean ifUnused, boolean ifEmpty);
+
+  /** Returns the number of messages removed. */
+  CompletableFuture<Long> purge(String queue);
+
+  /** Succeeds if the binding exists. */
+  CompletableFuture<Void> bind(BindingSpec binding);
+
+  /** Succeeds if the binding does not exist. */
+  CompletableFuture<Void> unbind(BindingSpec binding);
+
+  /**
+   * Routes a message, and completes when every copy is committed. A partition stores the messages
+   * of one client in the order of the calls, each at most once; results complete in any order. Some
+   * copies may be stored although the result fails with UNAVAILABLE.
+   *
+   * @param moreRoutingKeys keys by which the message is routed besides its own
+   * @return false if the message reached no queue
+   */
+  CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys);
+
+  /**
+   * Completes when the client may publish more, within the limits on bytes in flight and its
+   * produce quota. Call it after {@link #publish}, and read nothing until it is done, which it
+   * usually is at once. Never fails.
+   */
+  CompletableFuture<Void> capacity();
+
+  /**
+   * Adds a consumer, without credit.
+   *
+   * @param exclusive true to fail with IN_USE if the queue has a consumer, and to keep others out
+   */
+  CompletableFuture<Subscription> subscribe(String queue, boolean exclusive, MessageSink sink);
+
+  /** Adds a consumer of direct replies, without credit. Its queue name is the reply address. */
+  CompletableFuture<Subscription> subscribeToReplies(MessageSink sink);
+
+  /** Takes one message, which the caller must settle. Empty if none is ready. */
+  CompletableFuture<Optional<Taken>> get(String queue);
+
+  /**
+   * Settles messages from any subscription or {@link #get} of this client. Completes when that is
+   * committed, or has become pointless because a lease ended or a queue was deleted. Calls are
+   * batched.
+   */
+  CompletableFuture<Void> settle(List<Received> messages, Disposition disposition);
+
+  /**
+   * Completes pending publishes and settlements, releases unsettled messages, and deletes the
+   * client's exclusive queues. Never fails.
+   */
+  CompletableFuture<Void> close();
+}

@@ -1,0 +1,121 @@
+package dev.funes.gateway;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PrintableText;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A rejected or failed operation. It reports no fault of the node, so it has no stack trace. */
+public final class GatewayException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final int SHOWN_LENGTH_MAX = 80;
+
+  /** The kinds of failures, which each protocol maps to its own errors. */
+  public enum Kind {
+    NOT_FOUND,
+    /** The queue is exclusive to another connection. */
+    LOCKED,
+    /** The exchange or queue exists with other settings. See {@link #difference}. */
+    INEQUIVALENT,
+    /** The exchange has bindings, or the queue has consumers or an exclusive consumer. */
+    IN_USE,
+    NOT_EMPTY,
+    /** Access rules deny the operation, or it is not allowed on this exchange or name. */
+    ACCESS_DENIED,
+    /** The client's credential is no longer valid. */
+    UNAUTHENTICATED,
+    /** A name, argument or message is invalid. */
+    INVALID,
+    UNSUPPORTED,
+    /** A size or count exceeds its limit. */
+    LIMIT,
+    /** The cluster did not complete the operation in time. It may still take effect. */
+    UNAVAILABLE,
+    INTERNAL
+  }
+
+  /** The settings that a repeated declaration must not change. */
+  public enum Setting {
+    TYPE,
+    DURABLE,
+    AUTO_DELETE,
+    INTERNAL,
+    ALTERNATE_EXCHANGE,
+    MESSAGE_TTL,
+    LENGTH_MAX,
+    EXPIRES,
+    DELIVERIES_MAX,
+    LEASE,
+    DEAD_LETTER_EXCHANGE,
+    DEAD_LETTER_ROUTING_KEY,
+    SINGLE_ACTIVE_CONSUMER
+  }
+
+  /** The first setting in which a declaration differs. An empty value was not given. */
+  public record Difference(Setting setting, Optional<String> received, Optional<String> current) {}
+
+  private final Kind kind;
+  private final transient @Nullable Difference difference;
+
+  public GatewayException(Kind kind, String message) {
+    this(kind, message, null);
+  }
+
+  public GatewayException(Kind kind, String message, @Nullable Difference difference) {
+    super(message, null, false, false);
+    this.kind = kind;
+    this.difference = difference;
+  }
+
+  /** Explains why a future of the gateway or the broker failed. */
+  public static GatewayException from(Throwable failure) {
+    return Errors.unwrap(failure) instanceof GatewayException known
+        ? known
+        : of(Errors.from(failure));
+  }
+
+  public static GatewayException of(BrokerError error) {
+    Kind kind =
+        switch (error.code()) {
+          case UNKNOWN_QUEUE, UNKNOWN_EXCHANGE, UNKNOWN_TOPIC -> Kind.NOT_FOUND;
+          case QUEUE_IN_USE -> Kind.IN_USE;
+          case PERMISSION_DENIED -> Kind.ACCESS_DENIED;
+          case UNAUTHENTICATED -> Kind.UNAUTHENTICATED;
+          case INVALID_ARGUMENT ->
+              error.field().equals("feature_level") ? Kind.UNSUPPORTED : Kind.INVALID;
+          case RECORD_TOO_LARGE, BATCH_TOO_LARGE, LIMIT_EXCEEDED -> Kind.LIMIT;
+          case INTERNAL -> Kind.INTERNAL;
+          default -> Kind.UNAVAILABLE;
+        };
+    return new GatewayException(kind, error.message());
+  }
+
+  /** Returns text such as {@code queue 'orders' in vhost '/'}, which is safe in a log. */
+  public static String subject(String type, String virtualHost, String name) {
+    return "%s '%s' in vhost '%s'".formatted(type, shown(name), shown(virtualHost));
+  }
+
+  /** Shortens a client's text, and makes it safe in a log. */
+  public static String shown(String text) {
+    return PrintableText.of(text, SHOWN_LENGTH_MAX);
+  }
+
+  public static GatewayException notFound(String type, String virtualHost, String name) {
+    return new GatewayException(Kind.NOT_FOUND, "no " + subject(type, virtualHost, name));
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Present if the kind is INEQUIVALENT. */
+  public Optional<Difference> difference() {
+    return Optional.ofNullable(difference);
+  }
+
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
+}

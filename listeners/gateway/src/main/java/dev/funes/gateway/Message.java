@@ -1,0 +1,77 @@
+package dev.funes.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.proto.v1.Record;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message as it is published and delivered. The arrays are not copied and must not be modified.
+ *
+ * @param headers the record's headers, except those that hold the exchange and the routing key
+ */
+@SuppressWarnings("ArrayRecordComponent") // bytes without a copy; messages are not compared
+public record Message(
+    String exchange,
+    String routingKey,
+    byte @Nullable [] key,
+    byte @Nullable [] value,
+    List<Header> headers) {
+  // Written out because javac drops @Nullable from the implicit constructor.
+  public Message(
+      String exchange,
+      String routingKey,
+      byte @Nullable [] key,
+      byte @Nullable [] value,
+      List<Header> headers) {
+    this.exchange = exchange;
+    this.routingKey = routingKey;
+    this.key = key;
+    this.value = value;
+    this.headers = headers;
+  }
+
+  /**
+   * Reads a record, which any protocol may have written. Without the header for it, the exchange is
+   * the default one, and the routing key is the record's key.
+   *
+   * @param defaultRoutingKey applies if the record has no key either
+   */
+  public static Message of(Record record, String defaultRoutingKey) {
+    String exchange = "";
+    String routingKey = null;
+    List<Header> headers = new ArrayList<>(record.getHeadersCount());
+    for (var header : record.getHeadersList()) {
+      switch (header.getName()) {
+        case MessageHeaders.EXCHANGE -> exchange = header.getValue().toStringUtf8();
+        case MessageHeaders.ROUTING_KEY -> routingKey = header.getValue().toStringUtf8();
+        default ->
+            headers.add(
+                new Header(
+                    header.getName(), header.hasValue() ? header.getValue().toByteArray() : null));
+      }
+    }
+    if (routingKey == null) {
+      routingKey = record.hasKey() ? record.getKey().toStringUtf8() : defaultRoutingKey;
+    }
+    return new Message(
+        exchange,
+        routingKey,
+        record.hasKey() ? record.getKey().toByteArray() : null,
+        record.hasValue() ? record.getValue().toByteArray() : null,
+        headers);
+  }
+
+  /** Returns a new list of the headers of the record that stores this message. */
+  public List<Header> recordHeaders() {
+    List<Header> all = new ArrayList<>(headers.size() + 2);
+    all.add(new Header(MessageHeaders.EXCHANGE, exchange.getBytes(UTF_8)));
+    all.add(new Header(MessageHeaders.ROUTING_KEY, routingKey.getBytes(UTF_8)));
+    all.addAll(headers);
+    return all;
+  }
+}

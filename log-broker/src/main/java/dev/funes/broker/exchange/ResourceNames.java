@@ -1,0 +1,92 @@
+package dev.funes.broker.exchange;
+
+import dev.funes.cluster.TopicName;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * Maps the names that messaging clients choose to the names of queues and topics.
+ *
+ * <p>A plain name in the default virtual host stays as it is. Any other name becomes a readable
+ * form, two hyphens and a 128-bit hash of the virtual host and the name. A name that looks like
+ * such a result is not plain, so different names never share a resource. No queue gets the name of
+ * an exchange's topic or of an internal topic. Stored data depends on this mapping.
+ */
+public final class ResourceNames {
+  public static final String DEFAULT_VIRTUAL_HOST = "/";
+  public static final String EXCHANGE_PREFIX = "exchange.";
+
+  /** Stands for the default exchange, whose name is empty, in access rules. */
+  public static final String DEFAULT_EXCHANGE = "amq.default";
+
+  private static final String INTERNAL_PREFIX = "funes.";
+  private static final String SEPARATOR = "--";
+  private static final int HASH_DIGITS = 32;
+  private static final int READABLE_LENGTH_MAX = 180;
+
+  private ResourceNames() {}
+
+  /** Returns the name of a queue, and of the topic that is created for it. */
+  public static String queue(String virtualHost, String name) {
+    if (isPlain(virtualHost, name, TopicName.LENGTH_MAX) && !isReserved(name)) {
+      return name;
+    }
+    String hashed = hashed(virtualHost, name);
+    return isReserved(hashed) ? "queue." + hashed : hashed;
+  }
+
+  /** Returns the topic of an exchange. */
+  public static String exchangeTopic(String virtualHost, String name) {
+    String known = name.isEmpty() ? DEFAULT_EXCHANGE : name;
+    boolean plain = isPlain(virtualHost, known, TopicName.LENGTH_MAX - EXCHANGE_PREFIX.length());
+    return EXCHANGE_PREFIX + (plain ? known : hashed(virtualHost, known));
+  }
+
+  /** True for the topics of exchanges, and for the topics and queues that Funes itself uses. */
+  public static boolean isReserved(String resource) {
+    return resource.startsWith(EXCHANGE_PREFIX) || resource.startsWith(INTERNAL_PREFIX);
+  }
+
+  /** Returns a hash that differs for different lists of texts. */
+  public static String hash(List<String> texts) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      for (String text : texts) {
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * text.length());
+        bytes.putInt(text.length()).asCharBuffer().put(text);
+        digest.update(bytes.array());
+      }
+      return HexFormat.of().formatHex(digest.digest(), 0, HASH_DIGITS / 2);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+
+  private static boolean isPlain(String virtualHost, String name, int lengthMax) {
+    return virtualHost.equals(DEFAULT_VIRTUAL_HOST)
+        && name.length() <= lengthMax
+        && TopicName.problem(name) == null
+        && !looksHashed(name);
+  }
+
+  private static boolean looksHashed(String name) {
+    int hashStart = name.length() - HASH_DIGITS;
+    return name.startsWith(SEPARATOR, hashStart - SEPARATOR.length())
+        && name.substring(hashStart).chars().allMatch(HexFormat::isHexDigit);
+  }
+
+  private static String hashed(String virtualHost, String name) {
+    // The virtual host has no dot here, so that the prefix "a." selects no name in the host "a.b".
+    String host =
+        virtualHost.equals(DEFAULT_VIRTUAL_HOST)
+            ? ""
+            : virtualHost.replaceAll("[^a-zA-Z0-9_-]", "_") + ".";
+    String readable = host + name.replaceAll("[^a-zA-Z0-9._-]", "_");
+    return readable.substring(0, Math.min(readable.length(), READABLE_LENGTH_MAX))
+        + SEPARATOR
+        + hash(List.of(virtualHost, name));
+  }
+}
