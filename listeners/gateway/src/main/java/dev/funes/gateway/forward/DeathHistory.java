@@ -1,0 +1,160 @@
+package dev.funes.gateway.forward;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.record.Header;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where and why a message has been a dead letter. Each entry is one record header, whose value has
+ * the form of a URL query.
+ *
+ * @param deaths one entry for each queue and reason, the most recent first
+ * @param first the first death; null if there was none
+ */
+public record DeathHistory(List<Death> deaths, @Nullable Death first) {
+  public static final String DEATH = "funes-death";
+  public static final String FIRST_DEATH = "funes-first-death";
+
+  /** The reason that shows that a consumer has seen the message. */
+  static final String REJECTED = "rejected";
+
+  /** The least recent entries are dropped beyond this number. */
+  static final int DEATHS_MAX = 100;
+
+  /**
+   * The deaths of a message in one queue for one reason. All but the count describe the first.
+   *
+   * @param reason {@code rejected}, {@code expired}, {@code maxlen} or {@code delivery_limit}
+   * @param exchange where the message had been published
+   * @param originalExpiration the time to live that the message had, in milliseconds
+   */
+  public record Death(
+      String queue,
+      String reason,
+      long count,
+      long timeMillis,
+      String exchange,
+      List<String> routingKeys,
+      @Nullable String originalExpiration) {}
+
+  /** Reads the history of a message, and ignores malformed entries. */
+  public static DeathHistory of(List<Header> headers) {
+    List<Death> deaths = new ArrayList<>();
+    Death first = null;
+    for (Header header : headers) {
+      Death death = isHeader(header.name()) ? parse(header.value()) : null;
+      if (death != null && header.name().equals(FIRST_DEATH)) {
+        first = death;
+      } else if (death != null && deaths.size() < DEATHS_MAX) {
+        deaths.add(death);
+      }
+    }
+    return new DeathHistory(deaths, first);
+  }
+
+  public static boolean isHeader(String name) {
+    return name.equals(DEATH) || name.equals(FIRST_DEATH);
+  }
+
+  public List<Header> headers() {
+    List<Header> headers = new ArrayList<>();
+    deaths.forEach(death -> headers.add(new Header(DEATH, format(death))));
+    if (first != null) {
+      headers.add(new Header(FIRST_DEATH, format(first)));
+    }
+    return headers;
+  }
+
+  /** Returns the history after one more death. */
+  DeathHistory with(Death death) {
+    List<Death> changed = new ArrayList<>(List.of(death));
+    for (Death earlier : deaths) {
+      if (earlier.queue.equals(death.queue) && earlier.reason.equals(death.reason)) {
+        changed.set(0, countedAgain(earlier));
+      } else if (changed.size() < DEATHS_MAX) {
+        changed.add(earlier);
+      }
+    }
+    return new DeathHistory(changed, first == null ? death : first);
+  }
+
+  /**
+   * True if the message has died in this queue, and no consumer has rejected it there or since. It
+   * would then circle forever.
+   */
+  boolean isCycle(String queue) {
+    for (Death death : deaths) {
+      if (death.reason.equals(REJECTED)) {
+        return false;
+      }
+      if (death.queue.equals(queue)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Death countedAgain(Death death) {
+    return new Death(
+        death.queue,
+        death.reason,
+        Math.max(death.count, death.count + 1),
+        death.timeMillis,
+        death.exchange,
+        death.routingKeys,
+        death.originalExpiration);
+  }
+
+  private static byte[] format(Death death) {
+    StringJoiner text = new StringJoiner("&");
+    text.add(field("queue", death.queue)).add(field("reason", death.reason));
+    text.add("count=" + death.count).add("time=" + death.timeMillis);
+    text.add(field("exchange", death.exchange));
+    death.routingKeys.forEach(key -> text.add(field("routing-key", key)));
+    if (death.originalExpiration != null) {
+      text.add(field("expiration", death.originalExpiration));
+    }
+    return text.toString().getBytes(UTF_8);
+  }
+
+  private static String field(String name, String value) {
+    return name + "=" + URLEncoder.encode(value, UTF_8);
+  }
+
+  private static @Nullable Death parse(byte @Nullable [] value) {
+    if (value == null) {
+      return null;
+    }
+    Map<String, String> fields = new HashMap<>();
+    List<String> routingKeys = new ArrayList<>();
+    try {
+      for (String field : new String(value, UTF_8).split("&", -1)) {
+        String[] parts = field.split("=", 2);
+        String text = parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "";
+        if (parts[0].equals("routing-key")) {
+          routingKeys.add(text);
+        } else {
+          fields.put(parts[0], text);
+        }
+      }
+      return new Death(
+          fields.getOrDefault("queue", ""),
+          fields.getOrDefault("reason", ""),
+          Long.parseLong(fields.getOrDefault("count", "")),
+          Long.parseLong(fields.getOrDefault("time", "")),
+          fields.getOrDefault("exchange", ""),
+          routingKeys,
+          fields.get("expiration"));
+    } catch (IllegalArgumentException malformed) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.TopicSettings;
+import dev.funes.record.LogRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the inbox of this node from its end, and creates it when the first tap needs it. Confined
+ * to the thread of the taps, on which its futures also complete.
+ */
+final class InboxReader implements PartitionFollower.Reader {
+  private static final long RETENTION_MILLIS = TimeUnit.HOURS.toMillis(1);
+  private static final long RETENTION_BYTES = 1 << 30;
+  private static final long SEGMENT_BYTES = 16 << 20;
+  private static final int CHUNK_BYTES_MAX = 256 << 10;
+  private static final long WAIT_MILLIS_MAX = 10_000;
+  private static final long RETRY_MILLIS = 100;
+
+  /** Creating the inbox and reading its end offset can be repeated whatever their outcome was. */
+  private static final Set<ErrorCode> RETRIABLE =
+      Set.of(
+          ErrorCode.NOT_LEADER, ErrorCode.RETRY, ErrorCode.UNAVAILABLE, ErrorCode.UNKNOWN_OUTCOME);
+
+  private record Waiter(long offset, CompletableFuture<Void> reached) {}
+
+  private final Broker broker;
+  private final RequestContext context;
+  private final ScheduledExecutorService thread;
+  private final String topic;
+  private final PartitionFollower.Reader taps;
+  private final List<Waiter> waiters = new ArrayList<>();
+  private @Nullable CompletableFuture<Void> started;
+  private @Nullable PartitionFollower follower;
+  private long topicId;
+
+  InboxReader(
+      Broker broker,
+      RequestContext context,
+      ScheduledExecutorService thread,
+      String topic,
+      PartitionFollower.Reader taps) {
+    this.broker = broker;
+    this.context = context;
+    this.thread = thread;
+    this.topic = topic;
+    this.taps = taps;
+  }
+
+  /** Completes once every record that is appended later will be read. */
+  CompletableFuture<Void> start() {
+    if (started == null || started.isCompletedExceptionally()) {
+      started =
+          retry(this::create)
+              .thenCompose(_ -> retry(this::endOffset))
+              .thenAcceptAsync(this::follow, thread);
+    }
+    return started;
+  }
+
+  /** Completes once every record that was committed before this call has been read. */
+  CompletableFuture<Void> catchUp() {
+    return retry(this::endOffset).thenComposeAsync(this::whenRead, thread);
+  }
+
+  /** The first offset that has not been passed to the taps. */
+  long position() {
+    return follower == null ? 0 : follower.position();
+  }
+
+  /** Returns a follower, not yet started, of records that have been read before. */
+  PartitionFollower reread(long offset, int chunkBytesMax, PartitionFollower.Reader reader) {
+    var range = new FetchRange(topic, 0, offset, position(), topicId);
+    return new PartitionFollower(broker.log(), context, thread, range, chunkBytesMax, reader);
+  }
+
+  @Override
+  public void read(List<LogRecord> records, long nextOffset) {
+    taps.read(records, nextOffset);
+    List<Waiter> reached = waiters.stream().filter(each -> each.offset <= nextOffset).toList();
+    waiters.removeIf(each -> each.offset <= nextOffset);
+    reached.forEach(each -> each.reached.complete(null));
+  }
+
+  @Override
+  public void lost(BrokerError error) {
+    if (follower != null) {
+      follower.close();
+    }
+    follower = null;
+    started = null;
+    taps.lost(error);
+    List<Waiter> waiting = List.copyOf(waiters);
+    waiters.clear();
+    waiting.forEach(each -> each.reached.completeExceptionally(new BrokerException(error)));
+  }
+
+  private void follow(long endOffset) {
+    Topic found = broker.view().topic(topic);
+    if (found == null) {
+      throw new BrokerException(Errors.unavailable("topic " + topic + " was just deleted"));
+    }
+    topicId = found.topicId();
+    var range = new FetchRange(topic, 0, endOffset, FetchRange.NO_END, topicId);
+    follower = new PartitionFollower(broker.log(), context, thread, range, CHUNK_BYTES_MAX, this);
+    follower.start();
+  }
+
+  private CompletableFuture<Void> whenRead(long offset) {
+    if (position() >= offset) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Waiter waiter = new Waiter(offset, new CompletableFuture<>());
+    waiters.add(waiter);
+    Runnable giveUp =
+        () -> {
+          waiters.remove(waiter);
+          waiter.reached.completeExceptionally(
+              new BrokerException(Errors.unavailable("this node is behind in topic " + topic)));
+        };
+    var timeout = thread.schedule(giveUp, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return waiter.reached.whenComplete((_, _) -> timeout.cancel(false));
+  }
+
+  private CompletableFuture<Boolean> create() {
+    var settings =
+        TopicSettings.newBuilder()
+            .setRetentionMillis(RETENTION_MILLIS)
+            .setRetentionBytes(RETENTION_BYTES)
+            .setSegmentBytes(SEGMENT_BYTES);
+    var request =
+        CreateTopicRequest.newBuilder().setName(topic).setPartitionCount(1).setSettings(settings);
+    return broker
+        .topics()
+        .create(context, request.build())
+        .handle(
+            (_, failure) -> {
+              BrokerError error = failure == null ? null : Errors.from(failure);
+              if (error != null && error.code() != ErrorCode.TOPIC_EXISTS) {
+                throw new BrokerException(error);
+              }
+              return error == null;
+            });
+  }
+
+  private CompletableFuture<Long> endOffset() {
+    return broker
+        .log()
+        .listOffsets(context, List.of(OffsetQuery.stable(topic, 0)))
+        .thenApply(results -> results.getFirst().offset());
+  }
+
+  private <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> call) {
+    return retry(call, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX));
+  }
+
+  private <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> call, long deadlineNanos) {
+    return CompletableFuture.completedFuture(null)
+        .thenCompose(_ -> call.get())
+        .exceptionallyComposeAsync(
+            failure -> {
+              BrokerError error = Errors.from(failure);
+              if (!RETRIABLE.contains(error.code()) || System.nanoTime() - deadlineNanos > 0) {
+                throw new BrokerException(error);
+              }
+              var later =
+                  CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, thread);
+              return CompletableFuture.runAsync(() -> {}, later)
+                  .thenCompose(_ -> retry(call, deadlineNanos));
+            },
+            thread);
+  }
+}

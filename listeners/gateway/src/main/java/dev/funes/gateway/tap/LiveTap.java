@@ -1,0 +1,240 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.SettleResponse.Result;
+import dev.funes.proto.v1.Settlement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the messages of one tap to its consumers. Confined to the thread of the taps. */
+final class LiveTap {
+  /** A request for messages that is waiting for them to be read from the inbox. */
+  private record Get(TapSession holder, int recordsMax, CompletableFuture<List<Delivery>> result) {}
+
+  private final TapContext node;
+  private final String id;
+  private final Queue queue;
+  private final Consumer<BrokerError> onLost;
+  private final TapMessages messages;
+  private final List<TapSession> sessions = new ArrayList<>();
+
+  /** The subscribed sessions; the first has the next turn. */
+  private final Deque<TapSession> consumers = new ArrayDeque<>();
+
+  private final Deque<Get> gets = new ArrayDeque<>();
+  private @Nullable BrokerError ended;
+
+  LiveTap(TapContext node, String id, Queue queue, Consumer<BrokerError> onLost) {
+    this.node = node;
+    this.id = id;
+    this.queue = queue;
+    this.onLost = onLost;
+    this.messages = new TapMessages(node.memory());
+  }
+
+  String id() {
+    return id;
+  }
+
+  Queue queue() {
+    return queue;
+  }
+
+  void requireOpen() {
+    if (ended != null) {
+      throw new BrokerException(ended);
+    }
+  }
+
+  /** Adds the next record of the inbox. {@link #dispatch} must follow. */
+  void add(TapRecord record) {
+    messages.add(record);
+  }
+
+  long missingOffset() {
+    return messages.missingOffset();
+  }
+
+  void reread(long fromOffset, List<TapRecord> records, long nextOffset) {
+    messages.reread(fromOffset, records, nextOffset);
+    dispatch();
+  }
+
+  void join(TapSession session) {
+    requireOpen();
+    sessions.add(session);
+  }
+
+  void subscribe(TapSession session) {
+    if (consumers.stream().anyMatch(other -> other.isExclusive() || session.isExclusive())) {
+      throw new BrokerException(
+          Errors.of(ErrorCode.QUEUE_IN_USE, "queue " + queue.getName() + " is in exclusive use"));
+    }
+    join(session);
+    consumers.add(session);
+  }
+
+  void unsubscribe(TapSession session) {
+    consumers.remove(session);
+  }
+
+  void leave(TapSession session) {
+    consumers.remove(session);
+    sessions.remove(session);
+    gets.removeIf(get -> get.holder.equals(session) && get.result.complete(List.of()));
+    messages.requeueAll(session);
+    dispatch();
+  }
+
+  CompletableFuture<List<Delivery>> get(TapSession holder, int recordsMax) {
+    requireOpen();
+    if (!sessions.contains(holder)) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    Get get = new Get(holder, recordsMax, new CompletableFuture<>());
+    gets.add(get);
+    dispatch();
+    return get.result;
+  }
+
+  /** {@link #dispatch} must follow. A rejected message is dropped, and a lease never expires. */
+  Result settle(Settlement settlement) {
+    long offset = settlement.getReceipt().getOffset();
+    long leaseId = settlement.getReceipt().getLeaseId();
+    boolean settled =
+        switch (settlement.getAction()) {
+          case ACK, REJECT -> messages.remove(offset, leaseId);
+          case NACK -> messages.requeue(offset, leaseId, true);
+          case RETURN -> messages.requeue(offset, leaseId, false);
+          case EXTEND -> true;
+          case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
+    return settled ? Result.SETTLED : Result.LEASE_LOST;
+  }
+
+  Tap.Counts counts() {
+    requireOpen();
+    expire();
+    return new Tap.Counts(messages.readyCount(), consumers.size());
+  }
+
+  long purge() {
+    requireOpen();
+    expire();
+    long count = messages.purge();
+    dispatch();
+    return count;
+  }
+
+  /** Delivers what is wanted, and frees the memory that the tap may not keep. */
+  void dispatch() {
+    expire();
+    serveGets();
+    serveConsumers();
+    messages.trim();
+    boolean isWanted = !gets.isEmpty() || consumers.stream().anyMatch(TapSession::wantsMore);
+    if (isWanted && messages.canLease() && missingOffset() != TapMessages.NONE) {
+      node.rereads().request(this);
+    }
+  }
+
+  /** Ends the tap because it cannot deliver all of its messages. */
+  void lose(BrokerError cause) {
+    if (ended == null) {
+      String message =
+          "exclusive queue %s has ended: %s".formatted(queue.getName(), cause.message());
+      BrokerError error = Errors.of(ErrorCode.UNKNOWN_QUEUE, message);
+      node.meters().lost.increment();
+      end(error);
+      onLost.accept(error);
+    }
+  }
+
+  void end(BrokerError error) {
+    if (ended != null) {
+      return;
+    }
+    ended = error;
+    node.taps().remove(id);
+    node.rereads().cancel(this);
+    messages.clear();
+    consumers.clear();
+    gets.forEach(get -> get.result.completeExceptionally(new BrokerException(error)));
+    gets.clear();
+    sessions.forEach(session -> session.fail(error));
+    sessions.clear();
+  }
+
+  private void serveGets() {
+    for (Get get; (get = gets.peek()) != null; ) {
+      List<Delivery> deliveries = new ArrayList<>();
+      for (Delivery next;
+          deliveries.size() < get.recordsMax && (next = lease(get.holder)) != null; ) {
+        deliveries.add(next);
+      }
+      if (!deliveries.isEmpty() || messages.readyCount() == 0) {
+        gets.remove().result.complete(deliveries);
+      } else if (!messages.canLease()) {
+        String message =
+            "queue %s has reached its limit of %d unacknowledged messages"
+                .formatted(queue.getName(), TapMessages.LEASES_MAX);
+        var error = Errors.of(ErrorCode.LIMIT_EXCEEDED, message);
+        gets.remove().result.completeExceptionally(new BrokerException(error));
+      } else {
+        return;
+      }
+    }
+  }
+
+  private void serveConsumers() {
+    for (int skipped = 0; skipped < consumers.size(); ) {
+      TapSession consumer = consumers.getFirst();
+      if (consumer.wantsMore()) {
+        Delivery delivery = lease(consumer);
+        if (delivery == null) {
+          break;
+        }
+        consumer.add(delivery);
+        skipped = 0;
+      } else {
+        skipped++;
+      }
+      consumers.addLast(consumers.removeFirst());
+    }
+    consumers.forEach(TapSession::flush);
+  }
+
+  private @Nullable Delivery lease(TapSession holder) {
+    TapMessages.Lease lease = messages.lease(holder);
+    if (lease == null) {
+      return null;
+    }
+    expire();
+    node.meters().delivered.increment();
+    return Delivery.newBuilder()
+        .setReceipt(
+            Receipt.newBuilder().setOffset(lease.record().offset()).setLeaseId(lease.leaseId()))
+        .setRecord(lease.record().record())
+        .setDeliveryCount(lease.deliveryCount())
+        .setDeadlineMillis(Long.MAX_VALUE)
+        .build();
+  }
+
+  private void expire() {
+    int count = messages.expire(node.clock().millis());
+    if (count > 0) {
+      node.meters().expired.increment(count);
+    }
+  }
+}

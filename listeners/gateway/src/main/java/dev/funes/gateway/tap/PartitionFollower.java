@@ -1,0 +1,184 @@
+package dev.funes.gateway.tap;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSession;
+import dev.funes.broker.FetchSink;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.Isolation;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.RequestContext;
+import dev.funes.record.LogRecord;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the committed records of a partition in order and once each. When the fetch fails, as it
+ * does when a node stops or replicas move, the follower opens another at its position.
+ *
+ * <p>The follower and its reader are confined to one thread.
+ */
+final class PartitionFollower {
+  private static final long RETRY_MILLIS = 100;
+
+  /** How many results may wait for the thread. */
+  private static final int QUEUED_RESULTS_MAX = 2;
+
+  /** Receives what the follower reads. */
+  interface Reader {
+    /** All records before {@code nextOffset} have now been passed on. */
+    void read(List<LogRecord> records, long nextOffset);
+
+    /** The follower has stopped, because its next record or the topic no longer exists. */
+    void lost(BrokerError error);
+  }
+
+  private final LogApi log;
+  private final RequestContext context;
+  private final ScheduledExecutorService thread;
+  private final FetchRange range;
+  private final int chunkBytesMax;
+  private final Reader reader;
+  private long position;
+  private @Nullable Fetch fetch;
+  private boolean closed;
+
+  /**
+   * @param range ends at {@link FetchRange#NO_END}, or else the reader closes the follower there
+   */
+  PartitionFollower(
+      LogApi log,
+      RequestContext context,
+      ScheduledExecutorService thread,
+      FetchRange range,
+      int chunkBytesMax,
+      Reader reader) {
+    this.log = log;
+    this.context = context;
+    this.thread = thread;
+    this.range = range;
+    this.chunkBytesMax = chunkBytesMax;
+    this.reader = reader;
+    this.position = range.offset();
+  }
+
+  /** The first offset that has not been read. */
+  long position() {
+    return position;
+  }
+
+  void start() {
+    if (closed) {
+      return;
+    }
+    var rest =
+        new FetchRange(
+            range.topic(), range.partition(), position, range.untilOffset(), range.topicId());
+    var spec =
+        new FetchSpec(List.of(rest), true, chunkBytesMax, true, "", Isolation.READ_COMMITTED);
+    Fetch opened = new Fetch();
+    fetch = opened;
+    try {
+      FetchSession session = log.openFetch(context, spec, opened);
+      opened.session = session;
+      session.start();
+    } catch (RuntimeException e) {
+      failed(Errors.from(e));
+    }
+  }
+
+  void close() {
+    closed = true;
+    cancel();
+  }
+
+  private void cancel() {
+    if (fetch != null && fetch.session != null) {
+      fetch.session.cancel();
+    }
+    fetch = null;
+  }
+
+  private void handle(FetchResult.Content content) {
+    switch (content) {
+      case FetchResult.Records(List<LogRecord> records, long next) -> advance(records, next);
+      case FetchResult.Progress(long next) -> advance(List.of(), next);
+      case FetchResult.EndReached(long next) -> advance(List.of(), next);
+      case FetchResult.OutOfRange(long offset) ->
+          lose(
+              Errors.of(
+                  ErrorCode.LIMIT_EXCEEDED,
+                  "retention removed offset %d of topic %s before it was read"
+                      .formatted(offset, range.topic())));
+      case FetchResult.TopicRecreated _ -> lose(Errors.unknownTopic(range.topic()));
+      case FetchResult.Failed(BrokerError error) -> failed(error);
+      case FetchResult.Batches _, FetchResult.FileBatches _ ->
+          throw new IllegalStateException("expected decoded records");
+    }
+  }
+
+  private void advance(List<LogRecord> records, long nextOffset) {
+    position = nextOffset;
+    reader.read(records, nextOffset);
+  }
+
+  private void failed(BrokerError error) {
+    if (error.code() == ErrorCode.UNKNOWN_TOPIC) {
+      lose(error);
+    } else {
+      cancel();
+      var _ = thread.schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void lose(BrokerError error) {
+    close();
+    reader.lost(error);
+  }
+
+  /** Moves the results of one fetch to the follower's thread. */
+  private final class Fetch implements FetchSink {
+    private final AtomicInteger queued = new AtomicInteger();
+    private @Nullable FetchSession session;
+
+    @Override
+    public boolean isReady() {
+      return queued.get() < QUEUED_RESULTS_MAX;
+    }
+
+    @Override
+    public int send(FetchResult result) {
+      pass(result.content());
+      return result.content() instanceof FetchResult.Records(List<LogRecord> records, _)
+          ? records.stream().mapToInt(TapRecord::sizeBytes).sum()
+          : 0;
+    }
+
+    @Override
+    public void complete() {}
+
+    @Override
+    public void fail(BrokerError error) {
+      pass(new FetchResult.Failed(error));
+    }
+
+    private void pass(FetchResult.Content content) {
+      queued.incrementAndGet();
+      thread.execute(
+          () -> {
+            if (this.equals(fetch)) {
+              handle(content);
+            }
+            if (queued.getAndDecrement() >= QUEUED_RESULTS_MAX && session != null) {
+              session.onReady();
+            }
+          });
+    }
+  }
+}
