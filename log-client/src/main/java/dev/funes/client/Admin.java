@@ -29,6 +29,8 @@ public final class Admin implements AutoCloseable {
   private final ActivityAdmin activity;
   private final DiagnosticsAdmin diagnostics;
   private final TransactionAdmin transactions;
+  private final QueueAdmin queues;
+  private final ExchangeAdmin exchanges;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -43,6 +45,8 @@ public final class Admin implements AutoCloseable {
     this.activity = new ActivityAdmin(calls, connections);
     this.diagnostics = new DiagnosticsAdmin(calls);
     this.transactions = new TransactionAdmin(calls);
+    this.queues = new QueueAdmin(calls);
+    this.exchanges = new ExchangeAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
 
@@ -577,6 +581,16 @@ public final class Admin implements AutoCloseable {
   /** Lists, describes and aborts transactions. */
   public TransactionAdmin transactions() {
     return transactions;
+  }
+
+  /** Manages work queues and their dead letters. */
+  public QueueAdmin queues() {
+    return queues;
+  }
+
+  /** Lists and describes the exchanges of AMQP clients. */
+  public ExchangeAdmin exchanges() {
+    return exchanges;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

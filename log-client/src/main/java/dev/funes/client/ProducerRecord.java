@@ -1,6 +1,11 @@
 package dev.funes.client;
 
 import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -57,5 +62,36 @@ public record ProducerRecord(
   /** Creates a record with no explicit partition, no headers and the timestamp {@link #NOW}. */
   public static ProducerRecord of(String topic, byte @Nullable [] key, byte @Nullable [] value) {
     return new ProducerRecord(topic, null, key, value, List.of(), NOW);
+  }
+
+  /**
+   * Returns a copy that queues deliver no earlier than this long from now. Consumers of the topic
+   * see it at once.
+   *
+   * @throws IllegalArgumentException if the delay is negative or longer than 7 days
+   */
+  public ProducerRecord withDelay(Duration delay) {
+    return withTime(MessageHeaders.DELIVER_AT, Instant.now().plus(QueueRecord.checkedDelay(delay)));
+  }
+
+  /**
+   * Returns a copy that becomes a dead letter in a queue unless it is leased within this time from
+   * now. The time includes any delay.
+   *
+   * @throws IllegalArgumentException if the time is not positive
+   */
+  public ProducerRecord withTimeToLive(Duration timeToLive) {
+    if (!timeToLive.isPositive()) {
+      throw new IllegalArgumentException("timeToLive: must be positive");
+    }
+    return withTime(MessageHeaders.EXPIRES_AT, Instant.now().plus(timeToLive));
+  }
+
+  private ProducerRecord withTime(String name, Instant time) {
+    List<Header> changed = new ArrayList<>(headers);
+    changed.removeIf(header -> header.name().equals(name));
+    changed.add(
+        new Header(name, Long.toString(time.toEpochMilli()).getBytes(StandardCharsets.UTF_8)));
+    return new ProducerRecord(topic, partition, key, value, changed, timestampMillis);
   }
 }

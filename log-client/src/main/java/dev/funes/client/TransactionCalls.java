@@ -10,7 +10,6 @@ import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -125,11 +124,6 @@ final class TransactionCalls {
 
   /** Replaces gRPC's error for an unknown method with one that names the cause. */
   static FunesException explained(FunesException failure) {
-    return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-        ? new FunesException(
-            ErrorCode.INVALID_ARGUMENT,
-            "the node runs an older version of Funes without transactions; upgrade every node, and then raise the feature level",
-            failure)
-        : failure;
+    return UnaryCalls.explainUnimplemented(failure, "transactions");
   }
 }

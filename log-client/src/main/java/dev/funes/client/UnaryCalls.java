@@ -7,6 +7,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -30,6 +31,8 @@ final class UnaryCalls {
   private static final int ATTEMPTS_IN_TIMEOUT = 3;
   private static final long PAUSE_MILLIS_MIN = 20;
   private static final long PAUSE_MILLIS_MAX = 500;
+  private static final DescribeClusterRequest ADDRESSES =
+      DescribeClusterRequest.newBuilder().setAddressesOnly(true).build();
 
   private final Connections connections;
   private final Duration timeout;
@@ -164,8 +167,20 @@ final class UnaryCalls {
     }
   }
 
+  /** Asks for the addresses of all nodes, and waits for them. */
+  void learnNodesNow() {
+    learn(call(ClusterServiceGrpc.getDescribeClusterMethod(), ADDRESSES));
+  }
+
+  private void learn(DescribeClusterResponse response) {
+    connections.learn(
+        response.getNodesList().stream()
+            .map(node -> FromProto.nodeAddress(node.getAddress()).server())
+            .collect(Collectors.toSet()));
+  }
+
   /** So that a client outlives all the nodes that it was told of when it was opened. */
-  private void learnNodes(Channel from) {
+  void learnNodes(Channel from) {
     if (!connections.isTimeToLearn()) {
       return;
     }
@@ -173,14 +188,11 @@ final class UnaryCalls {
         from.newCall(
             ClusterServiceGrpc.getDescribeClusterMethod(),
             CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)),
-        DescribeClusterRequest.newBuilder().setAddressesOnly(true).build(),
+        ADDRESSES,
         new StreamObserver<DescribeClusterResponse>() {
           @Override
           public void onNext(DescribeClusterResponse response) {
-            connections.learn(
-                response.getNodesList().stream()
-                    .map(node -> FromProto.nodeAddress(node.getAddress()).server())
-                    .collect(Collectors.toSet()));
+            learn(response);
           }
 
           @Override
@@ -230,6 +242,17 @@ final class UnaryCalls {
         last.code() == ErrorCode.UNREACHABLE ? ErrorCode.TIMEOUT : last.code(),
         "timed out after %d ms: %s".formatted(timeout.toMillis(), last.message()),
         last.cause());
+  }
+
+  /** Replaces gRPC's error for an unknown method with one that names the missing feature. */
+  static FunesException explainUnimplemented(FunesException failure, String feature) {
+    return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+        ? new FunesException(
+            ErrorCode.INVALID_ARGUMENT,
+            "the node runs an older version of Funes without %s; upgrade every node, and then raise the feature level"
+                .formatted(feature),
+            failure)
+        : failure;
   }
 
   static FunesException unreachable(Set<ServerAddress> tried, Failure last) {

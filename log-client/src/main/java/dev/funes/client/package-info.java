@@ -6,7 +6,8 @@
  *   <li>{@link dev.funes.client.Consumer} reads records and commits offsets.
  *   <li>{@link dev.funes.client.TransactionalProducer} writes records and offsets atomically, and
  *       {@link dev.funes.client.Pipeline} consumes, transforms and produces exactly once.
- *   <li>{@link dev.funes.client.Admin} manages topics, consumer groups and the cluster.
+ *   <li>{@link dev.funes.client.QueueConsumer} takes records from a work queue.
+ *   <li>{@link dev.funes.client.Admin} manages topics, queues, consumer groups and the cluster.
  *   <li>{@link dev.funes.client.Replay} reads a fixed range in a repeatable order, and {@link
  *       dev.funes.client.ReplayCopy} copies it to a topic.
  *   <li>{@link dev.funes.client.Requester} and {@link dev.funes.client.Replier} implement

@@ -1,0 +1,53 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.DescribeExchangeRequest;
+import dev.funes.proto.v1.ExchangeServiceGrpc;
+import dev.funes.proto.v1.ListExchangesRequest;
+import dev.funes.proto.v1.ListExchangesResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Lists and describes the exchanges that AMQP clients have declared. Obtain it from {@link
+ * Admin#exchanges}. Thread-safe.
+ */
+public final class ExchangeAdmin {
+  private final QueueCalls calls;
+
+  ExchangeAdmin(UnaryCalls calls) {
+    this.calls = new QueueCalls(calls);
+  }
+
+  /**
+   * Returns the exchanges of all virtual hosts that the principal may describe, sorted by topic.
+   */
+  public List<ExchangeInfo> list() {
+    List<ExchangeInfo> all = new ArrayList<>();
+    ListExchangesRequest.Builder request = ListExchangesRequest.newBuilder();
+    while (true) {
+      ListExchangesResponse page =
+          calls.call(ExchangeServiceGrpc.getListExchangesMethod(), request.build());
+      page.getExchangesList().forEach(each -> all.add(new ExchangeInfo(each)));
+      if (!page.getMore() || page.getExchangesCount() == 0) {
+        return List.copyOf(all);
+      }
+      request.setAfterTopic(all.getLast().topic());
+    }
+  }
+
+  /**
+   * Returns an exchange with its bindings.
+   *
+   * @param virtualHost the virtual host; AMQP clients use "/" by default
+   * @throws FunesException UNKNOWN_EXCHANGE
+   */
+  public ExchangeDescription describe(String virtualHost, String name) {
+    return new ExchangeDescription(
+        calls.call(
+            ExchangeServiceGrpc.getDescribeExchangeMethod(),
+            DescribeExchangeRequest.newBuilder()
+                .setVirtualHost(virtualHost)
+                .setName(name)
+                .build()));
+  }
+}

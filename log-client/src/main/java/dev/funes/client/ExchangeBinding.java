@@ -1,0 +1,49 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.Binding;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A rule by which an exchange passes messages on. Immutable. */
+public final class ExchangeBinding {
+  private final Binding message;
+
+  ExchangeBinding(Binding message) {
+    this.message = message;
+  }
+
+  /** Returns queue, exclusive-queue or exchange. */
+  public String destinationType() {
+    return message.getDestinationType().name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns the name that the AMQP client gave the destination. */
+  public String destination() {
+    return message.getDestination();
+  }
+
+  /** Returns the routing key or pattern. */
+  public String routingKey() {
+    return message.getRoutingKey();
+  }
+
+  /** Returns the headers that a headers exchange matches, and x-match. */
+  public SortedMap<String, String> arguments() {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(message.getArgumentsMap()));
+  }
+
+  /**
+   * Returns the destination's name in access rules: that of the queue, or of the exchange's topic.
+   */
+  public String resource() {
+    return message.getResource();
+  }
+
+  @Override
+  public String toString() {
+    return "ExchangeBinding[destinationType=%s, destination=%s, routingKey=%s]"
+        .formatted(destinationType(), destination(), routingKey());
+  }
+}

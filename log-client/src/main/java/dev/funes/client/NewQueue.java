@@ -1,0 +1,49 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.CreateQueueRequest;
+
+/** A queue to create with {@link QueueAdmin#create(NewQueue)}. Immutable. */
+public final class NewQueue {
+  final CreateQueueRequest request;
+
+  private NewQueue(CreateQueueRequest.Builder request) {
+    this.request = request.build();
+  }
+
+  /**
+   * Returns a queue with the default settings, which reads the topic of the same name from its
+   * start.
+   *
+   * @param name 1 to 249 characters from {@code [a-zA-Z0-9._-]}, other than "." and ".."
+   */
+  public static NewQueue named(String name) {
+    return new NewQueue(CreateQueueRequest.newBuilder().setName(name));
+  }
+
+  /** Returns a copy that reads this topic. A topic that does not exist is created. */
+  public NewQueue withTopic(String topic) {
+    return new NewQueue(request.toBuilder().setTopic(topic));
+  }
+
+  /**
+   * Returns a copy whose topic, if it has to be created, gets this many partitions instead of 1.
+   *
+   * @throws IllegalArgumentException if the count is less than 1
+   */
+  public NewQueue withPartitions(int count) {
+    if (count < 1) {
+      throw new IllegalArgumentException("partitions: " + count + " is less than 1");
+    }
+    return new NewQueue(request.toBuilder().setPartitionCount(count));
+  }
+
+  /** Returns a copy with these settings. */
+  public NewQueue withSettings(QueueSettings settings) {
+    return new NewQueue(request.toBuilder().setSettings(settings.message));
+  }
+
+  /** Returns a copy that skips the records that the topic already has, or does not. */
+  public NewQueue withStartAtEnd(boolean atEnd) {
+    return new NewQueue(request.toBuilder().setStartAtEnd(atEnd));
+  }
+}

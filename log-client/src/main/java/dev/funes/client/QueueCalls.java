@@ -1,0 +1,44 @@
+package dev.funes.client;
+
+import io.grpc.MethodDescriptor;
+
+/**
+ * Unary calls of queues and exchanges, with a clear error from nodes that lack them. Thread-safe.
+ */
+final class QueueCalls {
+  private final UnaryCalls calls;
+
+  QueueCalls(UnaryCalls calls) {
+    this.calls = calls;
+  }
+
+  /** Makes a call that can be repeated. The node may have to wait for other nodes. */
+  <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    try {
+      return calls.callSlow(method, request);
+    } catch (FunesException e) {
+      throw explained(e);
+    }
+  }
+
+  /** Makes a call that is not repeated after an attempt that may have taken effect. */
+  <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
+    return value(calls.askOnce(method, request));
+  }
+
+  /** Makes a call that can be repeated, and returns a permanent error instead of throwing it. */
+  <Q, A> UnaryCalls.Result<A> ask(MethodDescriptor<Q, A> method, Q request) {
+    return calls.ask(method, request, true);
+  }
+
+  static <A> A value(UnaryCalls.Result<A> result) {
+    if (result.value() == null) {
+      throw explained(result.exception());
+    }
+    return result.value();
+  }
+
+  static FunesException explained(FunesException failure) {
+    return UnaryCalls.explainUnimplemented(failure, "queues");
+  }
+}

@@ -1,0 +1,58 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.Queue;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The definition of a queue. Immutable. */
+public final class QueueInfo {
+  private final Queue message;
+
+  QueueInfo(Queue message) {
+    this.message = message;
+  }
+
+  /** Returns the queue's name. */
+  public String name() {
+    return message.getName();
+  }
+
+  /** Returns the queue's id, which a later queue with the same name does not reuse. */
+  public long id() {
+    return message.getQueueId();
+  }
+
+  /** Returns the topic that the queue reads. */
+  public String topic() {
+    return message.getTopic();
+  }
+
+  /**
+   * Returns whether the topic was created for the queue. Retention then spares unsettled records.
+   */
+  public boolean ownsTopic() {
+    return message.getOwnsTopic();
+  }
+
+  /** Returns the settings, none of which is null. */
+  public QueueSettings settings() {
+    return new QueueSettings(message.getSettings());
+  }
+
+  /** Returns what the protocol that declared the queue stores with it, such as its AMQP name. */
+  public SortedMap<String, String> attributes() {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(message.getAttributesMap()));
+  }
+
+  /** Returns when the queue was created. */
+  public Instant created() {
+    return Instant.ofEpochMilli(message.getCreatedMillis());
+  }
+
+  @Override
+  public String toString() {
+    return "QueueInfo[name=%s, topic=%s, settings=%s]".formatted(name(), topic(), settings());
+  }
+}

@@ -1,0 +1,139 @@
+package dev.funes.client;
+
+import com.google.protobuf.TextFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a queue. A null value selects the default when a queue is created, and leaves the
+ * setting unchanged when it is altered. The cluster validates the ranges. Immutable.
+ */
+public final class QueueSettings {
+  /** Settings in which every value is null. */
+  public static final QueueSettings DEFAULTS =
+      new QueueSettings(dev.funes.proto.v1.QueueSettings.getDefaultInstance());
+
+  /** The value that turns a limit off. */
+  public static final int UNLIMITED = -1;
+
+  final dev.funes.proto.v1.QueueSettings message;
+
+  QueueSettings(dev.funes.proto.v1.QueueSettings message) {
+    this.message = message;
+  }
+
+  /**
+   * Returns how long a consumer may hold a record, 100 ms to 12 hours. The default is 30 seconds.
+   */
+  public @Nullable Long leaseMillis() {
+    return message.hasLeaseMillis() ? message.getLeaseMillis() : null;
+  }
+
+  /**
+   * Returns the number of deliveries after which a record becomes a dead letter, or {@link
+   * #UNLIMITED}. The default is 10.
+   */
+  public @Nullable Integer deliveriesMax() {
+    return message.hasDeliveriesMax() ? message.getDeliveriesMax() : null;
+  }
+
+  /**
+   * Returns the age at which a record that is not leased becomes a dead letter, or {@link
+   * #UNLIMITED}, the default.
+   */
+  public @Nullable Long ttlMillis() {
+    return message.hasTtlMillis() ? message.getTtlMillis() : null;
+  }
+
+  /**
+   * Returns whether a record waits while an earlier one with its key is unsettled. The default is
+   * false. It cannot be altered.
+   */
+  public @Nullable Boolean orderedByKey() {
+    return message.hasOrderedByKey() ? message.getOrderedByKey() : null;
+  }
+
+  /**
+   * Returns the filter expression that selects the records. The default is empty, which selects
+   * all.
+   */
+  public @Nullable String filter() {
+    return message.hasFilter() ? message.getFilter() : null;
+  }
+
+  /**
+   * Returns the number of ready records in a partition beyond which the oldest become dead letters,
+   * or {@link #UNLIMITED}, the default.
+   */
+  public @Nullable Long lengthMax() {
+    return message.hasLengthMax() ? message.getLengthMax() : null;
+  }
+
+  /**
+   * Returns whether only the consumer that subscribed first receives records. The default is false.
+   */
+  public @Nullable Boolean singleActiveConsumer() {
+    return message.hasSingleActiveConsumer() ? message.getSingleActiveConsumer() : null;
+  }
+
+  /** Returns what happens to dead letters. The default is {@link DeadLetterPolicy#KEEP}. */
+  public @Nullable DeadLetterPolicy deadLetters() {
+    return message.hasDeadLetters() ? DeadLetterPolicy.of(message.getDeadLetters()) : null;
+  }
+
+  /** Returns a copy with the given {@link #leaseMillis}. */
+  public QueueSettings withLeaseMillis(long value) {
+    return new QueueSettings(message.toBuilder().setLeaseMillis(value).build());
+  }
+
+  /** Returns a copy with the given {@link #deliveriesMax}. */
+  public QueueSettings withDeliveriesMax(int value) {
+    return new QueueSettings(message.toBuilder().setDeliveriesMax(value).build());
+  }
+
+  /** Returns a copy with the given {@link #ttlMillis}. */
+  public QueueSettings withTtlMillis(long value) {
+    return new QueueSettings(message.toBuilder().setTtlMillis(value).build());
+  }
+
+  /** Returns a copy with the given {@link #orderedByKey}. */
+  public QueueSettings withOrderedByKey(boolean value) {
+    return new QueueSettings(message.toBuilder().setOrderedByKey(value).build());
+  }
+
+  /** Returns a copy with the given {@link #filter}. */
+  public QueueSettings withFilter(String value) {
+    return new QueueSettings(message.toBuilder().setFilter(value).build());
+  }
+
+  /** Returns a copy with the given {@link #lengthMax}. */
+  public QueueSettings withLengthMax(long value) {
+    return new QueueSettings(message.toBuilder().setLengthMax(value).build());
+  }
+
+  /** Returns a copy with the given {@link #singleActiveConsumer}. */
+  public QueueSettings withSingleActiveConsumer(boolean value) {
+    return new QueueSettings(message.toBuilder().setSingleActiveConsumer(value).build());
+  }
+
+  /** Returns a copy with the given {@link #deadLetters}. */
+  public QueueSettings withDeadLetters(DeadLetterPolicy value) {
+    return new QueueSettings(message.toBuilder().setDeadLetters(value.message).build());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof QueueSettings that && message.equals(that.message);
+  }
+
+  @Override
+  public int hashCode() {
+    return message.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "QueueSettings["
+        + TextFormat.printer().emittingSingleLine(true).printToString(message).strip()
+        + "]";
+  }
+}
