@@ -34,6 +34,12 @@ public interface Broker {
 
   TransactionPeerApi transactionPeers();
 
+  QueueApi queues();
+
+  QueuePeerApi queuePeers();
+
+  ExchangeApi exchanges();
+
   ClusterApi cluster();
 
   TopologyApi topology();

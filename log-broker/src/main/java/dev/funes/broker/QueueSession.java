@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.ReceiveRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,6 +27,24 @@ public interface QueueSession {
 
   /** Leases available records for this holder, without credit and without waiting for more. */
   CompletableFuture<List<Delivery>> receive(int recordsMax);
+
+  /**
+   * Like {@link #receive(int)}, within the request's limits and partitions. Its queue and its wait
+   * are ignored. Calls run one after the other.
+   */
+  default CompletableFuture<List<Delivery>> receive(ReceiveRequest request) {
+    return receive(Math.max(1, request.getRecordsMax()));
+  }
+
+  /**
+   * Waits up to 20 s for a record, and leases nothing. Cancelling the result ends the wait.
+   *
+   * @param partitions empty means all
+   * @return false if {@link #receive} would get no record
+   */
+  default CompletableFuture<Boolean> awaitAvailable(List<Integer> partitions, long waitMillis) {
+    return CompletableFuture.completedFuture(true);
+  }
 
   /** Stops counting as a consumer and keeps the leases. The sink gets nothing after the result. */
   CompletableFuture<Void> unsubscribe();

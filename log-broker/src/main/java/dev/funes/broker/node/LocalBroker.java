@@ -9,6 +9,7 @@ import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
 import dev.funes.broker.DiagnosticsApi;
+import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
@@ -19,6 +20,8 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
@@ -259,6 +262,21 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public TransactionPeerApi transactionPeers() {
     return transactions;
+  }
+
+  @Override
+  public QueueApi queues() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public QueuePeerApi queuePeers() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ExchangeApi exchanges() {
+    throw new UnsupportedOperationException();
   }
 
   @Override
