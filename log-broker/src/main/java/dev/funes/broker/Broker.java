@@ -24,6 +24,12 @@ public interface Broker {
 
   TopicApi topics();
 
+  CatalogApi catalog();
+
+  CatalogPeerApi catalogPeers();
+
+  QueueLookup queueLookup();
+
   GroupApi groups();
 
   ClassicGroupApi classicGroups();

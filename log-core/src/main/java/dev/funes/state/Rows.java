@@ -33,6 +33,13 @@ public final class Rows {
     database.scan(table.key(from), Keys.after(table.key(prefix)), withoutTable(visitor));
   }
 
+  /** Visits the rows from one key up to, but not including, another. */
+  public void scanRange(Table table, byte[] from, byte[] end, Visitor visitor) {
+    if (Arrays.compareUnsigned(from, end) < 0) {
+      database.scan(table.key(from), table.key(end), withoutTable(visitor));
+    }
+  }
+
   /** Visits the rows whose keys start with the prefix, in reverse order. */
   public void scanBack(Table table, byte[] prefix, Visitor visitor) {
     byte[] first = table.key(prefix);

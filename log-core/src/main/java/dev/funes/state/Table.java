@@ -18,7 +18,11 @@ public enum Table {
   /** The aborted transactions of each partition. */
   ABORTED('a'),
   /** The progress of compaction in each partition. */
-  COMPACTION('k');
+  COMPACTION('k'),
+  /** The version of each owner of rows. */
+  ROW_VERSIONS('v'),
+  /** The rows of each owner, such as the leases of a queue. */
+  OWNED_ROWS('q');
 
   /** Differs from those in {@link Keys}. */
   private final byte prefix;

@@ -5,6 +5,8 @@ import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
@@ -21,6 +23,7 @@ import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
@@ -31,6 +34,7 @@ import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
+import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
@@ -42,6 +46,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
@@ -88,6 +93,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final TransactionCoordinator transactions;
   private final LogApi log;
   private final TopicApi topics;
+  private final CatalogOperations catalog;
+  private final QueueDefinitions queueDefinitions;
   private final GroupApi groups;
   private final ClassicOperations classicGroups;
   private final OffsetApi offsets;
@@ -135,6 +142,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.peers = network.newClient();
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
+    this.catalog = new CatalogOperations(routing, peers, threads.requests());
+    this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.access = new AccessControl(routing, security, authenticator, audit());
     this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
@@ -237,6 +246,21 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public TopicApi topics() {
     return topics;
+  }
+
+  @Override
+  public CatalogApi catalog() {
+    return catalog;
+  }
+
+  @Override
+  public CatalogPeerApi catalogPeers() {
+    return catalog;
+  }
+
+  @Override
+  public QueueLookup queueLookup() {
+    return queueDefinitions.lookup();
   }
 
   @Override
@@ -358,6 +382,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     listeners.forEach(Listener.Running::close);
     services.forEach(NodeService.Running::close);
     transactions.close();
+    catalog.close();
     activity.close();
     metrics.close();
     authenticator.close();

@@ -92,7 +92,11 @@ public final class OutcomeMapping {
               "group %s has reached its limit of %d bookmarks (bookmarks-max)"
                   .formatted(subject, bookmarksMax),
               bookmarksMax);
-      case Outcome.Appended _, Outcome.Done _, Outcome.GroupUpdated _, TransactionOutcome _ ->
+      case Outcome.Appended _,
+          Outcome.Done _,
+          Outcome.GroupUpdated _,
+          Outcome.RowsChanged _,
+          TransactionOutcome _ ->
           throw new IllegalStateException("expected a failure, was " + outcome);
     };
   }

@@ -13,13 +13,13 @@ import java.util.function.Consumer;
  * Waits until a new topic's partitions are on this node, so that whoever created it can write and
  * read at once. A bounded wait: when the partitions take longer, writes make them.
  */
-final class PartitionReadiness {
+public final class PartitionReadiness {
   private static final int WAIT_MILLIS_MAX = 3_000;
 
   private final Replica replica;
   private final Barriers barriers;
 
-  PartitionReadiness(Replica replica, Barriers barriers) {
+  public PartitionReadiness(Replica replica, Barriers barriers) {
     this.replica = replica;
     this.barriers = barriers;
   }
@@ -38,7 +38,8 @@ final class PartitionReadiness {
         .exceptionally(_ -> null);
   }
 
-  private CompletableFuture<Void> await(Topic topic) {
+  /** Waits for a topic that this node has applied. Never fails. */
+  public CompletableFuture<Void> await(Topic topic) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Missing missing = new Missing(topic);
     Consumer<PartitionId> check =

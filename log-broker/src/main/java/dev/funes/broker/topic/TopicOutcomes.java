@@ -8,11 +8,11 @@ import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.TopicOutcome;
 
 /** What the API says when a change to the topics was not made. */
-final class TopicOutcomes {
+public final class TopicOutcomes {
   private TopicOutcomes() {}
 
   /** Throws {@link BrokerException} unless the change was made. */
-  static void requireDone(Placement placement, TopicOutcome outcome) {
+  public static void requireDone(Placement placement, TopicOutcome outcome) {
     switch (outcome) {
       case TopicOutcome.Created _, TopicOutcome.Altered _, TopicOutcome.Deleted _ -> {}
       case TopicOutcome.TopicExists(Topic topic) ->

@@ -28,6 +28,7 @@ import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
 import dev.funes.replication.command.Reply;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.TransactionCommand;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.state.KeyedState;
@@ -104,6 +105,7 @@ final class Applier implements AutoCloseable {
       case OpenSlot open -> slots.open(open, timeMillis);
       case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
       case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
+      case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);

@@ -14,7 +14,8 @@ public sealed interface Command
         Command.OfSlots,
         GroupCommand,
         CompactionCommand,
-        TransactionCommand {
+        TransactionCommand,
+        RowCommand {
 
   /** Concerns one partition. */
   sealed interface OfPartition extends Command {

@@ -52,6 +52,7 @@ public final class CommandCodec {
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
           case ExpireProducers _ -> Long.BYTES;
+          case RowCommand rows -> RowCommandCodec.sizeBytes(rows);
           case OfSlots slots -> SlotCommandCodec.sizeBytes(slots);
         };
   }
@@ -99,6 +100,7 @@ public final class CommandCodec {
           case TransactionCommand transaction -> TransactionCommandCodec.encode(transaction, out);
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
           case OfSlots slots -> SlotCommandCodec.encode(slots, out);
+          case RowCommand rows -> RowCommandCodec.encode(rows, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);
   }
@@ -140,6 +142,9 @@ public final class CommandCodec {
   }
 
   private static Command decodeOther(byte type, ByteBuffer body) {
+    if (RowCommandCodec.hasType(type)) {
+      return RowCommandCodec.decode(type, body);
+    }
     if (SlotCommandCodec.hasType(type)) {
       return SlotCommandCodec.decode(type, body);
     }

@@ -23,6 +23,7 @@ public sealed interface Outcome {
           UnknownMember,
           ClassicRejection,
           GroupUpdated,
+          RowsChanged,
           VersionConflict,
           UnknownGroup,
           BookmarkExists,
@@ -93,7 +94,10 @@ public sealed interface Outcome {
    */
   record GroupUpdated(long version, long historyId) implements Applied {}
 
-  /** Nothing was stored: the record has another version by now. */
+  /** The rows were changed, and their owner now has this version. */
+  record RowsChanged(long version) implements Applied {}
+
+  /** Nothing was stored: the record or the owner of the rows has this version instead. */
   record VersionConflict(long version) implements Applied {}
 
   /** The consumer group has no stored offsets. */

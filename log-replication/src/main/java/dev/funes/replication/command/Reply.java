@@ -49,6 +49,7 @@ public record Reply(List<Applied> outcomes) {
   private static final byte CLASSIC_REJECTION = 24;
   private static final byte NO_OPEN_SLOT = 25;
   private static final byte TRANSACTION = 40;
+  private static final byte ROWS_CHANGED = 60;
 
   public Reply {
     outcomes = List.copyOf(outcomes);
@@ -69,7 +70,7 @@ public record Reply(List<Applied> outcomes) {
   private static int sizeBytes(Applied outcome) {
     return Byte.BYTES
         + switch (outcome) {
-          case Appended _, Conflict _, VersionConflict _ -> Long.BYTES;
+          case Appended _, Conflict _, VersionConflict _, Outcome.RowsChanged _ -> Long.BYTES;
           case GroupUpdated _ -> 2 * Long.BYTES;
           case NotOwner _ -> Wire.PARTITION_BYTES;
           case BookmarksFull _ -> Integer.BYTES;
@@ -112,6 +113,7 @@ public record Reply(List<Applied> outcomes) {
       case GroupUpdated(long version, long historyId) ->
           out.put(GROUP_UPDATED).putLong(version).putLong(historyId);
       case VersionConflict(long version) -> out.put(VERSION_CONFLICT).putLong(version);
+      case Outcome.RowsChanged(long version) -> out.put(ROWS_CHANGED).putLong(version);
       case UnknownGroup _ -> out.put(UNKNOWN_GROUP);
       case BookmarkExists _ -> out.put(BOOKMARK_EXISTS);
       case UnknownBookmark _ -> out.put(UNKNOWN_BOOKMARK);
@@ -159,6 +161,7 @@ public record Reply(List<Applied> outcomes) {
       case UNKNOWN_MEMBER -> new UnknownMember();
       case GROUP_UPDATED -> new GroupUpdated(Wire.readLong(in), Wire.readLong(in));
       case VERSION_CONFLICT -> new VersionConflict(Wire.readLong(in));
+      case ROWS_CHANGED -> new Outcome.RowsChanged(Wire.readLong(in));
       case UNKNOWN_GROUP -> new UnknownGroup();
       case BOOKMARK_EXISTS -> new BookmarkExists();
       case UNKNOWN_BOOKMARK -> new UnknownBookmark();

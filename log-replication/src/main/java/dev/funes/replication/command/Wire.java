@@ -57,6 +57,14 @@ public final class Wire {
     return number;
   }
 
+  /** Copies the next bytes. */
+  public static byte[] readBytes(ByteBuffer in, int length) {
+    need(in, length);
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
   /** What is left, as a slice. */
   static ByteBuffer readRest(ByteBuffer in) {
     ByteBuffer rest = in.slice();

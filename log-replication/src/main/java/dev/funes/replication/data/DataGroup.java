@@ -10,6 +10,7 @@ import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.apply.DataGroupState;
+import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
@@ -20,6 +21,7 @@ import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.propose.Batcher;
 import dev.funes.replication.propose.BulkThrottle;
 import dev.funes.replication.propose.DirectAppends;
@@ -47,6 +49,7 @@ public final class DataGroup {
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
   private final Batcher batcher;
+  private final RowWindow rowWindow = new RowWindow(command -> propose(command, false));
 
   // Whoever makes or drops partitions looks at the view and queues the command under this lock, so
   // that the Raft log has these commands in the order of the views.
@@ -109,6 +112,11 @@ public final class DataGroup {
     return state.keyed();
   }
 
+  /** The rows of queues, as applied on this node. Do not keep the result across leaderships. */
+  public OwnedRows rows() {
+    return new OwnedRows(state().rows());
+  }
+
   /**
    * Returns the aborted transactions that overlap the offsets [from, to), sorted by first offset.
    * The result is complete for batches that were read below the stable offset, provided that
@@ -156,7 +164,7 @@ public final class DataGroup {
    * @throws IllegalArgumentException when a text in the command is longer than 65,535 bytes
    */
   public CompletableFuture<Outcome> propose(Command command) {
-    return propose(command, false);
+    return command instanceof RowCommand rows ? rowWindow.propose(rows) : propose(command, false);
   }
 
   private CompletableFuture<Outcome> propose(Command command, boolean oneFollows) {

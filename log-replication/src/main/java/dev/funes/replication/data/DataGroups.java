@@ -1,5 +1,6 @@
 package dev.funes.replication.data;
 
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
@@ -35,6 +36,7 @@ public final class DataGroups {
   private final ReplicaConfig config;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
+  private final Supplier<Catalog> catalogs;
   private final DataGroupState.Context context;
   private final ScheduledExecutorService maintenance;
   private final ExecutorService background;
@@ -43,12 +45,15 @@ public final class DataGroups {
   private final List<Consumer<PartitionId>> partitionListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<RaftGroupId>> leadershipListeners = new CopyOnWriteArrayList<>();
 
+  private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
+
   private record Running(DataGroup group, Reconciler reconciler, List<Future<?>> repeated) {}
 
   public DataGroups(
       ReplicaConfig config,
       RaftNode raft,
       Supplier<ClusterView> views,
+      Supplier<Catalog> catalogs,
       FatalHandler fatal,
       ScheduledExecutorService maintenance,
       ExecutorService background,
@@ -57,6 +62,7 @@ public final class DataGroups {
     this.config = config;
     this.raft = raft;
     this.views = views;
+    this.catalogs = catalogs;
     this.maintenance = maintenance;
     this.background = background;
     this.directory = config.data().resolve("groups");
@@ -132,7 +138,15 @@ public final class DataGroups {
 
   private void lookAfter(DataGroup group) {
     Reconciler reconciler = new Reconciler(group, raft, views, maintenance);
-    Expiry expiry = new Expiry(group, views, config.clock(), config.limits());
+    Expiry expiry =
+        new Expiry(
+            group,
+            views,
+            catalogs,
+            (queueId, partition) -> floor.offset(queueId, partition),
+            config.clock(),
+            config.limits(),
+            maintenance);
     group
         .groupState()
         .onLeadershipChanged(
@@ -157,6 +171,10 @@ public final class DataGroups {
         .all()
         .forEach(each -> partitionListeners.forEach(listener -> listener.accept(each.id())));
     MaintenanceScheduler.execute(maintenance, reconciler::leadershipChanged);
+  }
+
+  public void setRetentionFloor(RetentionFloor floor) {
+    this.floor = floor;
   }
 
   /** The topics have changed. */

@@ -1,5 +1,7 @@
 package dev.funes.replication.data;
 
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
@@ -18,14 +20,15 @@ import dev.funes.state.KeyedState;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
  * What the leader of a data raft group lets go when its time has come, by its own clock: segments
- * past retention, silent producers, closed slots, stored offsets of deleted topics, and what {@link
- * GroupExpiry} finds. It only proposes; every replica then does the same. Runs on the upkeep
- * thread; what did not come through comes again with the next round.
+ * past retention, silent producers, closed slots, stored offsets of deleted topics, rows of deleted
+ * queues, and what {@link GroupExpiry} finds. It only proposes; every replica then does the same.
+ * Runs on the upkeep thread; what did not come through comes again with the next round.
  */
 final class Expiry {
 
@@ -39,11 +42,24 @@ final class Expiry {
   private final ReplicaLimits limits;
   private final GroupExpiry groups;
   private final SlotExpiry slots;
+  private final Supplier<Catalog> catalogs;
+  private final RetentionFloor floor;
+  private final RowExpiry rows;
   private long producersLookedAtMillis;
   private long topicsLookedAt = -1;
   private long offsetsLookedAtMillis;
 
-  Expiry(DataGroup group, Supplier<ClusterView> views, InstantSource clock, ReplicaLimits limits) {
+  Expiry(
+      DataGroup group,
+      Supplier<ClusterView> views,
+      Supplier<Catalog> catalogs,
+      RetentionFloor floor,
+      InstantSource clock,
+      ReplicaLimits limits,
+      Executor maintenance) {
+    this.catalogs = catalogs;
+    this.floor = floor;
+    this.rows = new RowExpiry(group::rows, group::propose, maintenance);
     this.group = group;
     this.views = views;
     this.clock = clock;
@@ -59,6 +75,7 @@ final class Expiry {
       expireSlots();
       forgetOffsetsOfDeletedTopics();
       groups.run();
+      rows.run(catalogs.get(), clock.millis());
     }
   }
 
@@ -67,9 +84,26 @@ final class Expiry {
       PartitionLog log = partition.log();
       long start = log.retentionStart(clock.millis());
       if (start > log.logStartOffset()) {
+        start = Math.min(start, neededFrom(partition.id()));
+      }
+      if (start > log.logStartOffset()) {
         propose(new TrimBefore(partition.id(), start));
       }
     }
+  }
+
+  /** The first offset that retention must keep for a queue that owns the topic. */
+  private long neededFrom(PartitionId partition) {
+    // A queue is created together with its topic. A node that has not applied that, such as
+    // shortly after a restart, cannot tell whether there is one.
+    if (views.get().topic(partition.topicId()) == null) {
+      return RetentionFloor.UNKNOWN;
+    }
+    return catalogs.get().ofTopic(partition.topicId()).stream()
+        .filter(entry -> entry.ownsTopic() && entry.key().kind() == CatalogKind.QUEUE)
+        .mapToLong(queue -> floor.offset(queue.id(), partition))
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   private void expireProducers() {

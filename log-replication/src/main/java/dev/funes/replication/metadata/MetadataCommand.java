@@ -1,5 +1,6 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.CatalogChange;
 import dev.funes.log.LogSettings;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.Wire;
@@ -19,6 +20,7 @@ sealed interface MetadataCommand
         MetadataCommand.AllocateProducerId,
         MetadataCommand.AllocateOwnedProducerId,
         MetadataCommand.ChangeSecurity,
+        MetadataCommand.ChangeCatalog,
         PlacementCommand,
         TopicCommand {
 
@@ -40,6 +42,10 @@ sealed interface MetadataCommand
   record AllocateOwnedProducerId(String owner, int ownersMax) implements MetadataCommand {}
 
   record ChangeSecurity(SecurityCommand command) implements MetadataCommand {}
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. The limits are those of the leader. */
+  record ChangeCatalog(CatalogChange change, int partitionsMax, int queuesMax, int bytesMax)
+      implements MetadataCommand {}
 
   byte VERSION = 1;
 
@@ -74,6 +80,11 @@ sealed interface MetadataCommand
         ByteBuffer body = SecurityCodec.encode(command);
         yield header((byte) 31, body.remaining()).put(body).flip();
       }
+      case ChangeCatalog(CatalogChange change, int partitionsMax, int queuesMax, int bytesMax) -> {
+        ByteBuffer body = CatalogCodec.encode(change);
+        ByteBuffer out = header((byte) 40, body.remaining() + 3 * Integer.BYTES).put(body);
+        yield out.putInt(partitionsMax).putInt(queuesMax).putInt(bytesMax).flip();
+      }
       case PlacementCommand _, TopicCommand _ ->
           throw new IllegalStateException("expected its own encoding");
     };
@@ -104,6 +115,12 @@ sealed interface MetadataCommand
           case 4 -> new AllocateProducerId();
           case 30 -> new AllocateOwnedProducerId(Wire.readString(in), Wire.readInt(in));
           case 31 -> new ChangeSecurity(SecurityCodec.readCommand(in));
+          case 40 ->
+              new ChangeCatalog(
+                  CatalogCodec.readChange(in),
+                  Wire.readInt(in),
+                  Wire.readInt(in),
+                  Wire.readInt(in));
           default -> {
             TopicCommand topic = TopicCommand.decode(type, in);
             yield topic != null ? topic : PlacementCommand.decode(type, in);

@@ -2,6 +2,8 @@ package dev.funes.replication.metadata;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,11 @@ public final class MetadataGroup {
   /** A view with everything that was committed before the call. */
   public CompletableFuture<ClusterView> syncedView() {
     return raft.readBarrier(RaftGroupId.METADATA).thenApply(_ -> state.view());
+  }
+
+  /** The catalog as this node has applied it; maybe behind the leader. */
+  public Catalog catalog() {
+    return state.catalog();
   }
 
   public MetadataState groupState() {
@@ -153,21 +161,42 @@ public final class MetadataGroup {
   }
 
   private CompletableFuture<TopicOutcome> change(MetadataCommand command) {
+    return change(command, MetadataGroup::topicOutcome, failure -> failure);
+  }
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. */
+  public CompletableFuture<CatalogOutcome> changeCatalog(CatalogChange change) {
+    return change(
+        new MetadataCommand.ChangeCatalog(
+            change, limits.partitionsMax(), Catalog.QUEUES_MAX, Catalog.BYTES_MAX),
+        MetadataGroup::catalogOutcome,
+        CatalogOutcome.Failed::new);
+  }
+
+  private <T> CompletableFuture<T> change(
+      MetadataCommand command, Function<ByteBuffer, T> applied, Function<TopicOutcome, T> failed) {
     if (!state.leads()) {
-      return completedFuture(new TopicOutcome.NotLeader(leader()));
+      return completedFuture(failed.apply(new TopicOutcome.NotLeader(leader())));
     }
     return submit(command)
         .thenApply(
             submission ->
                 switch (submission) {
-                  case Committed(ByteBuffer reply) -> topicOutcome(reply);
+                  case Committed(ByteBuffer reply) -> applied.apply(reply);
                   case NotLeader(var leader, boolean unknown) ->
-                      unknown
-                          ? new TopicOutcome.UnknownOutcome("leadership was lost")
-                          : new TopicOutcome.NotLeader(leader);
-                  case Rejected _ -> new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
-                  case Unknown(String why) -> new TopicOutcome.UnknownOutcome(why);
+                      failed.apply(
+                          unknown
+                              ? new TopicOutcome.UnknownOutcome("leadership was lost")
+                              : new TopicOutcome.NotLeader(leader));
+                  case Rejected _ -> failed.apply(new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS));
+                  case Unknown(String why) -> failed.apply(new TopicOutcome.UnknownOutcome(why));
                 });
+  }
+
+  private static CatalogOutcome catalogOutcome(ByteBuffer reply) {
+    return MetadataReply.decode(reply.duplicate()) instanceof MetadataReply.OfCatalog(var outcome)
+        ? outcome
+        : new CatalogOutcome.Failed(topicOutcome(reply));
   }
 
   private static TopicOutcome topicOutcome(ByteBuffer reply) {

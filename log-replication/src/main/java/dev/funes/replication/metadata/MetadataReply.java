@@ -31,6 +31,8 @@ sealed interface MetadataReply {
 
   record OfSecurity(SecurityOutcome.Applied outcome) implements MetadataReply {}
 
+  record OfCatalog(CatalogOutcome outcome) implements MetadataReply {}
+
   byte CREATED = 1;
   byte ALTERED = 2;
   byte DELETED = 3;
@@ -44,6 +46,7 @@ sealed interface MetadataReply {
   byte MOVED = 11;
   byte NOT_YET = 12;
   byte SECURITY = 13;
+  byte CATALOG = 14;
 
   default ByteBuffer encode() {
     return switch (this) {
@@ -53,6 +56,11 @@ sealed interface MetadataReply {
       case OfSecurity(SecurityOutcome.Applied outcome) -> {
         ByteBuffer body = SecurityCodec.encode(outcome);
         yield allocate(SECURITY, body.remaining()).put(body).flip();
+      }
+      case OfCatalog(CatalogOutcome.Failed(TopicOutcome cause)) -> new OfTopic(cause).encode();
+      case OfCatalog(CatalogOutcome outcome) -> {
+        ByteBuffer body = CatalogCodec.encode(outcome);
+        yield allocate(CATALOG, body.remaining()).put(body).flip();
       }
       case OfTopic(TopicOutcome outcome) ->
           switch (outcome) {
@@ -162,6 +170,7 @@ sealed interface MetadataReply {
           new OfPlacement(new PlacementOutcome.Invalid(Wire.readString(in), Wire.readString(in)));
       case MOVED -> new OfPlacement(new PlacementOutcome.Moved(PlacementWire.readIds(in)));
       case NOT_YET -> new OfPlacement(new PlacementOutcome.Busy(Wire.readLong(in)));
+      case CATALOG -> new OfCatalog(CatalogCodec.readOutcome(in));
       case SECURITY -> new OfSecurity(SecurityCodec.readOutcome(in));
       default -> throw new MalformedEntryException("metadata reply type " + type);
     };

@@ -1,5 +1,6 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * file. It is written only above {@link FeatureLevel#BASE}, so that older builds can read the
  * snapshot until the cluster is upgraded. A section that would be empty is omitted.
  *
+ * <p>Version 4 may also have the catalog section. It is written from {@link FeatureLevel#QUEUES}
+ * on.
+ *
  * @param placement null if it is not stored yet
  */
 record MetadataSnapshot(
@@ -47,11 +51,13 @@ record MetadataSnapshot(
     ClusterMembers members,
     int featureLevel,
     SecurityView security,
-    ProducerOwners producerOwners) {
+    ProducerOwners producerOwners,
+    Catalog catalog) {
 
   static final String FILE = "metadata";
 
-  private static final byte VERSION = 3;
+  private static final byte VERSION = 4;
+  private static final byte VERSION_WITHOUT_CATALOG = 3;
 
   private static final byte VERSION_WITHOUT_SECTIONS = 2;
 
@@ -68,6 +74,7 @@ record MetadataSnapshot(
   private static final byte SECTION_SECURITY = 3;
 
   private static final byte SECTION_PRODUCER_OWNERS = 4;
+  private static final byte SECTION_CATALOG = 5;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -145,6 +152,9 @@ record MetadataSnapshot(
     if (!producerOwners.isEmpty()) {
       sections.put(SECTION_PRODUCER_OWNERS, producerOwners.encode());
     }
+    if (catalog.version() > 0) {
+      sections.put(SECTION_CATALOG, CatalogCodec.encode(catalog));
+    }
     size += sections.values().stream().mapToInt(body -> Byte.BYTES + body.remaining()).sum();
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
@@ -164,9 +174,14 @@ record MetadataSnapshot(
       topics.forEach(topic -> TopicCommand.putConfigs(out, topic.configs()));
     }
     sections.forEach((tag, body) -> out.put(tag).put(body));
-    return out.flip()
-        .put(0, hasSections ? VERSION : VERSION_WITHOUT_SECTIONS)
-        .putInt(Byte.BYTES, checksum(out));
+    return out.flip().put(0, version()).putInt(Byte.BYTES, checksum(out));
+  }
+
+  private byte version() {
+    if (featureLevel >= FeatureLevel.QUEUES || catalog.version() > 0) {
+      return VERSION;
+    }
+    return featureLevel > FeatureLevel.BASE ? VERSION_WITHOUT_CATALOG : VERSION_WITHOUT_SECTIONS;
   }
 
   private static MetadataSnapshot decode(ByteBuffer in) {
@@ -199,7 +214,8 @@ record MetadataSnapshot(
     int featureLevel = FeatureLevel.BASE;
     SecurityView security = SecurityView.EMPTY;
     ProducerOwners producerOwners = new ProducerOwners();
-    while (version == VERSION && in.hasRemaining()) {
+    Catalog catalog = Catalog.EMPTY;
+    while (version >= VERSION_WITHOUT_CATALOG && in.hasRemaining()) {
       byte tag = Wire.readByte(in);
       if (tag == SECTION_FEATURE_LEVEL) {
         featureLevel = PlacementWire.readFeatureLevel(in);
@@ -209,9 +225,10 @@ record MetadataSnapshot(
         security = SecurityCodec.readView(in);
       } else if (tag == SECTION_PRODUCER_OWNERS) {
         producerOwners = ProducerOwners.read(in);
+      } else if (tag == SECTION_CATALOG) {
+        catalog = CatalogCodec.readCatalog(in);
       } else {
-        throw new UnknownCommandException(
-            "section", tag, "sections 1 to " + SECTION_PRODUCER_OWNERS);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_CATALOG);
       }
     }
     Wire.readEnd(in);
@@ -226,7 +243,8 @@ record MetadataSnapshot(
         members,
         featureLevel,
         security,
-        producerOwners);
+        producerOwners,
+        catalog);
   }
 
   private static int checksum(ByteBuffer file) {

@@ -1,5 +1,7 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,7 +42,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What the metadata raft group has applied on this node: the topics, the placement with its nodes,
- * the users, access rules and quotas, and the producer ids.
+ * the users, access rules and quotas, the catalog and the producer ids.
  */
 public final class MetadataState implements GroupStateMachine {
 
@@ -51,7 +54,9 @@ public final class MetadataState implements GroupStateMachine {
   private final RaftLogKeeping keeping;
   private final CheckpointCopies copies;
   private final List<Consumer<ClusterView>> listeners = new CopyOnWriteArrayList<>();
-  private volatile ClusterView view;
+  private final List<Consumer<CatalogUpdate>> catalogListeners = new ArrayList<>();
+  private volatile Current current;
+  private volatile long announcedCatalogVersion;
   private volatile TermIndexed latest = TermIndexed.NONE;
   private volatile boolean leads;
   private volatile ProducerOwners producerOwners = new ProducerOwners();
@@ -61,6 +66,9 @@ public final class MetadataState implements GroupStateMachine {
   private volatile long appliedBytes; // read on any thread
   private long snapshotMillis;
   private boolean failed;
+
+  /** One value, so that a reader that sees a queue also sees its topic, and the reverse. */
+  private record Current(ClusterView view, Catalog catalog) {}
 
   private MetadataState(
       Path directory,
@@ -74,7 +82,7 @@ public final class MetadataState implements GroupStateMachine {
     this.clock = clock;
     this.keeping = new RaftLogKeeping(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.copies = new CheckpointCopies(RaftGroupId.METADATA, catchUp);
-    this.view = ClusterView.empty(placement);
+    this.current = new Current(ClusterView.empty(placement), Catalog.EMPTY);
     this.snapshotMillis = clock.millis();
     if (snapshot != null) {
       load(snapshot);
@@ -83,9 +91,9 @@ public final class MetadataState implements GroupStateMachine {
 
   private void load(MetadataSnapshot snapshot) {
     Placement stored = snapshot.placement();
-    view =
+    ClusterView view =
         ClusterView.of(
-            stored == null ? view.placement() : stored,
+            stored == null ? view().placement() : stored,
             snapshot.members(),
             snapshot.topics(),
             snapshot.lastTopicId(),
@@ -93,6 +101,7 @@ public final class MetadataState implements GroupStateMachine {
             snapshot.featureLevel(),
             snapshot.security());
     producerOwners = snapshot.producerOwners();
+    publish(view, CatalogUpdate.between(catalog(), snapshot.catalog()));
     nextProducerId = snapshot.nextProducerId();
     applied = snapshot.at();
     latest = applied;
@@ -134,7 +143,6 @@ public final class MetadataState implements GroupStateMachine {
     }
     load(copied);
     LOG.info("metadata raft group: installed the snapshot of index {}", applied.index());
-    publish(view);
     copies.goneOver();
   }
 
@@ -158,7 +166,27 @@ public final class MetadataState implements GroupStateMachine {
 
   /** The topics and the placement as applied here. Any thread. */
   public ClusterView view() {
-    return view;
+    return current.view;
+  }
+
+  /** The catalog as applied here. Any thread. */
+  public Catalog catalog() {
+    return current.catalog;
+  }
+
+  /** The version of the catalog that all listeners have received. Any thread. */
+  public long announcedCatalogVersion() {
+    return announcedCatalogVersion;
+  }
+
+  /**
+   * Calls the listener at once with every entry, and then on the apply thread after each change.
+   */
+  public void addCatalogListener(Consumer<CatalogUpdate> listener) {
+    synchronized (catalogListeners) {
+      listener.accept(CatalogUpdate.between(Catalog.EMPTY, catalog()));
+      catalogListeners.add(listener);
+    }
   }
 
   @Nullable String producerOwner(long producerId) {
@@ -206,20 +234,37 @@ public final class MetadataState implements GroupStateMachine {
           new MetadataReply.ProducerId(producerOwners.allocate(owner, nextProducerId++, ownersMax));
       case ChangeSecurity(SecurityCommand change) ->
           new MetadataReply.OfSecurity(changeSecurity(change, index));
+      case MetadataCommand.ChangeCatalog change ->
+          new MetadataReply.OfCatalog(changeCatalog(change));
       case PlacementCommand change -> new MetadataReply.OfPlacement(place(change));
     };
   }
 
   private TopicOutcome changeTopic(MetadataCommand command) {
+    ClusterView view = view();
     TopicOutcome outcome = TopicApplier.decide(view, command);
     ClusterView changed = TopicApplier.after(view, outcome);
     if (changed != view) {
-      publish(changed);
+      CatalogApplier entries = new CatalogApplier(changed, catalog());
+      if (outcome instanceof TopicOutcome.Deleted(var topic)) {
+        entries.topicDeleted(topic.topicId());
+      }
+      publish(changed, entries.update());
+    }
+    return outcome;
+  }
+
+  private CatalogOutcome changeCatalog(MetadataCommand.ChangeCatalog change) {
+    CatalogApplier applier = new CatalogApplier(view(), catalog());
+    CatalogOutcome outcome = applier.apply(change);
+    if (outcome instanceof CatalogOutcome.Changed) {
+      publish(applier.view(), applier.update());
     }
     return outcome;
   }
 
   private PlacementOutcome place(PlacementCommand change) {
+    ClusterView view = view();
     PlacementApplier.Result result = PlacementApplier.apply(view, change);
     if (result.view() != view) {
       publish(result.view());
@@ -228,6 +273,7 @@ public final class MetadataState implements GroupStateMachine {
   }
 
   private SecurityOutcome.Applied changeSecurity(SecurityCommand change, long index) {
+    ClusterView view = view();
     SecurityApplier.Result result = SecurityApplier.apply(view.security(), change, index);
     if (!result.view().equals(view.security())) {
       publish(view.with(result.view()));
@@ -236,8 +282,21 @@ public final class MetadataState implements GroupStateMachine {
   }
 
   private void publish(ClusterView changed) {
-    view = changed;
-    listeners.forEach(listener -> listener.accept(changed));
+    publish(changed, new CatalogUpdate(catalog(), catalog(), List.of()));
+  }
+
+  private void publish(ClusterView changed, CatalogUpdate update) {
+    boolean viewChanged = changed != view();
+    synchronized (catalogListeners) {
+      current = new Current(changed, update.after());
+      if (!update.keys().isEmpty()) {
+        catalogListeners.forEach(listener -> listener.accept(update));
+      }
+      announcedCatalogVersion = update.after().version();
+    }
+    if (viewChanged) {
+      listeners.forEach(listener -> listener.accept(changed));
+    }
   }
 
   @Override
@@ -266,7 +325,7 @@ public final class MetadataState implements GroupStateMachine {
 
   private void write() throws IOException {
     snapshotMillis = clock.millis();
-    ClusterView now = view;
+    ClusterView now = view();
     new MetadataSnapshot(
             applied,
             snapshotMillis,
@@ -278,7 +337,8 @@ public final class MetadataState implements GroupStateMachine {
             now.members(),
             now.featureLevel(),
             now.security(),
-            producerOwners)
+            producerOwners,
+            catalog())
         .write(directory);
     latest = applied;
     keeping.add(applied, snapshotMillis, appliedBytes);

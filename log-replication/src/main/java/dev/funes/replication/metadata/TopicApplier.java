@@ -45,6 +45,7 @@ final class TopicApplier {
       case AllocateProducerId _,
           MetadataCommand.AllocateOwnedProducerId _,
           MetadataCommand.ChangeSecurity _,
+          MetadataCommand.ChangeCatalog _,
           PlacementCommand _ ->
           throw new IllegalArgumentException("expected a topic command, was " + command);
     };

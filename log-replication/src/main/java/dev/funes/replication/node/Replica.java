@@ -1,5 +1,6 @@
 package dev.funes.replication.node;
 
+import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -24,11 +25,13 @@ import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.compaction.Compactor;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
+import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.DiskReserve.Shortage;
 import dev.funes.replication.membership.Movement;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
@@ -153,6 +156,21 @@ public final class Replica implements AutoCloseable {
     return shortage != null
         ? CompletableFuture.completedFuture(new TopicOutcome.DiskFull(shortage))
         : change.get();
+  }
+
+  /**
+   * See {@link MetadataGroup#changeCatalog}. No topic is created while a node is short of disk
+   * space.
+   */
+  public CompletableFuture<CatalogOutcome> changeCatalog(CatalogChange change) {
+    boolean addsPartitions =
+        change.steps().stream().anyMatch(CatalogChange.CreateTopic.class::isInstance);
+    Shortage shortage =
+        addsPartitions && metadata().leads() ? shortage(RaftGroupId.METADATA) : null;
+    return shortage != null
+        ? CompletableFuture.completedFuture(
+            new CatalogOutcome.Failed(new TopicOutcome.DiskFull(shortage)))
+        : metadata().changeCatalog(change);
   }
 
   /** See {@link MetadataGroup#alterTopic}. */
@@ -340,6 +358,11 @@ public final class Replica implements AutoCloseable {
    */
   public void addLeadershipListener(Consumer<RaftGroupId> onLeadershipChanged) {
     parts.leadershipListeners().add(onLeadershipChanged);
+  }
+
+  /** Until this is called, retention removes nothing from a topic that a queue owns. */
+  public void setRetentionFloor(RetentionFloor floor) {
+    parts.setRetentionFloor(floor);
   }
 
   /** Looks for damage in the segments, once it has begun. */

@@ -16,6 +16,7 @@ import dev.funes.replication.data.DataGroups;
 import dev.funes.replication.data.DiskWatch;
 import dev.funes.replication.data.MaintenanceScheduler;
 import dev.funes.replication.data.ReplicaConfig;
+import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.membership.Membership;
 import dev.funes.replication.membership.Movement;
@@ -151,6 +152,10 @@ final class ReplicaParts {
 
   List<Consumer<PartitionId>> partitionListeners() {
     return dataGroups.partitionListeners();
+  }
+
+  void setRetentionFloor(RetentionFloor floor) {
+    dataGroups.setRetentionFloor(floor);
   }
 
   List<Consumer<RaftGroupId>> leadershipListeners() {

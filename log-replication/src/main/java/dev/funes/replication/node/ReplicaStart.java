@@ -119,7 +119,15 @@ final class ReplicaStart {
     placement.set(metadataState.view().placement());
     this.dataGroups =
         new DataGroups(
-            config, raft, metadataState::view, fatal, maintenance, background, disk, catchUp);
+            config,
+            raft,
+            metadataState::view,
+            metadataState::catalog,
+            fatal,
+            maintenance,
+            background,
+            disk,
+            catchUp);
     for (RaftGroupId id : placement.get().dataRaftGroups()) {
       startData(id, founding);
     }

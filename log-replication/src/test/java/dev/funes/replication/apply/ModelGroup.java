@@ -16,6 +16,7 @@ import dev.funes.replication.command.Outcome.Fenced;
 import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.TransactionCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,7 +69,7 @@ final class ModelGroup {
         }
         yield new Done();
       }
-      case CompactionCommand _, TransactionCommand _, Command.OfSlots _ ->
+      case CompactionCommand _, RowCommand _, TransactionCommand _, Command.OfSlots _ ->
           throw new AssertionError("not modelled");
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);
       case Command.ExpireProducers(long beforeMillis) -> {

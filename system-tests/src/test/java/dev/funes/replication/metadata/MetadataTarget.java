@@ -2,6 +2,10 @@ package dev.funes.replication.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.fuzz.FuzzTarget;
 import dev.funes.log.LogSettings;
@@ -60,13 +64,33 @@ public final class MetadataTarget implements FuzzTarget {
             old.members(),
             FeatureLevel.SUPPORTED,
             new SecurityView(Map.of("alice", user), List.of(acl), Map.of("alice", quota)),
-            owners)
+            owners,
+            Catalog.EMPTY
+                .withVersion(2)
+                .with(
+                    new CatalogEntry(
+                        CatalogKind.QUEUE.key("q"), 1, 1, 1, true, List.of(), new byte[3])))
         .write(directory);
     return List.of(
         oldest,
         Files.readAllBytes(directory.resolve(MetadataSnapshot.FILE)),
         FuzzTarget.bytes(
             new MetadataCommand.CreateTopic("t", 3, LogSettings.DEFAULTS, 100).encode()),
+        FuzzTarget.bytes(
+            new MetadataCommand.ChangeCatalog(
+                    CatalogChange.NONE
+                        .createTopic("q", 1, LogSettings.DEFAULTS)
+                        .put(
+                            CatalogKind.QUEUE.key("q"),
+                            0,
+                            new byte[3],
+                            1,
+                            List.of(CatalogKind.TAP.key("t")))
+                        .deleteTopic(2),
+                    10,
+                    10,
+                    1_000)
+                .encode()),
         encode(new SecurityCommand.AddAcls(List.of(acl), 10)),
         encode(new SecurityCommand.AlterQuota("alice", quota, 10)),
         encode(

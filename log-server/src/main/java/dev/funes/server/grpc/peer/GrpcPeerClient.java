@@ -16,6 +16,7 @@ import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
+import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
@@ -73,6 +74,7 @@ public final class GrpcPeerClient implements PeerClient {
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
+              CatalogPeerServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),
               AddressServiceGrpc.getServiceDescriptor(),
               RaftGroupServiceGrpc.getServiceDescriptor())

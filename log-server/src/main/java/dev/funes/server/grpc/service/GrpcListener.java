@@ -103,6 +103,7 @@ public final class GrpcListener implements Listener {
             new GroupService(broker.groups(), unary, context.executor()),
             new TransactionService(broker.transactions(), unary),
             new TransactionPeerService(broker.transactionPeers(), unary),
+            new CatalogPeerService(broker.catalogPeers(), unary),
             new ClusterService(broker.cluster(), unary),
             new ActivityService(broker.activity(), unary),
             new DiagnosticsService(broker.diagnostics(), unary),

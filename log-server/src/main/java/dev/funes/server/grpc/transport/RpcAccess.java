@@ -2,6 +2,7 @@ package dev.funes.server.grpc.transport;
 
 import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
+import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
@@ -114,6 +115,7 @@ public enum RpcAccess {
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
               NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),
               NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
+              NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
               NODES.to(NodeReportServiceGrpc.SERVICE_NAME, "NodeReport"),
               NODES.to(

@@ -1,0 +1,14 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.AwaitCatalogRequest;
+import dev.funes.proto.v1.AwaitCatalogResponse;
+import dev.funes.proto.v1.ChangeCatalogRequest;
+import dev.funes.proto.v1.ChangeCatalogResponse;
+import java.util.concurrent.CompletableFuture;
+
+/** The calls that other nodes make for the catalog. {@code catalog.proto} describes them. */
+public interface CatalogPeerApi {
+  CompletableFuture<ChangeCatalogResponse> propose(ChangeCatalogRequest request);
+
+  CompletableFuture<AwaitCatalogResponse> await(AwaitCatalogRequest request);
+}

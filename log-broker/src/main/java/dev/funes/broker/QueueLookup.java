@@ -1,0 +1,58 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.Queue;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definitions of queues that this node has applied, for code inside the node. It does no
+ * authorization. Thread-safe, and never blocks. Every setting of a definition is present.
+ */
+public interface QueueLookup {
+  /** Receives changes to definitions, on the apply thread. It must not block. */
+  @FunctionalInterface
+  interface Listener {
+    /**
+     * Called for each change.
+     *
+     * @param before null if the queue was created
+     * @param after null if it was deleted. If both are present, they have the same id
+     */
+    void changed(@Nullable Queue before, @Nullable Queue after);
+  }
+
+  @Nullable Queue byName(String name);
+
+  @Nullable Queue byId(long queueId);
+
+  /** Returns the queues of a topic, oldest first. */
+  List<Queue> ofTopic(long topicId);
+
+  /** A read-only, live view of all queues by name, including internal ones. */
+  NavigableMap<String, Queue> all();
+
+  /** A queue that is too new for this node is unknown too, but is not deleted. */
+  boolean isDeleted(long queueId);
+
+  /**
+   * Finds a queue. An unknown one is looked up again after a read barrier, and then the future
+   * fails with UNKNOWN_QUEUE.
+   */
+  default CompletableFuture<Queue> find(String name) {
+    return find(name, 0);
+  }
+
+  /** Like {@link #find(String)}, but the queue must have this id unless it is 0. */
+  CompletableFuture<Queue> find(String name, long queueId);
+
+  /** Like {@link #find(String)}, by id. */
+  CompletableFuture<Queue> find(long queueId);
+
+  /** Completes once this node has every definition that was committed before the call. */
+  CompletableFuture<Void> sync();
+
+  /** Calls the listener at once for every queue, and then in order for each change. */
+  void addListener(Listener listener);
+}

@@ -1,0 +1,216 @@
+package dev.funes.broker.catalog;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.CatalogPeerApi;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.topic.PartitionReadiness;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogResult;
+import dev.funes.cluster.CatalogUpdate;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.AwaitCatalogRequest;
+import dev.funes.proto.v1.AwaitCatalogResponse;
+import dev.funes.proto.v1.ChangeCatalogRequest;
+import dev.funes.proto.v1.ChangeCatalogResponse;
+import dev.funes.replication.node.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Implements {@link CatalogApi}. The leader of the metadata Raft group proposes all changes. */
+public final class CatalogOperations implements CatalogApi, CatalogPeerApi, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CatalogOperations.class);
+
+  private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
+  private static final int RETRY_PAUSE_MILLIS = 50;
+
+  private final Routing routing;
+  private final Replica replica;
+  private final PeerClient peers;
+  private final Executor executor;
+  private final CatalogPropagation propagation;
+  private final PartitionReadiness readiness;
+  private volatile boolean closed;
+
+  public CatalogOperations(Routing routing, PeerClient peers, Executor executor) {
+    this.routing = routing;
+    this.replica = routing.replica();
+    this.peers = peers;
+    this.executor = executor;
+    this.propagation = new CatalogPropagation(this::otherNodes, this::awaitOn);
+    this.readiness = new PartitionReadiness(replica, routing.barriers());
+  }
+
+  @Override
+  public Catalog current() {
+    return replica.metadata().catalog();
+  }
+
+  @Override
+  public CompletableFuture<Catalog> sync() {
+    return routing.barriers().view().thenApply(_ -> current());
+  }
+
+  @Override
+  public void addListener(Consumer<CatalogUpdate> listener) {
+    replica
+        .metadata()
+        .groupState()
+        .addCatalogListener(
+            update -> {
+              try {
+                listener.accept(update);
+              } catch (RuntimeException e) {
+                // On the apply thread, it would stop every node at the same entry.
+                LOG.error("a catalog listener failed at version {}", update.after().version(), e);
+              }
+            });
+  }
+
+  @Override
+  public CompletableFuture<CatalogResult> change(CatalogChange change) {
+    // The executor keeps calls to other nodes from being cancelled together with a client's call.
+    return CompletableFuture.runAsync(() -> CatalogMessages.requireValid(change), executor)
+        .thenCompose(_ -> routing.features().require(FeatureLevel.QUEUES, "a queue or exchange"))
+        .thenComposeAsync(
+            _ -> attempt(change, System.nanoTime() + RETRY_NANOS_MAX, false), executor)
+        .thenComposeAsync(result -> visible(change, result).thenApply(_ -> result), executor);
+  }
+
+  /**
+   * @param retried true if an earlier attempt may have taken effect
+   */
+  private CompletableFuture<CatalogResult> attempt(
+      CatalogChange change, long deadlineNanos, boolean retried) {
+    return onLeader(change)
+        .thenApply(response -> CatalogMessages.result(response, retried))
+        .exceptionallyCompose(
+            failure -> {
+              BrokerError error = Errors.from(failure);
+              if (isTransient(error) && !closed && deadlineNanos - System.nanoTime() > 0) {
+                boolean unknown = retried || error.code() == ErrorCode.UNKNOWN_OUTCOME;
+                return new CompletableFuture<Boolean>()
+                    .completeOnTimeout(unknown, RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenComposeAsync(again -> attempt(change, deadlineNanos, again), executor);
+              }
+              if (retried && error.code() != ErrorCode.UNKNOWN_OUTCOME) {
+                throw new BrokerException(Errors.unknownOutcome(error.message()));
+              }
+              throw new BrokerException(
+                  error.code() == ErrorCode.NOT_LEADER
+                      ? Errors.unavailable("the leadership of the cluster metadata is moving")
+                      : error);
+            });
+  }
+
+  private static boolean isTransient(BrokerError error) {
+    return switch (error.code()) {
+      case NOT_LEADER, UNAVAILABLE, RETRY, UNKNOWN_OUTCOME -> true;
+      default -> false;
+    };
+  }
+
+  private CompletableFuture<ChangeCatalogResponse> onLeader(CatalogChange change) {
+    NodeId leader = replica.leader(RaftGroupId.METADATA);
+    return leader == null || leader.equals(replica.self())
+        ? propose(change)
+        : peers.write(leader, CatalogMessages.request(change), ChangeCatalogResponse.class);
+  }
+
+  private CompletableFuture<ChangeCatalogResponse> propose(CatalogChange change) {
+    return replica
+        .changeCatalog(change)
+        .thenApply(outcome -> CatalogMessages.response(outcome, replica.placement()));
+  }
+
+  /** Never fails, because the outcome is already known. */
+  private CompletableFuture<?> visible(CatalogChange change, CatalogResult result) {
+    if (!(result instanceof CatalogResult.Changed(long version))) {
+      // The caller will act on the conflicting entry, which another node may not have yet.
+      return sync()
+          .thenCompose(catalog -> everywhere(change, catalog.version()))
+          .exceptionally(_ -> null);
+    }
+    return everywhere(change, version);
+  }
+
+  private CompletableFuture<?> everywhere(CatalogChange change, long version) {
+    return CompletableFuture.allOf(
+        propagation.await(version),
+        applied(version).thenCompose(_ -> partitionsReady(change)).exceptionally(_ -> null));
+  }
+
+  private CompletableFuture<?> applied(long version) {
+    return replica.metadata().groupState().announcedCatalogVersion() >= version
+        ? completedFuture(null)
+        : sync();
+  }
+
+  private CompletableFuture<Void> partitionsReady(CatalogChange change) {
+    List<CompletableFuture<Void>> topics = new ArrayList<>();
+    for (CatalogChange.Step step : change.steps()) {
+      if (step instanceof CatalogChange.CreateTopic(String name, _, _)) {
+        Topic topic = replica.view().topic(name);
+        if (topic != null) {
+          topics.add(readiness.await(topic));
+        }
+      }
+    }
+    return CompletableFuture.allOf(topics.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private List<NodeId> otherNodes() {
+    return closed
+        ? List.of()
+        : replica.placement().nodes().stream()
+            .map(NodeEndpoint::id)
+            .filter(node -> !node.equals(replica.self()))
+            .toList();
+  }
+
+  private CompletableFuture<?> awaitOn(NodeId node, long version) {
+    return peers.call(
+        node,
+        AwaitCatalogRequest.newBuilder().setVersion(version).build(),
+        AwaitCatalogResponse.class,
+        CatalogPropagation.WAIT_MILLIS_MAX,
+        Errors::unavailable);
+  }
+
+  @Override
+  public CompletableFuture<ChangeCatalogResponse> propose(ChangeCatalogRequest request) {
+    CatalogChange change = CatalogMessages.change(request);
+    return routing
+        .features()
+        .require(FeatureLevel.QUEUES, "a queue or exchange")
+        .thenCompose(_ -> propose(change));
+  }
+
+  @Override
+  public CompletableFuture<AwaitCatalogResponse> await(AwaitCatalogRequest request) {
+    return applied(request.getVersion()).thenApply(_ -> AwaitCatalogResponse.getDefaultInstance());
+  }
+
+  /** Stops retries. */
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,332 @@
+package dev.funes.broker.queue.catalog;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.QueueLookup;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogResult;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
+import dev.funes.log.LogSettings;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.DeleteQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Creates, alters and deletes queues, from any node. It validates the requests, but does no
+ * authorization. Thread-safe. Futures fail with a {@link BrokerException}.
+ */
+public final class QueueDefinitions {
+  /** Every queue of a topic reads each of its records. */
+  static final int QUEUES_PER_TOPIC_MAX = 1_000;
+
+  /** Segments are small, because retention frees only whole ones. */
+  static final LogSettings TOPIC_SETTINGS =
+      new LogSettings(
+          16 << 20,
+          Duration.ofHours(1).toMillis(),
+          Duration.ofHours(24).toMillis(),
+          LogSettings.UNLIMITED);
+
+  private static final int ATTEMPTS_MAX = 10;
+
+  private final Routing routing;
+  private final CatalogApi catalog;
+  private final PeerClient peers;
+  private final InstantSource clock;
+  private final QueueCache cache;
+
+  /** One try of a change. The result is empty if a concurrent change got in its way. */
+  private interface Attempt<T> {
+    CompletableFuture<Optional<T>> make(Catalog current);
+  }
+
+  public QueueDefinitions(
+      Routing routing, CatalogApi catalog, PeerClient peers, InstantSource clock) {
+    this.routing = routing;
+    this.catalog = catalog;
+    this.peers = peers;
+    this.clock = clock;
+    this.cache = QueueCache.of(catalog);
+  }
+
+  public QueueLookup lookup() {
+    return cache;
+  }
+
+  /**
+   * Creates a queue, together with its topic if that does not exist. Completes when the partitions
+   * are ready.
+   *
+   * @param mayCreateTopic if false, a missing topic is UNKNOWN_TOPIC
+   */
+  public CompletableFuture<Queue> create(CreateQueueRequest request, boolean mayCreateTopic) {
+    return change(
+        current -> {
+          QueueRules.requireValid(request);
+          Queue queue =
+              Queue.newBuilder()
+                  .setName(request.getName())
+                  .setTopic(request.getTopic().isEmpty() ? request.getName() : request.getTopic())
+                  .setSettings(QueueRules.override(QueueRules.DEFAULTS, request.getSettings()))
+                  .putAllAttributes(request.getAttributesMap())
+                  .setCreatedMillis(clock.millis())
+                  .addAllStartOffsets(request.getStartOffsetsList())
+                  .setInternal(request.getInternal())
+                  .build();
+          if (current.get(key(queue)) != null) {
+            throw exists(queue);
+          }
+          CatalogChange change = requireTarget(queue, current);
+          Topic topic = routing.replica().view().topic(queue.getTopic());
+          if (topic != null) {
+            return attach(queue, request, topic, change);
+          }
+          if (!mayCreateTopic) {
+            throw new BrokerException(Errors.unknownTopic(queue.getTopic()));
+          }
+          requireStartOffsets(request, 0);
+          int partitions = Math.max(1, request.getPartitionCount());
+          return store(
+              queue,
+              CatalogChange.CREATED_TOPIC,
+              change.createTopic(queue.getTopic(), partitions, TOPIC_SETTINGS));
+        });
+  }
+
+  private CompletableFuture<Optional<Queue>> attach(
+      Queue queue, CreateQueueRequest request, Topic topic, CatalogChange change) {
+    if (request.getPartitionCount() != 0 && request.getPartitionCount() != topic.partitionCount()) {
+      throw QueueRules.invalid(
+          "partition_count",
+          "topic %s already exists with a partition count of %d, not %d"
+              .formatted(topic.name(), topic.partitionCount(), request.getPartitionCount()));
+    }
+    requireStartOffsets(request, topic.partitionCount());
+    if (cache.ofTopic(topic.topicId()).size() >= QUEUES_PER_TOPIC_MAX) {
+      String message =
+          "topic %s would have more than %d queues".formatted(topic.name(), QUEUES_PER_TOPIC_MAX);
+      throw new BrokerException(
+          Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "topic", message, QUEUES_PER_TOPIC_MAX));
+    }
+    if (request.getStartOffsetsCount() > 0) {
+      return store(queue, topic.topicId(), change);
+    }
+    // Starting at the log start offset keeps records that were already removed out of lost_total.
+    List<OffsetQuery> queries =
+        IntStream.range(0, topic.partitionCount())
+            .mapToObj(
+                partition ->
+                    request.getStartAtEnd()
+                        ? OffsetQuery.latest(topic.name(), partition)
+                        : OffsetQuery.earliest(topic.name(), partition))
+            .toList();
+    return routing
+        .offsets()
+        .list(queries, false, peers)
+        .thenCompose(
+            offsets -> {
+              if (offsets.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
+                return completedFuture(Optional.empty());
+              }
+              Queue.Builder started = queue.toBuilder();
+              if (offsets.stream().anyMatch(each -> each.offset() > 0)) {
+                offsets.forEach(each -> started.addStartOffsets(each.offset()));
+              }
+              return store(started.build(), topic.topicId(), change);
+            });
+  }
+
+  private static void requireStartOffsets(CreateQueueRequest request, int partitionCount) {
+    if (request.getStartOffsetsCount() > partitionCount) {
+      throw QueueRules.invalid(
+          "start_offsets",
+          "start_offsets lists %d partitions, but %d exist"
+              .formatted(request.getStartOffsetsCount(), partitionCount));
+    }
+  }
+
+  private CompletableFuture<Optional<Queue>> store(
+      Queue queue, long topicId, CatalogChange change) {
+    byte[] value = QueueCache.encode(queue);
+    return catalog
+        .change(change.put(key(queue), CatalogChange.ABSENT, value, topicId, List.of()))
+        .thenApply(
+            result -> {
+              CatalogEntry entry = catalog.current().get(key(queue));
+              boolean stored = entry != null && Arrays.equals(entry.value(), value);
+              if (result instanceof CatalogResult.Conflict(_, boolean retried)
+                  && !(retried && stored)) {
+                return Optional.<Queue>empty();
+              }
+              if (entry == null) {
+                throw new BrokerException(
+                    Errors.unknownOutcome(
+                        "queue " + queue.getName() + " was created, but this node cannot find it"));
+              }
+              return Optional.of(QueueCache.decode(entry));
+            })
+        .exceptionallyCompose(
+            failure ->
+                switch (Errors.from(failure).code()) {
+                  case TOPIC_EXISTS, UNKNOWN_TOPIC -> completedFuture(Optional.empty());
+                  default -> CompletableFuture.failedFuture(failure);
+                });
+  }
+
+  /** Changes the settings that are present in the request. */
+  public CompletableFuture<Queue> alter(AlterQueueRequest request) {
+    return change(
+        current -> {
+          CatalogEntry entry = find(current, request.getName(), 0);
+          Queue before = QueueCache.decode(entry);
+          QueueSettings settings = QueueRules.override(before.getSettings(), request.getSettings());
+          if (settings.getOrderedByKey() != before.getSettings().getOrderedByKey()) {
+            throw QueueRules.invalid(
+                "ordered_by_key", "ordered_by_key cannot be changed; create a new queue");
+          }
+          Queue after = before.toBuilder().setSettings(settings).build();
+          if (after.equals(before)) {
+            return completedFuture(Optional.of(before));
+          }
+          CatalogChange change =
+              request.getSettings().hasDeadLetters()
+                  ? requireTarget(after, current)
+                  : CatalogChange.NONE;
+          return catalog
+              .change(change.put(entry.key(), entry.version(), QueueCache.encode(after)))
+              .thenApply(
+                  result ->
+                      result instanceof CatalogResult.Changed
+                          ? Optional.of(after)
+                          : Optional.empty());
+        });
+  }
+
+  /**
+   * Deletes a queue, and the topic that was created for it unless another queue reads that.
+   *
+   * @param mayDeleteTopic if false, the topic is kept
+   */
+  public CompletableFuture<DeleteQueueResponse> delete(
+      DeleteQueueRequest request, boolean mayDeleteTopic) {
+    return change(
+        current -> {
+          CatalogEntry entry = find(current, request.getName(), request.getQueueId());
+          CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
+          boolean withTopic = entry.ownsTopic() && mayDeleteTopic;
+          return catalog
+              .change(withTopic ? change.deleteTopicIfUnused(entry.topicId()) : change)
+              .thenApply(
+                  result -> {
+                    if (result instanceof CatalogResult.Conflict(_, boolean retried)
+                        && !(retried && cache.isDeleted(entry.id()))) {
+                      return Optional.empty();
+                    }
+                    boolean topicDeleted =
+                        withTopic && Topics.isDeleted(routing.replica().view(), entry.topicId());
+                    return Optional.of(
+                        DeleteQueueResponse.newBuilder().setTopicDeleted(topicDeleted).build());
+                  });
+        });
+  }
+
+  /** Returns a change that requires the queue that receives the dead letters, if there is one. */
+  private static CatalogChange requireTarget(Queue queue, Catalog current) {
+    DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
+    if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE) {
+      return CatalogChange.NONE;
+    }
+    String field = "dead_letters.target";
+    if (policy.getTarget().equals(queue.getName())) {
+      throw QueueRules.invalid(
+          field, "queue " + queue.getName() + " cannot be its own dead-letter target");
+    }
+    CatalogEntry target = current.get(CatalogKind.QUEUE, policy.getTarget());
+    if (target == null) {
+      throw QueueRules.invalid(
+          field,
+          "the dead-letter target, queue "
+              + policy.getTarget()
+              + ", does not exist; create it first");
+    }
+    if (QueueCache.decode(target).getTopic().equals(queue.getTopic())) {
+      throw QueueRules.invalid(
+          field,
+          "the dead-letter target, queue %s, also reads topic %s, so queue %s would receive its own dead letters"
+              .formatted(target.name(), queue.getTopic(), queue.getName()));
+    }
+    return CatalogChange.NONE.require(target.key(), target.version());
+  }
+
+  private <T> CompletableFuture<T> change(Attempt<T> attempt) {
+    return routing
+        .features()
+        .require(FeatureLevel.QUEUES, "a queue")
+        .thenCompose(_ -> repeat(attempt, 1));
+  }
+
+  private <T> CompletableFuture<T> repeat(Attempt<T> attempt, int number) {
+    return catalog
+        .sync()
+        .thenCompose(attempt::make)
+        .thenCompose(
+            result -> {
+              if (result.isPresent()) {
+                return completedFuture(result.get());
+              }
+              if (number == ATTEMPTS_MAX) {
+                throw new BrokerException(
+                    Errors.unavailable(
+                        "the queue was not changed, because it is being changed concurrently or a partition of its topic has no leader"));
+              }
+              return new CompletableFuture<Integer>()
+                  .completeOnTimeout(number + 1, 10L * number * number, TimeUnit.MILLISECONDS)
+                  .thenCompose(next -> repeat(attempt, next));
+            });
+  }
+
+  private static CatalogEntry find(Catalog current, String name, long queueId) {
+    QueueRules.requireName("name", name);
+    CatalogEntry entry = current.get(CatalogKind.QUEUE, name);
+    if (entry == null || (queueId != 0 && queueId != entry.id())) {
+      throw QueueCache.unknown(name);
+    }
+    return entry;
+  }
+
+  private static CatalogKey key(Queue queue) {
+    return CatalogKind.QUEUE.key(queue.getName());
+  }
+
+  private static BrokerException exists(Queue queue) {
+    return new BrokerException(
+        Errors.of(ErrorCode.QUEUE_EXISTS, "queue " + queue.getName() + " already exists")
+            .withField("name"));
+  }
+}

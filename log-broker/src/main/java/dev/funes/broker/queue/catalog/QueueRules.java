@@ -1,0 +1,167 @@
+package dev.funes.broker.queue.catalog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.UnknownFieldSet;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.TopicName;
+import dev.funes.filter.Filter;
+import dev.funes.filter.InvalidFilterException;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.QueueSettings;
+
+/** The defaults and limits of a queue's definition. Checks throw {@link BrokerException}. */
+public final class QueueRules {
+  public static final long LEASE_MILLIS_MIN = 100;
+  public static final long LEASE_MILLIS_MAX = 12 * 60 * 60 * 1_000;
+
+  /** The value of a limit that is turned off. */
+  public static final int NO_LIMIT = -1;
+
+  /** 100 years, so that adding it to a timestamp cannot overflow. */
+  static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
+
+  static final int TARGET_BYTES_MAX = 1_024;
+  static final int ROUTING_KEY_BYTES_MAX = 255;
+  static final int ATTRIBUTES_MAX = 100;
+  static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
+
+  public static final QueueSettings DEFAULTS =
+      QueueSettings.newBuilder()
+          .setLeaseMillis(30_000)
+          .setDeliveriesMax(10)
+          .setTtlMillis(NO_LIMIT)
+          .setOrderedByKey(false)
+          .setFilter("")
+          .setLengthMax(NO_LIMIT)
+          .setDeadLetters(DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.KEEP))
+          .setSingleActiveConsumer(false)
+          .build();
+
+  private QueueRules() {}
+
+  /** Checks everything but the settings. */
+  static void requireValid(CreateQueueRequest request) {
+    requireName("name", request.getName());
+    String problem = request.getTopic().isEmpty() ? null : TopicName.problem(request.getTopic());
+    if (problem != null) {
+      throw invalid("topic", problem);
+    }
+    require(
+        request.getPartitionCount() >= 0,
+        "partition_count",
+        "be 1 or more, was " + request.getPartitionCount());
+    require(
+        request.getAttributesCount() <= ATTRIBUTES_MAX,
+        "attributes",
+        "have at most %d entries, has %d".formatted(ATTRIBUTES_MAX, request.getAttributesCount()));
+    int bytes =
+        request.getAttributesMap().entrySet().stream()
+            .mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue()))
+            .sum();
+    requireBytes("attributes", bytes, ATTRIBUTE_BYTES_MAX);
+    require(
+        request.getStartOffsetsList().stream().allMatch(offset -> offset >= 0),
+        "start_offsets",
+        "be 0 or more");
+    require(
+        request.getStartOffsetsCount() == 0 || !request.getStartAtEnd(),
+        "start_offsets",
+        "be empty if start_at_end is set");
+  }
+
+  static void requireName(String field, String name) {
+    String problem = TopicName.problem(name);
+    if (problem != null) {
+      throw invalid(field, problem.replaceFirst("^topic", "queue"));
+    }
+  }
+
+  /** Returns the settings with those that are present in a request, which it checks. */
+  static QueueSettings override(QueueSettings settings, QueueSettings given) {
+    QueueSettings.Builder merged = settings.toBuilder().mergeFrom(given);
+    if (given.hasDeadLetters()) {
+      merged.setDeadLetters(checked(given.getDeadLetters()));
+    }
+    long lease = merged.getLeaseMillis();
+    require(
+        lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
+        "lease_millis",
+        "be %d to %d (12 hours), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
+    requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
+    requireLimit("length_max", merged.getLengthMax(), 0);
+    requireLimit("ttl_millis", merged.getTtlMillis(), 0);
+    require(
+        merged.getTtlMillis() <= TTL_MILLIS_MAX,
+        "ttl_millis",
+        "be at most %d (100 years), was %d".formatted(TTL_MILLIS_MAX, merged.getTtlMillis()));
+    if (!given.getFilter().isEmpty()) {
+      try {
+        var _ = Filter.compile(given.getFilter());
+      } catch (InvalidFilterException e) {
+        throw invalid("filter", "filter " + e.getMessage());
+      }
+    }
+    // A field of a newer client would be stored unchecked, and take effect after an upgrade.
+    return merged.setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+  }
+
+  private static DeadLetterPolicy checked(DeadLetterPolicy policy) {
+    DeadLetterPolicy.Builder checked = DeadLetterPolicy.newBuilder().setTarget(policy.getTarget());
+    switch (policy.getAction()) {
+      case ACTION_UNSPECIFIED, KEEP, DISCARD ->
+          require(
+              policy.getTarget().isEmpty(),
+              "dead_letters.target",
+              "be empty unless the action is TO_QUEUE or TO_EXCHANGE");
+      case TO_QUEUE -> requireName("dead_letters.target", policy.getTarget());
+      // The exchange may be declared later. The empty name is the default exchange.
+      case TO_EXCHANGE ->
+          requireBytes("dead_letters.target", bytes(policy.getTarget()), TARGET_BYTES_MAX);
+      case UNRECOGNIZED ->
+          throw invalid(
+              "dead_letters.action",
+              "dead_letters.action " + policy.getActionValue() + " is unknown");
+    }
+    if (policy.hasRoutingKey()) {
+      require(
+          policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE,
+          "dead_letters.routing_key",
+          "be absent unless the action is TO_EXCHANGE");
+      requireBytes(
+          "dead_letters.routing_key", bytes(policy.getRoutingKey()), ROUTING_KEY_BYTES_MAX);
+      checked.setRoutingKey(policy.getRoutingKey());
+    }
+    boolean unspecified = policy.getAction() == DeadLetterPolicy.Action.ACTION_UNSPECIFIED;
+    return checked
+        .setAction(unspecified ? DeadLetterPolicy.Action.KEEP : policy.getAction())
+        .build();
+  }
+
+  private static void requireLimit(String field, long value, long min) {
+    require(
+        value >= min || value == NO_LIMIT,
+        field,
+        "be %d or more, or -1 for no limit, was %d".formatted(min, value));
+  }
+
+  private static void requireBytes(String field, int bytes, int max) {
+    require(bytes <= max, field, "have at most %d bytes, has %d".formatted(max, bytes));
+  }
+
+  private static void require(boolean holds, String field, String rule) {
+    if (!holds) {
+      throw invalid(field, field + " must " + rule);
+    }
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(UTF_8).length;
+  }
+
+  static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
+  }
+}

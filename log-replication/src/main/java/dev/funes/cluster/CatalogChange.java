@@ -1,0 +1,94 @@
+package dev.funes.cluster;
+
+import dev.funes.log.LogSettings;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Changes to the {@link Catalog} that take effect together or not at all. Immutable: start with
+ * {@link #NONE}, and each method returns a change with one more step.
+ *
+ * <p>All expected versions refer to the catalog before the change. The steps run in order.
+ */
+public record CatalogChange(List<Step> steps) {
+  /** The expected version of an entry that must not exist. */
+  public static final long ABSENT = 0;
+
+  /** An expected version that always matches. */
+  public static final long ANY = -1;
+
+  /** As the topic id of a put: the topic that an earlier step created. The entry owns it. */
+  public static final long CREATED_TOPIC = -1;
+
+  public static final int VALUE_BYTES_MAX = 256 << 10;
+
+  public static final CatalogChange NONE = new CatalogChange(List.of());
+
+  public sealed interface Step {}
+
+  /** Changes nothing, but the entry must have this version. */
+  public record Require(CatalogKey key, long expectedVersion) implements Step {}
+
+  /**
+   * Creates an entry, or replaces its value. An existing entry keeps its id, topic and parents.
+   *
+   * @param topicId the entry is deleted with this topic, which must exist; 0 for none
+   * @param parents the entry is deleted with any of these entries. A missing one is a conflict
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Put(
+      CatalogKey key, long expectedVersion, byte[] value, long topicId, List<CatalogKey> parents)
+      implements Step {}
+
+  /** Deletes an entry, if it exists, with its children and theirs. */
+  public record Delete(CatalogKey key, long expectedVersion) implements Step {}
+
+  /** Creates a topic. The change fails if the name is taken. */
+  public record CreateTopic(String name, int partitionCount, LogSettings settings)
+      implements Step {}
+
+  /**
+   * Deletes a topic, if it exists, with its entries.
+   *
+   * @param ifUnused true to keep a topic that still has entries
+   */
+  public record DeleteTopic(long topicId, boolean ifUnused) implements Step {}
+
+  public CatalogChange {
+    steps = List.copyOf(steps);
+  }
+
+  public CatalogChange require(CatalogKey key, long expectedVersion) {
+    return and(new Require(key, expectedVersion));
+  }
+
+  public CatalogChange put(CatalogKey key, long expectedVersion, byte[] value) {
+    return put(key, expectedVersion, value, 0, List.of());
+  }
+
+  /** See {@link Put}. */
+  public CatalogChange put(
+      CatalogKey key, long expectedVersion, byte[] value, long topicId, List<CatalogKey> parents) {
+    return and(new Put(key, expectedVersion, value, topicId, List.copyOf(parents)));
+  }
+
+  public CatalogChange delete(CatalogKey key, long expectedVersion) {
+    return and(new Delete(key, expectedVersion));
+  }
+
+  public CatalogChange createTopic(String name, int partitionCount, LogSettings settings) {
+    return and(new CreateTopic(name, partitionCount, settings));
+  }
+
+  public CatalogChange deleteTopic(long topicId) {
+    return and(new DeleteTopic(topicId, false));
+  }
+
+  public CatalogChange deleteTopicIfUnused(long topicId) {
+    return and(new DeleteTopic(topicId, true));
+  }
+
+  private CatalogChange and(Step step) {
+    return new CatalogChange(Stream.concat(steps.stream(), Stream.of(step)).toList());
+  }
+}

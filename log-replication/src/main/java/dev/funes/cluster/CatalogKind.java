@@ -1,0 +1,26 @@
+package dev.funes.cluster;
+
+/** What an entry of the {@link Catalog} defines. */
+public enum CatalogKind {
+  QUEUE(1),
+  EXCHANGE(2),
+  BINDING(3),
+  TAP(4),
+  /** The configs of a Kafka share group. */
+  SHARE_GROUP(5);
+
+  private final byte code;
+
+  CatalogKind(int code) {
+    this.code = (byte) code;
+  }
+
+  /** The number that is stored. It is never reused. */
+  public byte code() {
+    return code;
+  }
+
+  public CatalogKey key(String name) {
+    return new CatalogKey(this, name);
+  }
+}

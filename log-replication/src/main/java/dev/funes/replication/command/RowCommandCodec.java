@@ -1,0 +1,77 @@
+package dev.funes.replication.command;
+
+import dev.funes.replication.command.RowCommand.ChangeRows;
+import dev.funes.replication.command.RowCommand.DropOwner;
+import dev.funes.replication.command.RowCommand.Row;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The bodies of the {@link RowCommand row commands}. */
+final class RowCommandCodec {
+  private static final byte CHANGE_ROWS = 60;
+  private static final byte DROP_OWNER = 61;
+
+  /** The owner and the expected version. */
+  private static final int HEADER_BYTES = 2 * Long.BYTES;
+
+  private RowCommandCodec() {}
+
+  static boolean hasType(byte type) {
+    return type == CHANGE_ROWS || type == DROP_OWNER;
+  }
+
+  static int sizeBytes(RowCommand command) {
+    int bytes = HEADER_BYTES;
+    if (command instanceof ChangeRows change) {
+      bytes += 2 * Integer.BYTES;
+      for (Row row : change.puts()) {
+        bytes += Short.BYTES + row.key().length + Integer.BYTES + row.value().length;
+      }
+      for (byte[] key : change.deletes()) {
+        bytes += Short.BYTES + key.length;
+      }
+    }
+    return bytes;
+  }
+
+  /** Writes the body and returns the type. */
+  static byte encode(RowCommand command, ByteBuffer out) {
+    out.putLong(command.owner()).putLong(command.expectedVersion());
+    if (!(command instanceof ChangeRows change)) {
+      return DROP_OWNER;
+    }
+    out.putInt(change.puts().size());
+    change
+        .puts()
+        .forEach(row -> putKey(out, row.key()).putInt(row.value().length).put(row.value()));
+    out.putInt(change.deletes().size());
+    change.deletes().forEach(key -> putKey(out, key));
+    return CHANGE_ROWS;
+  }
+
+  static RowCommand decode(byte type, ByteBuffer in) {
+    long owner = Wire.readLong(in);
+    long expectedVersion = Wire.readLong(in);
+    if (type == DROP_OWNER) {
+      return new DropOwner(owner, expectedVersion);
+    }
+    List<Row> puts = new ArrayList<>();
+    for (int left = Wire.readCount(in, Short.BYTES + Integer.BYTES); left > 0; left--) {
+      puts.add(new Row(readKey(in), Wire.readBytes(in, Wire.readInt(in))));
+    }
+    List<byte[]> deletes = new ArrayList<>();
+    for (int left = Wire.readCount(in, Short.BYTES); left > 0; left--) {
+      deletes.add(readKey(in));
+    }
+    return new ChangeRows(owner, expectedVersion, puts, deletes);
+  }
+
+  private static ByteBuffer putKey(ByteBuffer out, byte[] key) {
+    return out.putShort((short) key.length).put(key);
+  }
+
+  private static byte[] readKey(ByteBuffer in) {
+    return Wire.readBytes(in, Short.toUnsignedInt(Wire.readShort(in)));
+  }
+}

@@ -1,0 +1,106 @@
+package dev.funes.replication.data;
+
+import dev.funes.cluster.Catalog;
+import dev.funes.replication.apply.OwnedRows;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.RowCommand.ChangeRows;
+import dev.funes.replication.command.RowCommand.DropOwner;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Deletes the rows of owners whose catalog entries were deleted, one slice at a time. It deletes by
+ * key, because range deletions slow down every later read. Runs on the maintenance thread.
+ */
+final class RowExpiry {
+  static final int SLICE_ROWS = 1_000;
+
+  /** A change that was in flight when its queue was deleted can leave rows after the sweep. */
+  private static final long RECHECK_MILLIS = 10 * 60_000;
+
+  private static final byte[] FIRST = {};
+
+  private final Supplier<OwnedRows> rows;
+  private final Function<Command, CompletableFuture<Outcome>> proposer;
+  private final Executor maintenance;
+  private long checkedVersion = -1;
+  private long checkedMillis;
+  private CompletableFuture<?> sweep = CompletableFuture.completedFuture(null);
+
+  RowExpiry(
+      Supplier<OwnedRows> rows,
+      Function<Command, CompletableFuture<Outcome>> proposer,
+      Executor maintenance) {
+    this.rows = rows;
+    this.proposer = proposer;
+    this.maintenance = maintenance;
+  }
+
+  void run(Catalog catalog, long nowMillis) {
+    if (!sweep.isDone()
+        || (catalog.version() == checkedVersion && nowMillis - checkedMillis < RECHECK_MILLIS)) {
+      return;
+    }
+    Deque<Long> orphans = new ArrayDeque<>(rows.get().owners());
+    orphans.removeIf(owner -> !catalog.isDeleted(owner));
+    // Only a round that finds nothing counts, so an interrupted sweep is repeated.
+    checkedVersion = orphans.isEmpty() ? catalog.version() : -1;
+    checkedMillis = nowMillis;
+    sweep = deleteNext(orphans);
+  }
+
+  private CompletableFuture<?> deleteNext(Deque<Long> orphans) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    deleteNext(orphans, done);
+    return done;
+  }
+
+  private void deleteNext(Deque<Long> orphans, CompletableFuture<Void> done) {
+    Long owner = orphans.peek();
+    if (owner == null) {
+      done.complete(null);
+    } else {
+      deleteSlice(orphans, rows.get().version(owner), FIRST, done);
+    }
+  }
+
+  /** While the versions follow each other, no row can have appeared before {@code from}. */
+  private void deleteSlice(
+      Deque<Long> orphans, long version, byte[] from, CompletableFuture<Void> done) {
+    long owner = orphans.element();
+    List<byte[]> keys = new ArrayList<>();
+    rows.get().scan(owner, FIRST, from, (key, _) -> keys.add(key) && keys.size() < SLICE_ROWS);
+    Command command =
+        keys.isEmpty()
+            ? new DropOwner(owner, version)
+            : new ChangeRows(owner, version, List.of(), keys);
+    var _ =
+        proposer
+            .apply(command)
+            .thenAcceptAsync(
+                outcome -> {
+                  switch (outcome) {
+                    case Outcome.RowsChanged(long next) ->
+                        deleteSlice(orphans, next, keys.getLast(), done);
+                    case Outcome.Done _, Outcome.VersionConflict _ -> {
+                      orphans.remove();
+                      deleteNext(orphans, done);
+                    }
+                    default -> done.complete(null);
+                  }
+                },
+                maintenance)
+            .exceptionally(
+                failure -> {
+                  done.completeExceptionally(failure); // The replica closed. A later round retries.
+                  return null;
+                });
+  }
+}

@@ -1,0 +1,185 @@
+package dev.funes.replication.metadata;
+
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogChange.CreateTopic;
+import dev.funes.cluster.CatalogChange.Delete;
+import dev.funes.cluster.CatalogChange.DeleteTopic;
+import dev.funes.cluster.CatalogChange.Put;
+import dev.funes.cluster.CatalogChange.Require;
+import dev.funes.cluster.CatalogChange.Step;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogUpdate;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
+import dev.funes.replication.metadata.CatalogOutcome.Conflict;
+import dev.funes.replication.metadata.CatalogOutcome.Failed;
+import dev.funes.replication.metadata.MetadataCommand.ChangeCatalog;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the view and the catalog after one command. The caller discards them unless the outcome
+ * is {@link CatalogOutcome.Changed}.
+ */
+final class CatalogApplier {
+  private final Catalog before;
+  private final Set<CatalogKey> changed = new TreeSet<>();
+  private ClusterView view;
+  private Catalog catalog;
+  private long createdTopicId;
+
+  CatalogApplier(ClusterView view, Catalog catalog) {
+    this.view = view;
+    this.before = catalog;
+    this.catalog = catalog;
+  }
+
+  ClusterView view() {
+    return view;
+  }
+
+  CatalogUpdate update() {
+    return new CatalogUpdate(before, catalog, List.copyOf(changed));
+  }
+
+  CatalogOutcome apply(ChangeCatalog command) {
+    // Conflicts come first, so that a repeated change does not fail on the topic that it created.
+    for (Step step : command.change().steps()) {
+      CatalogOutcome conflict = conflict(step);
+      if (conflict != null) {
+        return conflict;
+      }
+    }
+    for (Step step : command.change().steps()) {
+      CatalogOutcome failure = apply(step, command.partitionsMax());
+      if (failure != null) {
+        return failure;
+      }
+    }
+    if (catalog.queueCount() > Math.max(command.queuesMax(), before.queueCount())) {
+      return new CatalogOutcome.TooManyQueues(command.queuesMax());
+    }
+    if (catalog.sizeBytes() > Math.max(command.bytesMax(), before.sizeBytes())) {
+      return new CatalogOutcome.TooLarge(command.bytesMax());
+    }
+    // Also after a change of topics only, because nodes wait for the version.
+    return new CatalogOutcome.Changed(nextVersion());
+  }
+
+  /** Deletes the entries of a topic that is being deleted. */
+  void topicDeleted(long topicId) {
+    List<CatalogEntry> entries = catalog.ofTopic(topicId);
+    if (!entries.isEmpty()) {
+      delete(entries);
+      nextVersion();
+    }
+  }
+
+  private @Nullable CatalogOutcome conflict(Step step) {
+    return switch (step) {
+      case Require(CatalogKey key, long expected) -> conflict(key, expected);
+      case Put put -> conflict(put.key(), put.expectedVersion());
+      case Delete(CatalogKey key, long expected) -> conflict(key, expected);
+      case CreateTopic _, DeleteTopic _ -> null;
+    };
+  }
+
+  private @Nullable CatalogOutcome conflict(CatalogKey key, long expected) {
+    return expected == CatalogChange.ANY || expected == before.versionOf(key)
+        ? null
+        : new Conflict(key);
+  }
+
+  /** Returns null on success. */
+  private @Nullable CatalogOutcome apply(Step step, int partitionsMax) {
+    return switch (step) {
+      case Require _ -> null;
+      case Put put -> put(put);
+      case Delete(CatalogKey key, _) -> {
+        CatalogEntry entry = catalog.get(key);
+        if (entry != null) {
+          delete(List.of(entry));
+        }
+        yield null;
+      }
+      case CreateTopic create -> createTopic(create, partitionsMax);
+      case DeleteTopic(long topicId, boolean ifUnused) -> {
+        Topic topic = view.topic(topicId);
+        if (topic != null && (!ifUnused || catalog.ofTopic(topicId).isEmpty())) {
+          view = view.without(topic);
+          topicDeleted(topicId);
+        }
+        yield null;
+      }
+    };
+  }
+
+  private @Nullable CatalogOutcome put(Put put) {
+    List<Long> parents = new ArrayList<>();
+    for (CatalogKey key : put.parents()) {
+      CatalogEntry parent = catalog.get(key);
+      if (parent == null) {
+        return new Conflict(key);
+      }
+      parents.add(parent.id());
+    }
+    boolean owns = put.topicId() == CatalogChange.CREATED_TOPIC;
+    long topicId = owns ? createdTopicId : put.topicId();
+    if (put.topicId() != 0 && view.topic(topicId) == null) {
+      return new Failed(new TopicOutcome.UnknownTopic("with id " + topicId));
+    }
+    long version = nextVersion();
+    CatalogEntry old = catalog.get(put.key());
+    catalog =
+        catalog.with(
+            old == null
+                ? new CatalogEntry(put.key(), version, version, topicId, owns, parents, put.value())
+                : new CatalogEntry(
+                    old.key(),
+                    old.id(),
+                    version,
+                    old.topicId(),
+                    old.ownsTopic(),
+                    old.parents(),
+                    put.value()));
+    changed.add(put.key());
+    return null;
+  }
+
+  private @Nullable CatalogOutcome createTopic(CreateTopic create, int partitionsMax) {
+    TopicOutcome outcome =
+        TopicApplier.decide(
+            view,
+            new MetadataCommand.CreateTopic(
+                create.name(), create.partitionCount(), create.settings(), partitionsMax));
+    if (!(outcome instanceof TopicOutcome.Created(Topic topic))) {
+      return new Failed(outcome);
+    }
+    view = view.with(topic);
+    createdTopicId = topic.topicId();
+    return null;
+  }
+
+  private void delete(List<CatalogEntry> entries) {
+    Deque<CatalogEntry> pending = new ArrayDeque<>(entries);
+    for (CatalogEntry entry = pending.poll(); entry != null; entry = pending.poll()) {
+      if (catalog.get(entry.id()) != null) {
+        pending.addAll(catalog.children(entry));
+        catalog = catalog.without(entry.key());
+        changed.add(entry.key());
+      }
+    }
+  }
+
+  private long nextVersion() {
+    catalog = catalog.withVersion(catalog.version() + 1);
+    return catalog.version();
+  }
+}

@@ -1,0 +1,206 @@
+package dev.funes.replication.metadata;
+
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogChange.CreateTopic;
+import dev.funes.cluster.CatalogChange.Delete;
+import dev.funes.cluster.CatalogChange.DeleteTopic;
+import dev.funes.cluster.CatalogChange.Put;
+import dev.funes.cluster.CatalogChange.Require;
+import dev.funes.cluster.CatalogChange.Step;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.replication.command.MalformedEntryException;
+import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.command.Wire;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The layout of the catalog in the snapshot, and of its changes in the Raft log and between nodes.
+ * Reads throw {@link MalformedEntryException}, or {@link UnknownCommandException} for what a newer
+ * version wrote.
+ */
+public final class CatalogCodec {
+  private static final byte REQUIRE = 1;
+  private static final byte PUT = 2;
+  private static final byte DELETE = 3;
+  private static final byte CREATE_TOPIC = 4;
+  private static final byte DELETE_TOPIC = 5;
+
+  private static final byte CHANGED = 1;
+  private static final byte CONFLICT = 2;
+  private static final byte TOO_LARGE = 3;
+  private static final byte TOO_MANY_QUEUES = 4;
+
+  private static final int KEY_BYTES_MIN = Byte.BYTES + Short.BYTES;
+
+  private CatalogCodec() {}
+
+  public static ByteBuffer encode(CatalogChange change) {
+    ByteBuffer out = ByteBuffer.allocate(sizeBytes(change)).putInt(change.steps().size());
+    change.steps().forEach(step -> putStep(out, step));
+    return out.flip();
+  }
+
+  public static CatalogChange readChange(ByteBuffer in) {
+    return new CatalogChange(readList(in, Long.BYTES, () -> readStep(in)));
+  }
+
+  /** Throws IllegalArgumentException if a name is longer than 65,535 bytes. */
+  public static int sizeBytes(CatalogChange change) {
+    return Integer.BYTES + change.steps().stream().mapToInt(CatalogCodec::sizeBytes).sum();
+  }
+
+  private static int sizeBytes(Step step) {
+    return Byte.BYTES
+        + switch (step) {
+          case Require(CatalogKey key, _) -> keyBytes(key) + Long.BYTES;
+          case Delete(CatalogKey key, _) -> keyBytes(key) + Long.BYTES;
+          case Put put ->
+              keyBytes(put.key())
+                  + 2 * (Long.BYTES + Integer.BYTES)
+                  + put.value().length
+                  + put.parents().stream().mapToInt(CatalogCodec::keyBytes).sum();
+          case CreateTopic(String name, _, _) ->
+              Wire.stringBytes(name) + Integer.BYTES + Wire.SETTINGS_BYTES;
+          case DeleteTopic _ -> Long.BYTES + Byte.BYTES;
+        };
+  }
+
+  private static void putStep(ByteBuffer out, Step step) {
+    switch (step) {
+      case Require(CatalogKey key, long expected) ->
+          putKey(out.put(REQUIRE), key).putLong(expected);
+      case Delete(CatalogKey key, long expected) -> putKey(out.put(DELETE), key).putLong(expected);
+      case Put(CatalogKey key, long expected, byte[] value, long topicId, var parents) -> {
+        putKey(out.put(PUT), key).putLong(expected).putInt(value.length).put(value);
+        out.putLong(topicId).putInt(parents.size());
+        parents.forEach(parent -> putKey(out, parent));
+      }
+      case CreateTopic(String name, int partitionCount, var settings) -> {
+        Wire.putString(out.put(CREATE_TOPIC), name);
+        Wire.putSettings(out.putInt(partitionCount), settings);
+      }
+      case DeleteTopic(long topicId, boolean ifUnused) ->
+          out.put(DELETE_TOPIC).putLong(topicId).put(flag(ifUnused));
+    }
+  }
+
+  private static Step readStep(ByteBuffer in) {
+    byte type = Wire.readByte(in);
+    return switch (type) {
+      case REQUIRE -> new Require(readKey(in), Wire.readLong(in));
+      case DELETE -> new Delete(readKey(in), Wire.readLong(in));
+      case PUT ->
+          new Put(
+              readKey(in),
+              Wire.readLong(in),
+              Wire.readBytes(in, Wire.readInt(in)),
+              Wire.readLong(in),
+              readList(in, KEY_BYTES_MIN, () -> readKey(in)));
+      case CREATE_TOPIC ->
+          new CreateTopic(Wire.readString(in), Wire.readInt(in), Wire.readSettings(in));
+      case DELETE_TOPIC -> new DeleteTopic(Wire.readLong(in), Wire.readFlag(in));
+      default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 5");
+    };
+  }
+
+  static ByteBuffer encode(Catalog catalog) {
+    // The size of an entry includes more overhead than its fixed fields take.
+    ByteBuffer out =
+        ByteBuffer.allocate(Long.BYTES + Integer.BYTES + Math.toIntExact(catalog.sizeBytes()));
+    List<CatalogEntry> entries = catalog.entries();
+    out.putLong(catalog.version()).putInt(entries.size());
+    for (CatalogEntry entry : entries) {
+      putKey(out, entry.key()).putLong(entry.id()).putLong(entry.version());
+      out.putLong(entry.topicId()).put(flag(entry.ownsTopic())).putInt(entry.parents().size());
+      entry.parents().forEach(out::putLong);
+      out.putInt(entry.value().length).put(entry.value());
+    }
+    return out.flip();
+  }
+
+  static Catalog readCatalog(ByteBuffer in) {
+    Catalog catalog = Catalog.EMPTY.withVersion(Wire.readLong(in));
+    for (int left = Wire.readCount(in, KEY_BYTES_MIN); left > 0; left--) {
+      catalog =
+          catalog.with(
+              new CatalogEntry(
+                  readKey(in),
+                  Wire.readLong(in),
+                  Wire.readLong(in),
+                  Wire.readLong(in),
+                  Wire.readFlag(in),
+                  readList(in, Long.BYTES, () -> Wire.readLong(in)),
+                  Wire.readBytes(in, Wire.readInt(in))));
+    }
+    return catalog;
+  }
+
+  /** A failure is encoded as the reply to a topic command instead. */
+  static ByteBuffer encode(CatalogOutcome outcome) {
+    ByteBuffer out =
+        switch (outcome) {
+          case CatalogOutcome.Changed(long version) -> start(CHANGED, Long.BYTES).putLong(version);
+          case CatalogOutcome.Conflict(CatalogKey key) ->
+              putKey(start(CONFLICT, keyBytes(key)), key);
+          case CatalogOutcome.TooLarge(int max) -> start(TOO_LARGE, Integer.BYTES).putInt(max);
+          case CatalogOutcome.TooManyQueues(int max) ->
+              start(TOO_MANY_QUEUES, Integer.BYTES).putInt(max);
+          case CatalogOutcome.Failed _ ->
+              throw new IllegalArgumentException(
+                  "expected a catalog's own outcome, was " + outcome);
+        };
+    return out.flip();
+  }
+
+  static CatalogOutcome readOutcome(ByteBuffer in) {
+    byte type = Wire.readByte(in);
+    return switch (type) {
+      case CHANGED -> new CatalogOutcome.Changed(Wire.readLong(in));
+      case CONFLICT -> new CatalogOutcome.Conflict(readKey(in));
+      case TOO_LARGE -> new CatalogOutcome.TooLarge(Wire.readInt(in));
+      case TOO_MANY_QUEUES -> new CatalogOutcome.TooManyQueues(Wire.readInt(in));
+      default -> throw new MalformedEntryException("catalog outcome type " + type);
+    };
+  }
+
+  /** Returns the kind that is stored as this number. */
+  public static CatalogKind kind(int code) {
+    for (CatalogKind kind : CatalogKind.values()) {
+      if (kind.code() == code) {
+        return kind;
+      }
+    }
+    throw new UnknownCommandException("catalog kind", (byte) code, "kinds 1 to 5");
+  }
+
+  private static ByteBuffer start(byte type, int bodyBytes) {
+    return ByteBuffer.allocate(Byte.BYTES + bodyBytes).put(type);
+  }
+
+  private static int keyBytes(CatalogKey key) {
+    return Byte.BYTES + Wire.stringBytes(key.name());
+  }
+
+  private static ByteBuffer putKey(ByteBuffer out, CatalogKey key) {
+    Wire.putString(out.put(key.kind().code()), key.name());
+    return out;
+  }
+
+  private static CatalogKey readKey(ByteBuffer in) {
+    return kind(Wire.readByte(in)).key(Wire.readString(in));
+  }
+
+  private static <T> List<T> readList(ByteBuffer in, int itemBytesMin, Supplier<T> item) {
+    return Stream.generate(item).limit(Wire.readCount(in, itemBytesMin)).toList();
+  }
+
+  private static byte flag(boolean value) {
+    return (byte) (value ? 1 : 0);
+  }
+}
