@@ -117,6 +117,11 @@ public final class Errors {
         .withField("group");
   }
 
+  public static BrokerError unknownQueue(String queue) {
+    String message = "queue " + PrintableText.of(queue, NAME_LENGTH_MAX) + " does not exist";
+    return of(ErrorCode.UNKNOWN_QUEUE, message).withField("queue");
+  }
+
   public static BrokerError unknownBookmark(String group, String name) {
     String message = "group %s has no bookmark %s".formatted(group, name);
     return of(ErrorCode.UNKNOWN_BOOKMARK, message).withField("bookmark");

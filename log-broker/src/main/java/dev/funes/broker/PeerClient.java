@@ -76,6 +76,17 @@ public interface PeerClient extends AutoCloseable {
       int millisMax,
       Function<String, BrokerError> noResponse);
 
+  /**
+   * Like {@link #call}, but independent of the client's request that the calling thread serves.
+   * Cancelling the result, or completing it, cancels the call.
+   */
+  <R extends Message> CompletableFuture<R> callDetached(
+      NodeId node,
+      Message request,
+      Class<R> response,
+      int millisMax,
+      Function<String, BrokerError> noResponse);
+
   /** Makes a call that changes nothing, so it is safe to retry if the node does not respond. */
   default <R extends Message> CompletableFuture<R> read(
       NodeId node, Message request, Class<R> response) {

@@ -12,12 +12,15 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.MetricsApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
+import dev.funes.broker.QueueApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.coordinator.TopicVisibility;
+import dev.funes.broker.queue.NodeQueues;
+import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.routing.Routing;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -89,6 +92,12 @@ public final class AccessControl {
 
   public TransactionApi protect(TransactionApi api) {
     return enabled ? new AuthorizedTransactions(api, guard) : api;
+  }
+
+  public QueueApi protect(NodeQueues queues) {
+    return enabled
+        ? new AuthorizedQueues(queues, guard, streams)
+        : queues.operations(QueueAccess.NONE);
   }
 
   public ClusterApi protect(ClusterApi cluster) {

@@ -6,6 +6,7 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides by the access rules in the metadata. It allows everything to an anonymous client. */
 final class RuleAuthorizer implements Authorizer {
+  private static final AccessRules NO_RULES = new AccessRules(SecurityView.EMPTY.acls());
+
   private final Routing routing;
   private final Set<String> superUsers;
   private final AuditLog audit;
@@ -133,9 +136,11 @@ final class RuleAuthorizer implements Authorizer {
 
   @Override
   public Decision explain(String principal, String host, Operation operation, Resource resource) {
-    return superUsers.contains(principal)
-        ? Decision.SUPER_USER
-        : rules().decide(principal, host, operation, resource);
+    if (superUsers.contains(principal)) {
+      return Decision.SUPER_USER;
+    }
+    AccessRules rules = InternalNames.contains(resource) ? NO_RULES : rules();
+    return rules.decide(principal, host, operation, resource);
   }
 
   /** True if the request needs no check on this node. */

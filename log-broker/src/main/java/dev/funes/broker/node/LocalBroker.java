@@ -46,7 +46,9 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
@@ -95,6 +97,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final TopicApi topics;
   private final CatalogOperations catalog;
   private final QueueDefinitions queueDefinitions;
+  private final QueueEngine queueEngine;
+  private final NodeQueues queues;
   private final GroupApi groups;
   private final ClassicOperations classicGroups;
   private final OffsetApi offsets;
@@ -144,6 +148,16 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
+    this.queueEngine = new QueueEngine(routing, threads.fetches(), threads.filters(), clock);
+    this.queues =
+        new NodeQueues(
+            routing,
+            queueDefinitions,
+            queueEngine,
+            network::newClient,
+            load.fetches(),
+            threads.requests(),
+            clock);
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.access = new AccessControl(routing, security, authenticator, audit());
     this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
@@ -229,6 +243,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     metrics.start(threads.timer());
     activity.start();
     transactions.start();
+    queueEngine.start();
+    queues.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 
@@ -290,12 +306,12 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public QueueApi queues() {
-    throw new UnsupportedOperationException();
+    return access.protect(queues);
   }
 
   @Override
   public QueuePeerApi queuePeers() {
-    throw new UnsupportedOperationException();
+    return queueEngine;
   }
 
   @Override
@@ -381,6 +397,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     classicGroups.close();
     listeners.forEach(Listener.Running::close);
     services.forEach(NodeService.Running::close);
+    queueEngine.close();
+    queues.close();
     transactions.close();
     catalog.close();
     activity.close();

@@ -30,6 +30,7 @@ import dev.funes.proto.v1.ListOffsetsResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
@@ -68,6 +69,7 @@ public final class GrpcPeerClient implements PeerClient {
               OffsetServiceGrpc.getServiceDescriptor(),
               TransactionServiceGrpc.getServiceDescriptor(),
               TransactionPeerServiceGrpc.getServiceDescriptor(),
+              QueuePeerServiceGrpc.getServiceDescriptor(),
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
               SecurityServiceGrpc.getServiceDescriptor(),
@@ -205,6 +207,45 @@ public final class GrpcPeerClient implements PeerClient {
                       : noResponse.apply(
                           "node " + node + " did not respond: " + cause.getMessage()));
             });
+  }
+
+  @Override
+  public <R extends Message> CompletableFuture<R> callDetached(
+      NodeId node,
+      Message request,
+      Class<R> response,
+      int millisMax,
+      Function<String, BrokerError> noResponse) {
+    Context.CancellableContext detached = Context.ROOT.withCancellation();
+    Context previous = detached.attach();
+    CompletableFuture<R> call;
+    try {
+      call = call(node, request, response, millisMax, noResponse);
+    } finally {
+      detached.detach(previous);
+    }
+    // Dependent work must not inherit the context, which may be cancelled.
+    CompletableFuture<R> result = new CompletableFuture<>();
+    var _ =
+        call.whenComplete(
+            (message, failure) ->
+                Context.ROOT.run(
+                    () -> {
+                      if (failure == null) {
+                        result.complete(message);
+                      } else {
+                        result.completeExceptionally(failure);
+                      }
+                    }));
+    // A response arrives before the end of its stream, which cancelling would then reset.
+    var _ =
+        result.whenComplete(
+            (_, _) -> {
+              if (!call.isDone()) {
+                detached.cancel(null);
+              }
+            });
+    return result;
   }
 
   @Override

@@ -6,10 +6,13 @@ import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
+import dev.funes.proto.v1.ExchangeServiceGrpc;
 import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.QueuePeerServiceGrpc;
+import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
@@ -107,6 +110,31 @@ public enum RpcAccess {
                   "Enlist",
                   "CloseSlots",
                   "ListRaftGroupTransactions"),
+              CLIENTS.to(
+                  QueueServiceGrpc.SERVICE_NAME,
+                  "CreateQueue",
+                  "AlterQueue",
+                  "DeleteQueue",
+                  "ListQueues",
+                  "DescribeQueue",
+                  "Consume",
+                  "Receive",
+                  "Settle",
+                  "ListDeadLetters",
+                  "Redrive",
+                  "PurgeQueue",
+                  "RewindQueue"),
+              NODES.to(
+                  QueuePeerServiceGrpc.SERVICE_NAME,
+                  "LeaseRecords",
+                  "RenewHolders",
+                  "SettleParts",
+                  "DescribeParts",
+                  "ReadDeadLetters",
+                  "RedriveParts",
+                  "PurgeParts",
+                  "RewindParts"),
+              CLIENTS.to(ExchangeServiceGrpc.SERVICE_NAME, "ListExchanges", "DescribeExchange"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
               NODES.to(DiagnosticsServiceGrpc.SERVICE_NAME, "ReportPartitions"),

@@ -25,21 +25,38 @@ public final class Unary {
     respond(responses, () -> operation.apply(Caller.current().context(forwarded)));
   }
 
+  /** Like {@link #respond}, but cancels the operation's future if the client cancels the call. */
+  public <T> void respondOrCancel(
+      StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    CompletableFuture<T> result = start(call);
+    ((ServerCallStreamObserver<T>) responses).setOnCancelHandler(() -> result.cancel(false));
+    finish(responses, result);
+  }
+
   /** An exception or a failed future becomes the status of the call. */
   public <T> void respond(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
     if (responses instanceof ServerCallStreamObserver<T> server) {
       server.setOnCancelHandler(() -> {}); // else an answer to a client that left would throw
     }
-    CompletableFuture<T> result;
+    finish(responses, start(call));
+  }
+
+  private static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> call) {
     try {
-      result = call.get();
+      return call.get();
     } catch (RuntimeException e) {
-      result = CompletableFuture.failedFuture(e);
+      return CompletableFuture.failedFuture(e);
     }
+  }
+
+  private <T> void finish(StreamObserver<T> responses, CompletableFuture<T> result) {
     var _ =
         result.whenCompleteAsync(
             (response, failure) -> {
-              if (failure != null) {
+              if (result.isCancelled()) {
+                responses.onError(
+                    ErrorMapping.status(Errors.unavailable("the call was cancelled")));
+              } else if (failure != null) {
                 responses.onError(ErrorMapping.status(Errors.from(failure)));
               } else {
                 responses.onNext(response);

@@ -1,0 +1,286 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.QueueSink;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a consumer's credit into leases for its sink. Only the session's executor uses it.
+ *
+ * <p>With one leader, the credit waits there. With several, a call without credit waits on each,
+ * and credit goes only to leaders that have announced records and comes back at once. Otherwise a
+ * credit of 1 could wait on an empty partition while another has records.
+ */
+final class CreditPump {
+  private static final int BYTES_MAX = 1 << 20;
+  private static final long WAIT_MILLIS = QueueRequests.WAIT_MILLIS_MAX;
+  private static final long PAUSE_MILLIS = 10;
+  private static final long PAUSE_MILLIS_MAX = 500;
+
+  /** Competing consumers often miss an announced record. More misses in a row cause a pause. */
+  private static final int MISSES_MAX = 8;
+
+  private final QueueSink sink;
+  private final FetchBudget budget;
+  private final Retries retries;
+  private final Executor executor;
+  private final List<Source> sources = new ArrayList<>();
+
+  private long credit;
+  private int suspensions;
+  private boolean throttled;
+  private boolean stopped;
+  private long stalledBytes;
+
+  private static final class Source {
+    final LeaderLink link;
+    @Nullable Call call;
+    boolean available = true;
+    boolean watching;
+
+    /** True while the link attaches, or pauses after a failure. */
+    boolean blocked;
+
+    int failures;
+    int misses;
+
+    Source(LeaderLink link) {
+      this.link = link;
+    }
+  }
+
+  /** A call that holds credit. */
+  private static final class Call {
+    final CompletableFuture<Integer> unused = new CompletableFuture<>();
+    boolean waits;
+    boolean withdrawn;
+  }
+
+  CreditPump(QueueSink sink, FetchBudget budget, Retries retries, Executor executor) {
+    this.sink = sink;
+    this.budget = budget;
+    this.retries = retries;
+    this.executor = executor;
+  }
+
+  void add(LeaderLink link) {
+    sources.forEach(CreditPump::interrupt);
+    sources.add(new Source(link));
+  }
+
+  void grant(int records) {
+    credit += records;
+    pump();
+  }
+
+  /** Takes back all credit. The result completes once the calls in flight have ended. */
+  CompletableFuture<Integer> withdraw() {
+    CompletableFuture<Long> total = CompletableFuture.completedFuture(credit);
+    credit = 0;
+    for (Source source : sources) {
+      Call call = source.call;
+      if (call != null) {
+        boolean counts = !call.withdrawn;
+        call.withdrawn = true;
+        total = total.thenCombine(call.unused, (sum, unused) -> counts ? sum + unused : sum);
+        interrupt(source);
+      }
+    }
+    return total.thenApply(sum -> Math.clamp(sum, 0, Integer.MAX_VALUE));
+  }
+
+  /** Leases nothing until {@link #resume}. The result completes when no call is in flight. */
+  CompletableFuture<Void> suspend() {
+    suspensions++;
+    List<CompletableFuture<Integer>> calls = new ArrayList<>();
+    for (Source source : sources) {
+      if (source.call != null) {
+        calls.add(source.call.unused);
+        interrupt(source);
+      }
+    }
+    return Futures.ended(calls);
+  }
+
+  void resume() {
+    suspensions--;
+    pump();
+  }
+
+  /** Drops what arrives later. The session releases those leases. */
+  void stop() {
+    stopped = true;
+    setStalled(0);
+  }
+
+  void pump() {
+    if (stopped || suspensions > 0) {
+      return;
+    }
+    List<Source> idle = new ArrayList<>();
+    for (Source source : sources) {
+      if (source.call == null && !source.blocked) {
+        if (source.link.isAttached()) {
+          idle.add(source);
+        } else {
+          block(source, source.link.attach());
+        }
+      }
+    }
+    boolean ready = sink.isReady();
+    if (ready) {
+      setStalled(0);
+    }
+    if (ready && credit > 0 && !idle.isEmpty() && isWithinQuota()) {
+      spend(idle);
+    }
+  }
+
+  private void spend(List<Source> idle) {
+    if (sources.size() == 1) {
+      lease(idle.getFirst(), credit, WAIT_MILLIS);
+      return;
+    }
+    long available = idle.stream().filter(source -> source.available).count();
+    for (Source source : idle) {
+      if (!source.available) {
+        watch(source);
+      } else if (credit > 0) {
+        lease(source, Math.ceilDiv(credit, available--), 0);
+        sources.remove(source); // It goes last, so that the leaders take turns.
+        sources.add(source);
+      }
+    }
+  }
+
+  private boolean isWithinQuota() {
+    if (!throttled && budget.throttle().delayMillis() > 0) {
+      throttled = true;
+      var _ =
+          budget
+              .whenAllowed()
+              .thenRunAsync(
+                  () -> {
+                    throttled = false;
+                    pump();
+                  },
+                  executor);
+    }
+    return !throttled;
+  }
+
+  private void lease(Source source, long share, long waitMillis) {
+    int records = (int) Math.min(share, QueueRequests.RECORDS_MAX);
+    credit -= records;
+    Call call = new Call();
+    call.waits = waitMillis > 0;
+    source.call = call;
+    var _ =
+        source
+            .link
+            .lease(
+                LeaseRecordsRequest.newBuilder()
+                    .setRecordsMax(records)
+                    .setBytesMax(budget.bytesMax(BYTES_MAX))
+                    .setWaitMillis(waitMillis))
+            .whenCompleteAsync(
+                (response, failure) -> {
+                  source.call = null;
+                  int unused = records - (failure == null ? response.getDeliveriesCount() : 0);
+                  credit += call.withdrawn ? 0 : unused;
+                  try {
+                    if (failure == null) {
+                      leased(source, response);
+                    } else {
+                      pauseAfterFailure(source);
+                    }
+                  } finally {
+                    call.unused.complete(unused);
+                  }
+                  pump();
+                },
+                executor);
+  }
+
+  private void leased(Source source, LeaseRecordsResponse response) {
+    List<Delivery> deliveries = response.getDeliveriesList();
+    source.available = response.getAvailable();
+    source.failures = 0;
+    source.misses = deliveries.isEmpty() ? source.misses + 1 : 0;
+    if (source.misses == MISSES_MAX) {
+      source.misses = 0;
+      block(source, retries.pause(PAUSE_MILLIS));
+    }
+    if (!deliveries.isEmpty() && !stopped) {
+      int bytes = Receive.bytes(deliveries);
+      budget.throttle().charge(bytes);
+      sink.deliver(deliveries);
+      setStalled(sink.isReady() ? 0 : stalledBytes + bytes);
+    }
+  }
+
+  private void watch(Source source) {
+    if (source.watching) {
+      return;
+    }
+    source.watching = true;
+    var _ =
+        source
+            .link
+            .watch(LeaseRecordsRequest.newBuilder().setWaitMillis(WAIT_MILLIS))
+            .whenCompleteAsync(
+                (response, failure) -> {
+                  source.watching = false;
+                  if (failure == null) {
+                    source.failures = 0;
+                    source.available = response.getAvailable();
+                  } else {
+                    pauseAfterFailure(source);
+                  }
+                  pump();
+                },
+                executor);
+  }
+
+  private static void interrupt(Source source) {
+    if (source.call != null && source.call.waits) {
+      source.call.waits = false;
+      var _ = source.link.interrupt(); // If it fails, so does the call, or its wait ends.
+    }
+  }
+
+  private void pauseAfterFailure(Source source) {
+    long millis = PAUSE_MILLIS * source.failures * source.failures;
+    source.failures += millis < PAUSE_MILLIS_MAX ? 1 : 0;
+    block(source, retries.pause(Math.min(millis, PAUSE_MILLIS_MAX)));
+  }
+
+  private void block(Source source, CompletableFuture<Void> until) {
+    source.blocked = true;
+    var _ =
+        until.whenCompleteAsync(
+            (_, failure) -> {
+              source.blocked = false;
+              if (failure == null) {
+                pump();
+              } else {
+                pauseAfterFailure(source);
+              }
+            },
+            executor);
+  }
+
+  private void setStalled(long bytes) {
+    if (bytes != stalledBytes) {
+      budget.buffered().released(stalledBytes);
+      budget.buffered().stalled(bytes);
+      stalledBytes = bytes;
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.QueuePeerApi;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.HolderRenewal.Kind;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.RenewHoldersRequest;
+import dev.funes.proto.v1.RenewHoldersResponse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A holder's registration with the leader of one Raft group. Only the session's executor uses it,
+ * and its futures complete there.
+ *
+ * <p>At most one call that may lease is in flight. After such a call has failed, the link attaches
+ * again, which releases the leases that did not arrive. Every ATTACH and LEAVE has a new epoch, so
+ * that the leader rejects the calls that it overtakes.
+ */
+final class LeaderLink {
+  private final Holder holder;
+  private final QueueParts parts;
+  private final QueuePeerApi leaders;
+  private final Executor executor;
+
+  /** The greatest lease id that has arrived from each partition. */
+  private final Map<Integer, Long> received = new HashMap<>();
+
+  private long epoch;
+  private boolean attached;
+  private @Nullable CompletableFuture<Void> attaching;
+
+  LeaderLink(Holder holder, QueueParts parts, QueuePeerApi leaders, Executor executor) {
+    this.holder = holder;
+    this.parts = parts;
+    this.leaders = leaders;
+    this.executor = executor;
+    this.epoch = (long) holder.open().getAttempt() << Integer.SIZE;
+    received.putAll(holder.open().getReceivedMap());
+  }
+
+  boolean isAttached() {
+    return attached;
+  }
+
+  /** Attaches if necessary. No call that may lease must be in flight. */
+  CompletableFuture<Void> attach() {
+    if (attached) {
+      return CompletableFuture.completedFuture(null);
+    }
+    if (attaching == null || attaching.isDone()) {
+      attaching = send(next(Kind.ATTACH).putAllReceived(received)).thenRun(() -> attached = true);
+    }
+    return attaching;
+  }
+
+  /** Ends the calls that wait on the leader and updates the registration. Releases nothing. */
+  CompletableFuture<Void> interrupt() {
+    return send(next(Kind.ATTACH).setKeepsLeases(true));
+  }
+
+  /** Ends the calls that wait on the leader, and releases the leases that have not arrived. */
+  CompletableFuture<Void> detach() {
+    return send(next(Kind.ATTACH).putAllReceived(received));
+  }
+
+  CompletableFuture<Void> leave() {
+    return send(next(Kind.LEAVE));
+  }
+
+  /** Makes a call that may lease. The link must be attached. */
+  CompletableFuture<LeaseRecordsResponse> lease(LeaseRecordsRequest.Builder request) {
+    return handled(leaders.lease(ofHolder(request)), epoch)
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null) {
+                attached = false;
+                return;
+              }
+              for (Delivery delivery : response.getDeliveriesList()) {
+                Receipt receipt = delivery.getReceipt();
+                received.merge(receipt.getPartition(), receipt.getLeaseId(), Math::max);
+              }
+            });
+  }
+
+  /** Makes a call that leases nothing. Cancelling the result ends the wait. */
+  CompletableFuture<LeaseRecordsResponse> watch(LeaseRecordsRequest.Builder request) {
+    CompletableFuture<LeaseRecordsResponse> call = leaders.lease(ofHolder(request));
+    CompletableFuture<LeaseRecordsResponse> result = handled(call, epoch);
+    var _ = result.whenComplete((_, _) -> Futures.cancel(call));
+    return result;
+  }
+
+  HolderRenewal keepAlive() {
+    return renewal(Kind.KEEP).build();
+  }
+
+  /** Handles the leader's response to a {@link #keepAlive}. Any thread may call it. */
+  void renewed(HolderRenewal renewal, RenewHoldersResponse.Result result) {
+    BrokerError error = errorOf(result);
+    if (error != null) {
+      executor.execute(() -> judge(error, renewal.getEpoch()));
+    }
+  }
+
+  private LeaseRecordsRequest ofHolder(LeaseRecordsRequest.Builder request) {
+    if (request.getLeaseMillis() == 0) {
+      request.setLeaseMillis(holder.open().getLeaseMillis());
+    }
+    return request.setParts(parts).setHolder(holder.open().getHolder()).setEpoch(epoch).build();
+  }
+
+  private HolderRenewal.Builder next(Kind kind) {
+    epoch++;
+    return renewal(kind);
+  }
+
+  private HolderRenewal.Builder renewal(Kind kind) {
+    return HolderRenewal.newBuilder()
+        .setParts(parts)
+        .setHolder(holder.open().getHolder())
+        .setEpoch(epoch)
+        .setKind(kind)
+        .setSubscribed(holder.isSubscribed())
+        .setSubscribedMillis(holder.openedMillis())
+        .setExclusive(
+            holder.isSubscribed()
+                && holder.open().getExclusive()
+                && parts.equals(holder.layout().partsOf(0)));
+  }
+
+  private CompletableFuture<Void> send(HolderRenewal.Builder renewal) {
+    RenewHoldersRequest request =
+        RenewHoldersRequest.newBuilder()
+            .setRaftGroup(parts.getRaftGroup())
+            .addHolders(renewal)
+            .build();
+    return handled(
+        leaders
+            .renew(request)
+            .thenAccept(
+                response -> {
+                  BrokerError error = errorOf(response.getResults(0));
+                  if (error != null) {
+                    throw new BrokerException(error);
+                  }
+                }),
+        renewal.getEpoch());
+  }
+
+  private <T> CompletableFuture<T> handled(CompletableFuture<T> call, long sentEpoch) {
+    return call.handleAsync(
+        (response, failure) -> {
+          if (failure != null) {
+            throw new BrokerException(
+                Errors.unwrap(failure) instanceof CancellationException
+                    ? Errors.unavailable("the call was cancelled")
+                    : judge(Errors.from(failure), sentEpoch));
+          }
+          return response;
+        },
+        executor);
+  }
+
+  /** Reports an error that ends the session. Returns the error to pass on. */
+  private BrokerError judge(BrokerError error, long sentEpoch) {
+    if (error.code() == ErrorCode.MEMBER_REPLACED && sentEpoch != epoch) {
+      return Errors.retry("a later call of the consumer has ended this one", 0);
+    }
+    switch (error.code()) {
+      case MEMBER_REPLACED, UNKNOWN_QUEUE, QUEUE_IN_USE -> holder.rejected(error);
+      default -> {}
+    }
+    return error;
+  }
+
+  private @Nullable BrokerError errorOf(RenewHoldersResponse.Result result) {
+    return switch (result) {
+      case RENEWED -> null;
+      case FENCED ->
+          Errors.of(
+                  ErrorCode.MEMBER_REPLACED,
+                  "holder %s has opened a later stream; each stream needs a greater attempt"
+                      .formatted(holder.open().getHolder()))
+              .withField("attempt");
+      case UNKNOWN_QUEUE -> Errors.unknownQueue(parts.getQueue());
+      case IN_USE ->
+          Errors.of(
+                  ErrorCode.QUEUE_IN_USE,
+                  "queue %s has %s"
+                      .formatted(
+                          parts.getQueue(),
+                          holder.open().getExclusive()
+                              ? "another consumer, so it cannot be used exclusively"
+                              : "an exclusive consumer"))
+              .withField("queue");
+      case UNRECOGNIZED -> Errors.unavailable("the leader cannot register the consumer");
+    };
+  }
+}

@@ -1,0 +1,114 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.QueueApi;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.engine.QueueEngine;
+import dev.funes.broker.quota.FetchBytes;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.Queue;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the queue operations of a node share, and their periodic tasks. Thread-safe. */
+public final class NodeQueues implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeQueues.class);
+  private static final long LEADER_CHECK_MILLIS = 500;
+
+  final Routing routing;
+  final QueueDefinitions definitions;
+  final QueueEngine engine;
+  final FetchBytes buffered;
+  final Retries retries;
+  final QueueLeaders leaders;
+  final Sessions sessions;
+  final Settlements settlements;
+  final QueueDescriptions descriptions;
+  final QueueChanges changes;
+  private final PeerPool pool;
+
+  /**
+   * @param newPeers opens connections to other nodes
+   */
+  public NodeQueues(
+      Routing routing,
+      QueueDefinitions definitions,
+      QueueEngine engine,
+      Supplier<PeerClient> newPeers,
+      FetchBytes buffered,
+      Executor executor,
+      InstantSource clock) {
+    this.routing = routing;
+    this.definitions = definitions;
+    this.engine = engine;
+    this.buffered = buffered;
+    this.pool = new PeerPool(newPeers);
+    this.retries = new Retries(executor);
+    this.leaders = new QueueLeaders(routing, engine, pool);
+    this.sessions = new Sessions(new LiveSession.Shared(leaders, retries, executor, clock));
+    this.settlements = new Settlements(leaders, retries);
+    this.descriptions = new QueueDescriptions(leaders, retries);
+    this.changes = new QueueChanges(leaders, retries, routing.offsets());
+  }
+
+  public void start(ScheduledExecutorService timer) {
+    repeat(timer, LEADER_CHECK_MILLIS, leaders::abandonStaleCalls);
+    repeat(timer, LEADER_CHECK_MILLIS, this::updateSessions);
+    repeat(timer, Sessions.RENEW_MILLIS, sessions::renew);
+  }
+
+  /** The operations, without authorization except for these rules. */
+  public QueueApi operations(QueueAccess rules) {
+    return new QueueOperations(this, rules);
+  }
+
+  /** The topic that a queue reads, as far as this node knows; null if there is no such queue. */
+  public @Nullable String topicOf(String queue) {
+    Queue known = definitions.lookup().byName(queue);
+    return known == null ? null : known.getTopic();
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+  }
+
+  /** Applies changed settings, added partitions and deletions. */
+  private void updateSessions() {
+    ClusterView view = routing.replica().view();
+    for (LiveSession session : sessions.all()) {
+      Queue opened = session.queue();
+      Queue current = definitions.lookup().byId(opened.getQueueId());
+      if (current == null) {
+        session.fail(Errors.unknownQueue(opened.getName()));
+        continue;
+      }
+      QueueLayout layout = QueueLayout.of(current, view);
+      if (layout != null
+          && (!current.equals(opened)
+              || layout.partitionCount() > session.layout().partitionCount())) {
+        session.update(layout);
+      }
+    }
+  }
+
+  private void repeat(ScheduledExecutorService timer, long millis, Runnable task) {
+    Runnable guarded =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) { // Otherwise the timer would never run the task again.
+            LOG.error("a periodic task of the queue consumers failed", e);
+          }
+        };
+    var _ = timer.scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.proto.v1.PurgePartsRequest;
+import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.RedriveRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.RewindPartsRequest;
+import dev.funes.proto.v1.RewindQueueRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Redrives, purges and rewinds the partitions of a queue on their leaders. Thread-safe. */
+final class QueueChanges {
+  private final QueuePeerApi leaders;
+  private final Retries retries;
+  private final OffsetLookup offsets;
+
+  QueueChanges(QueuePeerApi leaders, Retries retries, OffsetLookup offsets) {
+    this.leaders = leaders;
+    this.retries = retries;
+    this.offsets = offsets;
+  }
+
+  CompletableFuture<RedriveResponse> redrive(QueueLayout layout, RedriveRequest request) {
+    Map<QueueParts, List<QueuePosition>> positions =
+        layout.split(request.getPositionsList(), QueuePosition::getPartition);
+    List<RedrivePartsRequest> calls =
+        (positions.isEmpty() ? layout.parts() : positions.keySet())
+            .stream()
+                .map(
+                    parts ->
+                        RedrivePartsRequest.newBuilder()
+                            .setParts(parts)
+                            .addAllPositions(positions.getOrDefault(parts, List.of()))
+                            .setDiscard(request.getDiscard())
+                            .build())
+                .toList();
+    return retries
+        .changeAll(calls, leaders::redrive)
+        .thenApply(
+            responses ->
+                RedriveResponse.newBuilder()
+                    .setCount(responses.stream().mapToLong(RedriveResponse::getCount).sum())
+                    .setMore(responses.stream().anyMatch(RedriveResponse::getMore))
+                    .build());
+  }
+
+  CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout) {
+    return retries
+        .changeAll(
+            layout.parts(),
+            parts -> leaders.purge(PurgePartsRequest.newBuilder().setParts(parts).build()))
+        .thenApply(
+            responses ->
+                PurgeQueueResponse.newBuilder()
+                    .setCount(responses.stream().mapToLong(PurgeQueueResponse::getCount).sum())
+                    .build());
+  }
+
+  CompletableFuture<RewindQueueResponse> rewind(
+      QueueLayout layout, RewindQueueRequest request, PeerClient peers) {
+    List<OffsetQuery> queries = queries(layout, request);
+    return retries
+        .run(
+            () -> offsets.list(queries, false, peers).thenApply(found -> positions(queries, found)))
+        .thenCompose(
+            targets ->
+                retries.changeAll(
+                    layout.split(targets, QueuePosition::getPartition).entrySet().stream()
+                        .map(
+                            each ->
+                                RewindPartsRequest.newBuilder()
+                                    .setParts(each.getKey())
+                                    .addAllPositions(each.getValue())
+                                    .setSkip(request.getSkip())
+                                    .build())
+                        .toList(),
+                    leaders::rewind))
+        .thenApply(
+            responses ->
+                RewindQueueResponse.newBuilder()
+                    .addAllPositions(
+                        responses.stream()
+                            .flatMap(response -> response.getPositionsList().stream())
+                            .sorted(Comparator.comparingInt(QueuePosition::getPartition))
+                            .toList())
+                    .build());
+  }
+
+  private static List<OffsetQuery> queries(QueueLayout layout, RewindQueueRequest request) {
+    String topic = layout.queue().getTopic();
+    if (request.hasPosition()) {
+      QueuePosition to = request.getPosition();
+      return List.of(OffsetQuery.atOffset(topic, to.getPartition(), to.getOffset()));
+    }
+    return IntStream.range(0, layout.partitionCount())
+        .mapToObj(
+            partition ->
+                request.hasTimeMillis()
+                    ? OffsetQuery.atTime(topic, partition, request.getTimeMillis())
+                    : OffsetQuery.earliest(topic, partition))
+        .toList();
+  }
+
+  private static List<QueuePosition> positions(
+      List<OffsetQuery> queries, List<OffsetResult> found) {
+    return IntStream.range(0, queries.size())
+        .mapToObj(
+            i ->
+                QueuePosition.newBuilder()
+                    .setPartition(queries.get(i).partition())
+                    .setOffset(found.get(i).offset())
+                    .build())
+        .toList();
+  }
+}

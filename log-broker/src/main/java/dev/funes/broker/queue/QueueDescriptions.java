@@ -1,0 +1,133 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
+import dev.funes.broker.QueuePeerApi;
+import dev.funes.proto.v1.DescribePartsRequest;
+import dev.funes.proto.v1.DescribePartsResponse.Parts;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.QueueConsumerState;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueuePartition;
+import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.QueueSummary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the leaders for the state of queues. A leader that fails leaves a gap. Thread-safe. */
+final class QueueDescriptions {
+  private static final long RETRY_MILLIS_MAX = 3_000;
+  private static final int CONSUMERS_MAX = 1_000;
+
+  private final QueuePeerApi leaders;
+  private final Retries retries;
+
+  QueueDescriptions(QueuePeerApi leaders, Retries retries) {
+    this.leaders = leaders;
+    this.retries = retries;
+  }
+
+  /** Returns one description for each queue, in order, with one call for each Raft group. */
+  CompletableFuture<List<DescribeQueueResponse>> describe(List<QueueLayout> queues) {
+    Map<QueueParts, Parts> reports = new ConcurrentHashMap<>();
+    Map<Integer, BrokerError> errors = new ConcurrentHashMap<>();
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+    queues.stream()
+        .flatMap(queue -> queue.parts().stream())
+        .collect(Collectors.groupingBy(QueueParts::getRaftGroup))
+        .forEach(
+            (group, parts) -> {
+              DescribePartsRequest request =
+                  DescribePartsRequest.newBuilder().setRaftGroup(group).addAllQueues(parts).build();
+              calls.add(
+                  retries
+                      .run(RETRY_MILLIS_MAX, () -> leaders.describe(request))
+                      .whenComplete(
+                          (response, failure) -> {
+                            if (failure != null) {
+                              errors.put(group, Errors.from(failure));
+                              return;
+                            }
+                            for (int i = 0; i < parts.size(); i++) {
+                              reports.put(parts.get(i), response.getQueues(i));
+                            }
+                          }));
+            });
+    return Futures.ended(calls)
+        .thenApply(_ -> queues.stream().map(queue -> merge(queue, reports, errors)).toList());
+  }
+
+  static DescribeQueueResponse merge(
+      QueueLayout layout, Map<QueueParts, Parts> reports, Map<Integer, BrokerError> errors) {
+    List<Parts> found = layout.parts().stream().map(reports::get).filter(Objects::nonNull).toList();
+    SortedMap<Integer, QueuePartition> partitions = new TreeMap<>();
+    Map<String, QueueConsumerState> consumers = new LinkedHashMap<>();
+    for (Parts report : found) {
+      report.getPartitionsList().forEach(each -> partitions.put(each.getPartition(), each));
+      for (QueueConsumerState consumer : report.getConsumersList()) {
+        consumers.merge(
+            consumer.getHolder(),
+            consumer,
+            (a, b) -> a.toBuilder().setLeased(a.getLeased() + b.getLeased()).build());
+      }
+    }
+    for (int partition = 0; partition < layout.partitionCount(); partition++) {
+      partitions.computeIfAbsent(
+          partition, each -> missing(each, errors.get(layout.partsOf(each).getRaftGroup())));
+    }
+    QueueSummary.Builder summary =
+        QueueSummary.newBuilder()
+            .setQueue(layout.queue())
+            .setFigures(
+                partitions.values().stream()
+                    .map(QueuePartition::getFigures)
+                    .reduce(QueueFigures.getDefaultInstance(), QueueDescriptions::sum))
+            .setIncomplete(partitions.values().stream().anyMatch(QueueDescriptions::isMissing))
+            // Every consumer registers in every Raft group, and first in that of partition 0.
+            .setConsumerCount(found.isEmpty() ? 0 : found.getFirst().getConsumerCount())
+            .setUnusedMillis(found.stream().mapToLong(Parts::getUnusedMillis).min().orElse(0));
+    return DescribeQueueResponse.newBuilder()
+        .setSummary(summary)
+        .addAllPartitions(partitions.values())
+        .addAllConsumers(consumers.values().stream().limit(CONSUMERS_MAX).toList())
+        .build();
+  }
+
+  private static boolean isMissing(QueuePartition partition) {
+    return partition.hasError() && !partition.hasFigures();
+  }
+
+  private static QueuePartition missing(int partition, @Nullable BrokerError error) {
+    return QueuePartition.newBuilder()
+        .setPartition(partition)
+        .setError(
+            dev.funes.proto.v1.Error.newBuilder()
+                .setCode(dev.funes.proto.v1.ErrorCode.UNAVAILABLE)
+                .setMessage(error == null ? "the leader did not report it" : error.message()))
+        .build();
+  }
+
+  private static QueueFigures sum(QueueFigures a, QueueFigures b) {
+    return QueueFigures.newBuilder()
+        .setReady(a.getReady() + b.getReady())
+        .setLeased(a.getLeased() + b.getLeased())
+        .setDelayed(a.getDelayed() + b.getDelayed())
+        .setDead(a.getDead() + b.getDead())
+        .setOldestAgeMillis(Math.max(a.getOldestAgeMillis(), b.getOldestAgeMillis()))
+        .setDeliveredTotal(a.getDeliveredTotal() + b.getDeliveredTotal())
+        .setAckedTotal(a.getAckedTotal() + b.getAckedTotal())
+        .setDeadTotal(a.getDeadTotal() + b.getDeadTotal())
+        .setLostTotal(a.getLostTotal() + b.getLostTotal())
+        .setRetainedBytes(a.getRetainedBytes() + b.getRetainedBytes())
+        .build();
+  }
+}

@@ -1,0 +1,189 @@
+package dev.funes.broker.queue;
+
+import com.google.protobuf.Message;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.DescribePartsRequest;
+import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PurgePartsRequest;
+import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.ReadDeadLettersRequest;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.RenewHoldersRequest;
+import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.RewindPartsRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.proto.v1.SettlePartsRequest;
+import dev.funes.proto.v1.SettleResponse;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Sends each call once to the engine of the node that leads its Raft group. No method throws, and
+ * every future completes within a time limit. Thread-safe.
+ */
+final class QueueLeaders implements QueuePeerApi {
+  /** Short enough that a call to a node that has disappeared is soon repeated at its successor. */
+  private static final int CALL_MILLIS_MAX = 4_000;
+
+  /** For calls that change many rows. */
+  private static final int BULK_MILLIS_MAX = 120_000;
+
+  private final Routing routing;
+  private final QueuePeerApi engine;
+  private final PeerPool pool;
+  private final Map<CompletableFuture<?>, Target> remoteCalls = new ConcurrentHashMap<>();
+
+  private record Target(RaftGroupId group, NodeId node, Function<String, BrokerError> noResponse) {}
+
+  QueueLeaders(Routing routing, QueuePeerApi engine, PeerPool pool) {
+    this.routing = routing;
+    this.engine = engine;
+    this.pool = pool;
+  }
+
+  @Override
+  public CompletableFuture<LeaseRecordsResponse> lease(LeaseRecordsRequest request) {
+    return call(
+        request.getParts().getRaftGroup(),
+        request,
+        engine::lease,
+        LeaseRecordsResponse.class,
+        CALL_MILLIS_MAX + (int) request.getWaitMillis(),
+        Errors::unavailable);
+  }
+
+  @Override
+  public CompletableFuture<RenewHoldersResponse> renew(RenewHoldersRequest request) {
+    return read(request.getRaftGroup(), request, engine::renew, RenewHoldersResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> settle(SettlePartsRequest request) {
+    return call(
+        request.getParts().getRaftGroup(),
+        request,
+        engine::settle,
+        SettleResponse.class,
+        CALL_MILLIS_MAX,
+        Errors::unknownOutcome);
+  }
+
+  @Override
+  public CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request) {
+    return read(request.getRaftGroup(), request, engine::describe, DescribePartsResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ListDeadLettersResponse> deadLetters(ReadDeadLettersRequest request) {
+    int group = request.getParts().getRaftGroup();
+    return read(group, request, engine::deadLetters, ListDeadLettersResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<RedriveResponse> redrive(RedrivePartsRequest request) {
+    return bulk(request.getParts(), request, engine::redrive, RedriveResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
+    return bulk(request.getParts(), request, engine::purge, PurgeQueueResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request) {
+    return bulk(request.getParts(), request, engine::rewind, RewindQueueResponse.class);
+  }
+
+  /** Fails the calls to former leaders, because a node that is cut off never responds. */
+  void abandonStaleCalls() {
+    remoteCalls.forEach(
+        (result, target) -> {
+          NodeId leader = routing.leaders().known(target.group());
+          if (leader != null && !leader.equals(target.node())) {
+            String reason = "node " + target.node() + " lost its leadership before it responded";
+            result.completeExceptionally(new BrokerException(target.noResponse().apply(reason)));
+          }
+        });
+  }
+
+  private <Q extends Message, R extends Message> CompletableFuture<R> read(
+      int group, Q request, Function<Q, CompletableFuture<R>> local, Class<R> response) {
+    return call(group, request, local, response, CALL_MILLIS_MAX, Errors::unavailable);
+  }
+
+  private <Q extends Message, R extends Message> CompletableFuture<R> bulk(
+      QueueParts parts, Q request, Function<Q, CompletableFuture<R>> local, Class<R> response) {
+    return call(
+        parts.getRaftGroup(), request, local, response, BULK_MILLIS_MAX, Errors::unknownOutcome);
+  }
+
+  private <Q extends Message, R extends Message> CompletableFuture<R> call(
+      int raftGroup,
+      Q request,
+      Function<Q, CompletableFuture<R>> local,
+      Class<R> response,
+      int millisMax,
+      Function<String, BrokerError> noResponse) {
+    RaftGroupId group = new RaftGroupId(raftGroup);
+    NodeId leader = routing.leaders().of(group);
+    try {
+      if (leader == null) {
+        throw new BrokerException(Errors.notLeader(routing.replica().placement(), null));
+      }
+      return routing.leaders().isSelf(leader)
+          ? limited(local.apply(request), millisMax, noResponse)
+          : tracked(
+              pool.call(leader, request, response, millisMax, noResponse),
+              new Target(group, leader, noResponse));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static <R> CompletableFuture<R> limited(
+      CompletableFuture<R> call, int millisMax, Function<String, BrokerError> noResponse) {
+    CompletableFuture<R> result =
+        call.copy()
+            .orTimeout(millisMax, TimeUnit.MILLISECONDS)
+            .exceptionallyCompose(
+                failure ->
+                    CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException
+                            ? new BrokerException(
+                                noResponse.apply("the leader did not respond in time"))
+                            : failure));
+    var _ = result.whenComplete((_, _) -> Futures.cancel(call));
+    return result;
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
+  private <R> CompletableFuture<R> tracked(CompletableFuture<R> call, Target target) {
+    remoteCalls.put(call, target);
+    var _ =
+        call.whenComplete(
+            (_, failure) -> {
+              remoteCalls.remove(call);
+              if (failure == null) {
+                routing.leaders().confirmed(target.group(), target.node());
+              } else if (Errors.unwrap(failure) instanceof BrokerException rejection) {
+                routing.leaders().learn(target.group(), target.node(), rejection.error());
+              }
+            });
+    return call;
+  }
+}

@@ -1,0 +1,306 @@
+package dev.funes.broker.queue;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.Topics;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.AlterQueueResponse;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.CreateQueueResponse;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.DeleteQueueResponse;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.ListDeadLettersRequest;
+import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.ListQueuesRequest;
+import dev.funes.proto.v1.ListQueuesResponse;
+import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PurgeQueueRequest;
+import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.ReceiveRequest;
+import dev.funes.proto.v1.ReceiveResponse;
+import dev.funes.proto.v1.RedriveRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.RewindQueueRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.proto.v1.SettleRequest;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+
+/** Validates queue requests, finds their queues and passes them on. */
+final class QueueOperations implements QueueApi {
+  private final NodeQueues node;
+  private final QueueAccess rules;
+
+  QueueOperations(NodeQueues node, QueueAccess rules) {
+    this.node = node;
+    this.rules = rules;
+  }
+
+  @Override
+  public CompletableFuture<CreateQueueResponse> create(
+      RequestContext context, CreateQueueRequest request) {
+    QueueRequests.check(request);
+    String topic = request.getTopic().isEmpty() ? request.getName() : request.getTopic();
+    return node.definitions
+        .create(request, rules.mayCreate(topic))
+        .thenApply(queue -> CreateQueueResponse.newBuilder().setQueue(queue).build());
+  }
+
+  @Override
+  public CompletableFuture<AlterQueueResponse> alter(
+      RequestContext context, AlterQueueRequest request) {
+    return find(context, request.getName())
+        .thenCompose(_ -> node.definitions.alter(request))
+        .thenApply(queue -> AlterQueueResponse.newBuilder().setQueue(queue).build());
+  }
+
+  @Override
+  public CompletableFuture<DeleteQueueResponse> delete(
+      RequestContext context, DeleteQueueRequest request) {
+    return find(request.getName(), request.getQueueId())
+        .thenCompose(
+            queue ->
+                node.definitions.delete(
+                    request.toBuilder().setQueueId(queue.getQueueId()).build(),
+                    queue.getOwnsTopic()));
+  }
+
+  @Override
+  public CompletableFuture<ListQueuesResponse> list(
+      RequestContext context, ListQueuesRequest request) {
+    QueueRequests.check(request);
+    int max = request.getQueuesMax() == 0 ? QueueRequests.QUEUES_MAX : request.getQueuesMax();
+    return node.routing
+        .barriers()
+        .viewOrStale()
+        .thenComposeAsync(
+            view -> {
+              List<QueueLayout> found =
+                  node
+                      .definitions
+                      .lookup()
+                      .all()
+                      .tailMap(request.getAfter(), false)
+                      .values()
+                      .stream()
+                      .filter(
+                          queue ->
+                              request.getTopic().isEmpty()
+                                  || queue.getTopic().equals(request.getTopic()))
+                      .filter(queue -> !queue.getInternal() && rules.isVisible(queue))
+                      .map(queue -> QueueLayout.of(queue, view))
+                      .filter(Objects::nonNull)
+                      .limit(max + 1L)
+                      .toList();
+              return node.descriptions
+                  .describe(found.subList(0, Math.min(max, found.size())))
+                  .thenApply(described -> page(described, found.size() > max));
+            },
+            node.retries.executor());
+  }
+
+  /** Ends the page early if the attributes and filters of its queues are large. */
+  private static ListQueuesResponse page(List<DescribeQueueResponse> described, boolean more) {
+    ListQueuesResponse.Builder page = ListQueuesResponse.newBuilder().setMore(more);
+    int bytes = 0;
+    for (DescribeQueueResponse each : described) {
+      if (bytes >= QueueRequests.RESPONSE_BYTES_MAX) {
+        return page.setMore(true).build();
+      }
+      page.addQueues(each.getSummary());
+      bytes += each.getSummary().getSerializedSize();
+    }
+    return page.build();
+  }
+
+  @Override
+  public CompletableFuture<DescribeQueueResponse> describe(
+      RequestContext context, DescribeQueueRequest request) {
+    return layout(request.getName(), 0, IntStream.empty())
+        .thenCompose(layout -> node.descriptions.describe(List.of(layout)))
+        .thenApply(List::getFirst);
+  }
+
+  @Override
+  public CompletableFuture<Queue> find(RequestContext context, String name) {
+    return find(name, 0);
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> consume(
+      RequestContext context, OpenConsumer open, QueueSink sink) {
+    return open(context, open, sink, true);
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> hold(
+      RequestContext context, OpenConsumer open, QueueSink sink) {
+    return open(context, open, sink, false);
+  }
+
+  private CompletableFuture<QueueSession> open(
+      RequestContext context, OpenConsumer open, QueueSink sink, boolean subscribe) {
+    QueueRequests.check(open);
+    return layout(open.getQueue(), open.getQueueId(), IntStream.empty())
+        .thenCompose(
+            layout -> {
+              LiveSession session =
+                  node.sessions.add(context.connection(), layout, open, sink, budget(context));
+              session.whenEnded(rules.watch(layout.queue(), session::fail));
+              return session.start(subscribe);
+            });
+  }
+
+  @Override
+  public CompletableFuture<ReceiveResponse> receive(
+      RequestContext context, ReceiveRequest request) {
+    QueueRequests.check(request);
+    CompletableFuture<ReceiveResponse> result = new CompletableFuture<>();
+    var _ =
+        layout(request.getQueue(), 0, request.getPartitionsList().stream().mapToInt(each -> each))
+            .thenCompose(layout -> receive(context, layout, request, result))
+            .exceptionally(result::completeExceptionally);
+    return result;
+  }
+
+  private CompletableFuture<Boolean> receive(
+      RequestContext context,
+      QueueLayout layout,
+      ReceiveRequest request,
+      CompletableFuture<ReceiveResponse> result) {
+    Runnable unwatch =
+        rules.watch(
+            layout.queue(), error -> result.completeExceptionally(new BrokerException(error)));
+    var _ = result.whenComplete((_, _) -> unwatch.run());
+    Receive receive = new Receive(layout, request, node.leaders::lease, node.retries);
+    return budget(context)
+        .spend(request, bytesMax -> receive.waiting(bytesMax, result))
+        .thenApply(
+            deliveries -> {
+              boolean taken =
+                  result.complete(
+                      ReceiveResponse.newBuilder().addAllDeliveries(deliveries).build());
+              if (!taken) {
+                node.settlements.giveBack(layout, deliveries);
+              }
+              return taken;
+            });
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request) {
+    QueueRequests.check(request);
+    List<Settlement> settlements = request.getSettlementsList();
+    return find(context, request.getQueue())
+        .thenCompose(
+            queue ->
+                layout(
+                    queue,
+                    settlements.stream()
+                        .map(Settlement::getReceipt)
+                        .filter(receipt -> receipt.getQueueId() == queue.getQueueId())
+                        .mapToInt(Receipt::getPartition)))
+        .thenCompose(layout -> node.settlements.settle(layout, settlements));
+  }
+
+  @Override
+  public CompletableFuture<ListDeadLettersResponse> deadLetters(
+      RequestContext context, ListDeadLettersRequest request) {
+    QueueRequests.check(request);
+    FetchBudget budget = budget(context);
+    return layout(request.getQueue(), 0, IntStream.of(request.getFrom().getPartition()))
+        .thenCombine(budget.whenAllowed(), (layout, _) -> layout)
+        .thenCompose(
+            layout ->
+                new DeadLetterPage(
+                        node.leaders,
+                        node.retries,
+                        layout,
+                        request.getRecordsMax(),
+                        budget.bytesMax(QueueRequests.RESPONSE_BYTES_MAX))
+                    .read(request.getFrom()))
+        .thenApply(
+            page -> {
+              budget.throttle().charge(page.getSerializedSize());
+              return page;
+            });
+  }
+
+  @Override
+  public CompletableFuture<RedriveResponse> redrive(
+      RequestContext context, RedriveRequest request) {
+    QueueRequests.check(request);
+    IntStream partitions =
+        request.getPositionsList().stream().mapToInt(QueuePosition::getPartition);
+    return layout(request.getQueue(), 0, partitions)
+        .thenCompose(layout -> node.changes.redrive(layout, request));
+  }
+
+  @Override
+  public CompletableFuture<PurgeQueueResponse> purge(
+      RequestContext context, PurgeQueueRequest request) {
+    return layout(request.getQueue(), 0, IntStream.empty()).thenCompose(node.changes::purge);
+  }
+
+  @Override
+  public CompletableFuture<RewindQueueResponse> rewind(
+      RequestContext context, RewindQueueRequest request) {
+    QueueRequests.check(request);
+    return layout(request.getQueue(), 0, IntStream.of(request.getPosition().getPartition()))
+        .thenCompose(layout -> node.changes.rewind(layout, request, context.peers()));
+  }
+
+  @Override
+  public void watchDeadLetters(ObjIntConsumer<Queue> listener) {
+    node.engine.watchDeadLetters(listener);
+  }
+
+  /** Finds and authorizes a queue. The id 0 matches any. */
+  private CompletableFuture<Queue> find(String name, long queueId) {
+    QueueRequests.checkName(name);
+    return node.definitions
+        .lookup()
+        .find(name, queueId)
+        .thenCompose(queue -> rules.require(queue).thenApply(_ -> queue));
+  }
+
+  private CompletableFuture<QueueLayout> layout(String name, long queueId, IntStream partitions) {
+    return find(name, queueId).thenCompose(queue -> layout(queue, partitions));
+  }
+
+  /** Fails unless the queue has the partitions. */
+  private CompletableFuture<QueueLayout> layout(Queue queue, IntStream partitions) {
+    IntSummaryStatistics named = IntStream.concat(IntStream.of(0), partitions).summaryStatistics();
+    return node.routing
+        .topics()
+        .find(queue.getTopic(), queue.getTopicId(), named.getMax())
+        .thenApply(
+            topic -> {
+              if (Topics.isRecreated(topic, queue.getTopicId())) {
+                throw new BrokerException(Errors.unknownQueue(queue.getName()));
+              }
+              var _ = Topics.partition(topic, named.getMin() < 0 ? named.getMin() : named.getMax());
+              return new QueueLayout(
+                  queue, topic.partitionCount(), node.routing.replica().placement());
+            });
+  }
+
+  private FetchBudget budget(RequestContext context) {
+    return new FetchBudget(context.fetchThrottle(), node.buffered);
+  }
+}

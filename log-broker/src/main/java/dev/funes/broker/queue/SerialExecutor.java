@@ -1,0 +1,53 @@
+package dev.funes.broker.queue;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs tasks one at a time, in order, on the threads of another executor. Thread-safe. */
+final class SerialExecutor implements Executor {
+  private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
+
+  private final Executor threads;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger pending = new AtomicInteger();
+
+  SerialExecutor(Executor threads) {
+    this.threads = threads;
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    tasks.add(task);
+    if (pending.getAndIncrement() == 0) {
+      schedule();
+    }
+  }
+
+  private void schedule() {
+    try {
+      threads.execute(this::drain);
+    } catch (RejectedExecutionException e) {
+      tasks.clear(); // The node is shutting down.
+    }
+  }
+
+  /** Gives the thread back after the tasks that were waiting, so that other work gets its turn. */
+  private void drain() {
+    int count = pending.get();
+    for (int i = 0; i < count; i++) {
+      try {
+        tasks.remove().run();
+      } catch (RuntimeException e) {
+        LOG.error("a task of a queue consumer failed", e);
+      }
+    }
+    if (pending.addAndGet(-count) > 0) {
+      schedule();
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.Broker;
+import dev.funes.proto.v1.DescribeExchangeRequest;
+import dev.funes.proto.v1.DescribeExchangeResponse;
+import dev.funes.proto.v1.ExchangeServiceGrpc;
+import dev.funes.proto.v1.ListExchangesRequest;
+import dev.funes.proto.v1.ListExchangesResponse;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+
+/** Adapts the gRPC service to {@link ExchangeApi}. */
+final class ExchangeService extends ExchangeServiceGrpc.ExchangeServiceImplBase {
+  private final Broker broker;
+  private final Unary unary;
+
+  ExchangeService(Broker broker, Unary unary) {
+    this.broker = broker;
+    this.unary = unary;
+  }
+
+  @Override
+  public void listExchanges(
+      ListExchangesRequest request, StreamObserver<ListExchangesResponse> responses) {
+    unary.call(responses, false, context -> broker.exchanges().list(context, request));
+  }
+
+  @Override
+  public void describeExchange(
+      DescribeExchangeRequest request, StreamObserver<DescribeExchangeResponse> responses) {
+    unary.call(responses, false, context -> broker.exchanges().describe(context, request));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.QueuePeerApi;
+import dev.funes.proto.v1.DescribePartsRequest;
+import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.PurgePartsRequest;
+import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.QueuePeerServiceGrpc;
+import dev.funes.proto.v1.ReadDeadLettersRequest;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.RenewHoldersRequest;
+import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.RewindPartsRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+import dev.funes.proto.v1.SettlePartsRequest;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+
+/** Adapts the gRPC service to {@link QueuePeerApi}. */
+final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBase {
+  private final QueuePeerApi api;
+  private final Unary unary;
+
+  QueuePeerService(QueuePeerApi api, Unary unary) {
+    this.api = api;
+    this.unary = unary;
+  }
+
+  @Override
+  public void leaseRecords(
+      LeaseRecordsRequest request, StreamObserver<LeaseRecordsResponse> responses) {
+    unary.respondOrCancel(responses, () -> api.lease(request));
+  }
+
+  @Override
+  public void renewHolders(
+      RenewHoldersRequest request, StreamObserver<RenewHoldersResponse> responses) {
+    unary.respond(responses, () -> api.renew(request));
+  }
+
+  @Override
+  public void settleParts(SettlePartsRequest request, StreamObserver<SettleResponse> responses) {
+    unary.respond(responses, () -> api.settle(request));
+  }
+
+  @Override
+  public void describeParts(
+      DescribePartsRequest request, StreamObserver<DescribePartsResponse> responses) {
+    unary.respond(responses, () -> api.describe(request));
+  }
+
+  @Override
+  public void readDeadLetters(
+      ReadDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> responses) {
+    unary.respond(responses, () -> api.deadLetters(request));
+  }
+
+  @Override
+  public void redriveParts(RedrivePartsRequest request, StreamObserver<RedriveResponse> responses) {
+    unary.respond(responses, () -> api.redrive(request));
+  }
+
+  @Override
+  public void purgeParts(PurgePartsRequest request, StreamObserver<PurgeQueueResponse> responses) {
+    unary.respond(responses, () -> api.purge(request));
+  }
+
+  @Override
+  public void rewindParts(
+      RewindPartsRequest request, StreamObserver<RewindQueueResponse> responses) {
+    unary.respond(responses, () -> api.rewind(request));
+  }
+}
