@@ -26,14 +26,14 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
 
   private static final Pattern REPLICA = Pattern.compile("\\*|[0-9]+:[0-9]+");
 
-  static ConfigRule bool() {
+  public static ConfigRule bool() {
     return new ConfigRule(
         Type.BOOLEAN,
         "true or false",
         value -> require(value.toLowerCase(Locale.ROOT), List.of("true", "false")::contains));
   }
 
-  static ConfigRule oneOf(String... choices) {
+  public static ConfigRule oneOf(String... choices) {
     List<String> all = List.of(choices);
     return new ConfigRule(
         Type.STRING, "one of " + String.join(", ", all), value -> require(value, all::contains));
@@ -48,7 +48,7 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
     return intRange(min, Integer.MAX_VALUE);
   }
 
-  static ConfigRule intRange(int min, int max) {
+  public static ConfigRule intRange(int min, int max) {
     return integer(Type.INT, "an integer from " + min + " to " + max, min, max);
   }
 
