@@ -21,6 +21,8 @@ import dev.funes.cli.offsets.OffsetsCommand;
 import dev.funes.cli.perf.PerfCommand;
 import dev.funes.cli.produce.ProduceCommand;
 import dev.funes.cli.profile.ProfileCommand;
+import dev.funes.cli.queue.ExchangeCommand;
+import dev.funes.cli.queue.QueueCommand;
 import dev.funes.cli.replay.ReplayCommand;
 import dev.funes.cli.request.ReplyCommand;
 import dev.funes.cli.request.RequestCommand;
@@ -134,6 +136,8 @@ public final class FunesCommandLine {
     commands.put("replay", () -> new ReplayCommand(streams));
     commands.put("group", GroupCommand::new);
     commands.put("offsets", () -> OffsetsCommand.create(streams));
+    commands.put("queue", () -> QueueCommand.create(streams));
+    commands.put("exchange", ExchangeCommand::new);
     commands.put("transaction", TransactionCommand::new);
     commands.put("cluster", ClusterCommand::new);
     commands.put("top", TopCommand::new);
@@ -158,7 +162,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
     codes.put(
         Integer.toString(ExitCode.NOT_FOUND),
-        "topic, partition, group, offset, bookmark, transactional id, user, profile or file not found");
+        "topic, partition, group, queue, exchange, offset, bookmark, transactional id, user, profile or file not found");
     codes.put(
         Integer.toString(ExitCode.CONFLICT),
         "conflict: already exists, or in use by another client or operation");

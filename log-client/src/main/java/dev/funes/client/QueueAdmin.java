@@ -80,16 +80,16 @@ public final class QueueAdmin {
   /**
    * Deletes a queue. Its topic is deleted too, if it was created for the queue and no other queue
    * reads it.
+   *
+   * @return whether the topic is known to have been deleted
    */
-  public void delete(String name) {
+  public boolean delete(String name) {
     UnaryCalls.Result<DeleteQueueResponse> result =
         calls.ask(
             QueueServiceGrpc.getDeleteQueueMethod(),
             DeleteQueueRequest.newBuilder().setName(name).build());
     boolean deletedEarlier = result.failedWith(ErrorCode.UNKNOWN_QUEUE) && result.maybeRepeated();
-    if (!deletedEarlier) {
-      QueueCalls.value(result);
-    }
+    return !deletedEarlier && QueueCalls.value(result).getTopicDeleted();
   }
 
   /** Returns the queues that the principal may describe, sorted by name. */

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes acl add alice --producer --topic orders",
       "  funes acl add billing --consumer --topic-prefix orders. --group billing",
+      "  funes acl add worker --consumer --queue jobs",
       "  funes acl add billing --producer --topic invoices --transactional-id-prefix billing-",
       "  funes acl add ops --operation describe,describe-configs --cluster --topic '*'",
       "  funes acl add '*' --deny --operation delete --topic ledger"
@@ -43,7 +44,7 @@ final class AclAddCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<AccessRule> rules = options.rules(Words.principal(principal), resources.resources());
+    List<AccessRule> rules = options.rules(Words.principal(principal), resources);
     rules.forEach(RuleOptions::requireMeaningful);
     List<AccessRule> added;
     try (Admin admin = connection.admin()) {

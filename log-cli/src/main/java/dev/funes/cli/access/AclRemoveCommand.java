@@ -74,9 +74,7 @@ final class AclRemoveCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.USAGE, "missing --producer, --consumer, --operation or --all");
     }
-    return options.rules(principal, resources.resources()).stream()
-        .map(AccessRuleFilter::of)
-        .toList();
+    return options.rules(principal, resources).stream().map(AccessRuleFilter::of).toList();
   }
 
   private List<AccessRuleFilter> everyRule() {

@@ -27,7 +27,7 @@ final class ResourceOptions {
   @Option(
       names = {"-g", "--group"},
       paramLabel = "GROUP",
-      description = "A consumer group, or '*' for all. Repeatable.")
+      description = "A consumer group or queue, or '*' for all. Repeatable.")
   private List<String> groups = new ArrayList<>();
 
   @Option(
@@ -35,6 +35,13 @@ final class ResourceOptions {
       paramLabel = "PREFIX",
       description = "The groups whose names start with this. Repeatable.")
   private List<String> groupPrefixes = new ArrayList<>();
+
+  @Option(
+      names = "--queue",
+      paramLabel = "QUEUE",
+      description =
+          "A queue and the topic of the same name: short for --group QUEUE --topic QUEUE. For a queue on another topic, use those two. Repeatable.")
+  private List<String> queues = new ArrayList<>();
 
   @Option(
       names = "--transactional-id",
@@ -51,12 +58,23 @@ final class ResourceOptions {
   @Option(names = "--cluster", description = "The cluster: its nodes, users, rules and quotas.")
   private boolean cluster;
 
+  /** Returns whether {@code --queue} implies this group, which a producer does not need. */
+  boolean isQueueGroup(Resource resource) {
+    return resource.type() == ResourceType.GROUP
+        && resource.pattern() == Pattern.LITERAL
+        && queues.contains(resource.name());
+  }
+
   List<Resource> resources() {
     List<Resource> all = new ArrayList<>();
     topics.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.LITERAL)));
     topicPrefixes.forEach(name -> all.add(new Resource(ResourceType.TOPIC, name, Pattern.PREFIX)));
     groups.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.LITERAL)));
     groupPrefixes.forEach(name -> all.add(new Resource(ResourceType.GROUP, name, Pattern.PREFIX)));
+    for (String name : queues) {
+      all.add(new Resource(ResourceType.TOPIC, name, Pattern.LITERAL));
+      all.add(new Resource(ResourceType.GROUP, name, Pattern.LITERAL));
+    }
     transactionalIds.forEach(
         name -> all.add(new Resource(ResourceType.TRANSACTIONAL_ID, name, Pattern.LITERAL)));
     transactionalIdPrefixes.forEach(

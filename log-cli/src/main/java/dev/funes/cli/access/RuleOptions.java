@@ -83,20 +83,22 @@ final class RuleOptions {
   }
 
   /** Returns a rule for each resource and each of its operations. */
-  List<AccessRule> rules(String principal, List<ResourceOptions.Resource> resources) {
+  List<AccessRule> rules(String principal, ResourceOptions named) {
+    List<ResourceOptions.Resource> resources = named.resources();
     if (!namesOperations()) {
       throw usage("missing --producer, --consumer or --operation");
     }
     if (resources.isEmpty()) {
       throw usage(
-          "missing --topic, --topic-prefix, --group, --group-prefix, --transactional-id, --transactional-id-prefix or --cluster");
+          "missing --topic, --topic-prefix, --group, --group-prefix, --queue, --transactional-id, --transactional-id-prefix or --cluster");
     }
     if (producer && resources.stream().noneMatch(each -> each.type() == ResourceType.TOPIC)) {
       throw usage("--producer requires --topic or --topic-prefix");
     }
     List<AccessRule> rules = new ArrayList<>();
     for (ResourceOptions.Resource resource : resources) {
-      for (Operation operation : operationsOn(resource.type())) {
+      for (Operation operation :
+          named.isQueueGroup(resource) ? operationsOnQueue() : operationsOn(resource.type())) {
         rules.add(
             new AccessRule(
                 principal,
@@ -122,6 +124,16 @@ final class RuleOptions {
 
   private boolean namesOperations() {
     return producer || consumer || !operations.isEmpty();
+  }
+
+  /** Leaves out what applies only to the queue's topic, such as the write of a producer. */
+  private Set<Operation> operationsOnQueue() {
+    Set<Operation> found = new LinkedHashSet<>(operations);
+    found.retainAll(MEANINGFUL.getOrDefault(ResourceType.GROUP, Set.of()));
+    if (consumer) {
+      found.add(Operation.READ);
+    }
+    return found;
   }
 
   private Set<Operation> operationsOn(ResourceType type) {

@@ -5,7 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.ConsumedRecord;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +21,13 @@ public final class ShellCommand {
   /** Set by {@code bin/funes} when it overrides LC_ALL for the JVM; empty if LC_ALL was unset. */
   private static final String CALLER_LC_ALL = "FUNES_CALLER_LC_ALL";
 
+  /** The exit codes of a shell that SIGHUP, SIGINT or SIGTERM has ended. */
+  private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
+
   private final ProcessBuilder builder = new ProcessBuilder();
   private final Map<String, String> environment = builder.environment();
   private final byte[] command;
-  // Shell code that sets the variables which the JVM cannot encode.
+  // Shell code that decodes the variables which the JVM cannot encode.
   private final StringBuilder prelude = new StringBuilder();
 
   /** Prepares the command, with the topic, partition and offset of the record as variables. */
@@ -48,7 +56,9 @@ public final class ShellCommand {
       if (text != null) {
         environment.put(name, text);
       } else {
-        prelude.append(assignment(name, bytes)).append("export ").append(name).append("; ");
+        // The shell decodes the variable, so that the data is not part of the command line.
+        environment.put(name, escaped(bytes));
+        prelude.append(assignment(name, "\"$" + name + ".\""));
       }
     }
     return this;
@@ -58,16 +68,68 @@ public final class ShellCommand {
   public ProcessBuilder builder() {
     String text = TypedBytes.forPlatform(command);
     if (text == null || !prelude.isEmpty()) {
-      text = prelude + assignment("funes_command", command) + "exec sh -c \"$funes_command\"";
+      text =
+          prelude
+              + assignment("funes_command", "'" + escaped(command) + ".'")
+              + "exec sh -c \"$funes_command\"";
     }
     return builder.command("sh", "-c", text);
   }
 
+  /** Starts the command with this standard input and with the standard error of this process. */
+  public Process start(byte @Nullable [] input) throws IOException {
+    Process process = builder().redirectError(Redirect.INHERIT).start();
+    feed(process, input);
+    return process;
+  }
+
+  /** Writes to the standard input of a process in the background, and then closes it. */
+  public static void feed(Process process, byte @Nullable [] input) {
+    // The write blocks while the command does not read, which would pin a virtual thread.
+    Thread.ofPlatform()
+        .daemon()
+        .start(
+            () -> {
+              try (OutputStream in = process.getOutputStream()) {
+                if (input != null) {
+                  in.write(input);
+                }
+              } catch (IOException e) {
+                // The command need not read all of its input.
+              }
+            });
+  }
+
+  /** Kills a process and its descendants. */
+  public static void kill(Process process) {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+  }
+
   /**
-   * Returns ASCII shell code that assigns the bytes. Only letters, digits and octal escapes are
-   * quoted, so data cannot become code. The dot protects trailing newlines from the substitution.
+   * Returns whether a command failed while this process is being stopped. Ctrl-C often reaches the
+   * command first, so after a signal this waits for up to a second.
    */
-  private static String assignment(String name, byte[] bytes) {
+  public static boolean wasStopped(int exitCode, BooleanSupplier stopping)
+      throws InterruptedException {
+    for (int i = 0; i < 100 && SIGNALLED.contains(exitCode) && !stopping.getAsBoolean(); i++) {
+      Thread.sleep(10);
+    }
+    return stopping.getAsBoolean();
+  }
+
+  /**
+   * Returns shell code that assigns the output of printf. The format must end with a dot, which
+   * protects trailing newlines from the substitution.
+   */
+  private static String assignment(String name, String quotedFormat) {
+    return "%1$s=$(printf %2$s); %1$s=${%1$s%%.}; ".formatted(name, quotedFormat);
+  }
+
+  /**
+   * Returns a printf format of only letters, digits and octal escapes, so data cannot become code.
+   */
+  private static String escaped(byte[] bytes) {
     StringBuilder escaped = new StringBuilder();
     for (byte b : bytes) {
       if (b > 0 && Character.isLetterOrDigit(b)) {
@@ -76,7 +138,7 @@ public final class ShellCommand {
         escaped.append("\\%03o".formatted(b));
       }
     }
-    return "%1$s=$(printf '%2$s.'); %1$s=${%1$s%%.}; ".formatted(name, escaped);
+    return escaped.toString();
   }
 
   private static byte[] withoutZeros(byte[] bytes) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A key, value or header value that is well-formed UTF-8 stands as a string; other bytes stand
  * as base64 under the field's name with {@code _base64}, so nothing is lost and nothing is guessed.
  */
-final class JsonRecordFormat implements RecordFormat {
+public final class JsonRecordFormat implements RecordFormat {
+  /** Writes further fields of a record's object. */
+  public interface MoreFields {
+    void write(JsonGenerator json) throws IOException;
+  }
+
+  /** The object that the queue commands add to a record. It is ignored on input. */
+  public static final String QUEUE_FIELD = "queue";
+
   static final String BASE64_SUFFIX = "_base64";
 
   private @Nullable ByteSink lastOut;
@@ -23,8 +33,24 @@ final class JsonRecordFormat implements RecordFormat {
   @Override
   public void write(String topic, int partition, LogRecord record, ByteSink out)
       throws IOException {
+    write(topic, partition, record, out, _ -> {});
+  }
+
+  /** Prints one record, with further fields after its own. */
+  public void write(String topic, int partition, LogRecord record, ByteSink out, MoreFields more)
+      throws IOException {
     JsonGenerator json = generator(out);
     json.writeStartObject();
+    writeFields(topic, partition, record, json);
+    more.write(json);
+    json.writeEndObject();
+    json.writeRaw('\n');
+    json.flush();
+  }
+
+  /** Writes the fields of a record to an open object. */
+  public static void writeFields(String topic, int partition, LogRecord record, JsonGenerator json)
+      throws IOException {
     json.writeStringField("topic", topic);
     json.writeNumberField("partition", partition);
     json.writeNumberField("offset", record.offset());
@@ -39,9 +65,6 @@ final class JsonRecordFormat implements RecordFormat {
       json.writeEndObject();
     }
     json.writeEndArray();
-    json.writeEndObject();
-    json.writeRaw('\n');
-    json.flush();
   }
 
   private JsonGenerator generator(ByteSink out) throws IOException {
@@ -57,13 +80,18 @@ final class JsonRecordFormat implements RecordFormat {
     return generator;
   }
 
-  private static void writeBytes(String name, byte @Nullable [] bytes, JsonGenerator json)
+  /** Writes bytes as a string, or as base64 under the name with {@code _base64}. */
+  public static void writeBytes(String name, byte @Nullable [] bytes, JsonGenerator json)
       throws IOException {
     if (bytes == null) {
       json.writeNullField(name);
     } else if (Utf8.isValid(bytes)) {
       json.writeFieldName(name);
-      json.writeUTF8String(bytes, 0, bytes.length);
+      if (json.getOutputTarget() instanceof OutputStream) {
+        json.writeUTF8String(bytes, 0, bytes.length);
+      } else {
+        json.writeString(new String(bytes, StandardCharsets.UTF_8));
+      }
     } else {
       json.writeFieldName(name + BASE64_SUFFIX);
       json.writeBinary(bytes);

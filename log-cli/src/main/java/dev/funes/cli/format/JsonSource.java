@@ -62,6 +62,7 @@ public final class JsonSource implements RecordSource {
         case "value" -> value = text(name);
         case "value" + BASE64_SUFFIX -> value = binary(name);
         case "headers" -> headers = headers();
+        case JsonRecordFormat.QUEUE_FIELD -> json.skipChildren();
         default -> throw bad("unknown field \"" + name + "\"");
       }
     }

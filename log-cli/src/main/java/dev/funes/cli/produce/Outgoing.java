@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param partition null: what the record says
  * @param headers added to those of the record
  */
-record Outgoing(TopicInfo topic, @Nullable Integer partition, List<Header> headers) {
+record Outgoing(
+    TopicInfo topic, @Nullable Integer partition, List<Header> headers, TimingOptions timing) {
 
   /** The partition that the record is to go to; null when nobody says. */
   @Nullable Integer target(InputRecord record) throws BadInputException {
@@ -31,13 +32,14 @@ record Outgoing(TopicInfo topic, @Nullable Integer partition, List<Header> heade
 
   @SuppressWarnings("NullAway") // javac keeps no annotations for the parameters of the constructor
   ProducerRecord recordToSend(InputRecord record, @Nullable Integer target) {
-    return new ProducerRecord(
-        topic.name(),
-        target,
-        record.key(),
-        record.value(),
-        allHeaders(record),
-        record.timestampMillis());
+    return timing.applyTo(
+        new ProducerRecord(
+            topic.name(),
+            target,
+            record.key(),
+            record.value(),
+            allHeaders(record),
+            record.timestampMillis()));
   }
 
   private List<Header> allHeaders(InputRecord record) {

@@ -52,6 +52,7 @@ import picocli.CommandLine.Spec;
       "  funes produce images -k logo --whole --file logo.png  # one binary record",
       "  funes produce users -k anna -Z ''                     # a tombstone",
       "  funes produce orders -H source=shop -H version=2 '{\"total\": 12}'",
+      "  funes produce jobs --delay 10m --ttl 1h remind-anna   # for a queue",
       "  funes consume orders -e -f json | funes produce copy -f json",
       "  funes produce orders --report json < orders.txt       # print the offsets",
       "  funes produce ledger -p 0 --expect-offset 17 'a=1'    # conditional write",
@@ -92,6 +93,7 @@ public final class ProduceCommand implements Callable<Integer> {
   private List<String> values = new ArrayList<>();
 
   @Mixin private InputOptions input;
+  @Mixin private TimingOptions timing;
 
   @Option(
       names = {"-p", "--partition"},
@@ -154,7 +156,7 @@ public final class ProduceCommand implements Callable<Integer> {
       if (input.isTypedLines(values)) {
         say("enter one record per line; press Ctrl-D to finish");
       }
-      Outgoing outgoing = new Outgoing(info, partition, recordHeaders);
+      Outgoing outgoing = new Outgoing(info, partition, recordHeaders, timing);
       ClientConfig config =
           connection
               .config()
@@ -178,6 +180,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
   private void requireSense() {
     transaction.validate();
+    timing.validate();
     if (transaction.isRequested() && (atomic || expectedOffset != null)) {
       throw new ParameterException(
           spec.commandLine(), "a transaction cannot be combined with --atomic or --expect-offset");

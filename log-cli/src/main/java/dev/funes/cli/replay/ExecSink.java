@@ -6,7 +6,6 @@ import dev.funes.cli.console.ShellCommand;
 import dev.funes.client.ConsumedRecord;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
 
 /**
  * Runs a command of the shell for each record, one after the other, with the value on its standard
@@ -19,15 +18,9 @@ record ExecSink(String command, OutputStream out) implements RecordSink {
         new ShellCommand(command, record)
             .set("FUNES_TIMESTAMP", Long.toString(record.record().timestampMillis()))
             .set("FUNES_KEY", record.record().key())
-            .builder()
-            .redirectError(Redirect.INHERIT)
-            .start();
-    byte[] value = record.record().value();
-    Thread feeder =
-        Thread.ofVirtual().start(() -> feed(process, value == null ? new byte[0] : value));
+            .start(record.record().value());
     try {
       process.getInputStream().transferTo(out);
-      feeder.join();
       int exitCode = process.waitFor();
       if (exitCode != 0) {
         throw new CommandFailure(
@@ -40,14 +33,6 @@ record ExecSink(String command, OutputStream out) implements RecordSink {
       throw new IOException("interrupted", e);
     } finally {
       process.destroy();
-    }
-  }
-
-  private static void feed(Process process, byte[] value) {
-    try (OutputStream in = process.getOutputStream()) {
-      in.write(value);
-    } catch (IOException e) {
-      // The command does not want to read it all.
     }
   }
 

@@ -5,12 +5,9 @@ import dev.funes.client.Producer;
 import dev.funes.client.Request;
 import dev.funes.client.RequestHandler;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -20,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Answers each request with what a shell command prints. */
 final class ShellHandler implements RequestHandler {
   private static final int ERROR_BYTES_MAX = 4 << 10;
-
-  /** The exit codes of a shell that a terminal or a supervisor has ended: 128 and the signal. */
-  private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
 
   private final String command;
   private final Duration timeout;
@@ -39,13 +33,8 @@ final class ShellHandler implements RequestHandler {
     stopped = true;
     Process process = running;
     if (process != null) {
-      kill(process);
+      ShellCommand.kill(process);
     }
-  }
-
-  private static void kill(Process process) {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
   }
 
   /** What the command could not do, for the requester. */
@@ -70,26 +59,15 @@ final class ShellHandler implements RequestHandler {
     try {
       return answer(process, request.value());
     } catch (CommandException e) {
-      if (stopped || (endedBySignal(process) && isStoppedSoon())) {
+      if (stopped
+          || (!process.isAlive() && ShellCommand.wasStopped(process.exitValue(), () -> stopped))) {
         throw new InterruptedException("interrupted while the command was running");
       }
       throw e;
     } finally {
       running = null;
-      kill(process);
+      ShellCommand.kill(process);
     }
-  }
-
-  private static boolean endedBySignal(Process process) {
-    return !process.isAlive() && SIGNALLED.contains(process.exitValue());
-  }
-
-  /** Ctrl-C ends the command as well, often before we hear of it. */
-  private boolean isStoppedSoon() throws InterruptedException {
-    for (int i = 0; i < 100 && !stopped; i++) {
-      Thread.sleep(10);
-    }
-    return stopped;
   }
 
   private byte[] answer(Process process, byte @Nullable [] value)
@@ -97,7 +75,7 @@ final class ShellHandler implements RequestHandler {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     FutureTask<byte[]> output = read(process.getInputStream(), Producer.ATOMIC_BYTES_MAX + 1);
     FutureTask<byte[]> errors = read(process.getErrorStream(), ERROR_BYTES_MAX);
-    Thread.ofVirtual().start(() -> write(value, process.getOutputStream()));
+    ShellCommand.feed(process, value);
     byte[] printed;
     String error;
     try {
@@ -148,15 +126,5 @@ final class ShellHandler implements RequestHandler {
             });
     Thread.ofVirtual().start(task);
     return task;
-  }
-
-  private static void write(byte @Nullable [] value, OutputStream in) {
-    try (in) {
-      if (value != null) {
-        in.write(value);
-      }
-    } catch (IOException e) {
-      // The command has enough without reading all of it.
-    }
   }
 }

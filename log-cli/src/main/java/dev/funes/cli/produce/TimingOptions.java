@@ -1,0 +1,42 @@
+package dev.funes.cli.produce;
+
+import dev.funes.cli.console.DurationConverter;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.QueueRecord;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that tell queues when to deliver a record. */
+final class TimingOptions {
+  @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "Queues deliver each record this long after it is sent; at most 7d. Consumers of the topic see it at once.")
+  private @Nullable Duration delay;
+
+  @Option(
+      names = "--ttl",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "In queues, each record becomes a dead letter unless it is delivered within this time, which includes --delay.")
+  private @Nullable Duration timeToLive;
+
+  void validate() {
+    if (delay != null && delay.compareTo(QueueRecord.DELAY_MAX) > 0) {
+      throw new IllegalArgumentException("--delay must be at most 7d");
+    }
+    if (timeToLive != null && timeToLive.compareTo(delay == null ? Duration.ZERO : delay) <= 0) {
+      throw new IllegalArgumentException(
+          "--ttl must be greater than " + (delay == null ? "0" : "--delay"));
+    }
+  }
+
+  ProducerRecord applyTo(ProducerRecord record) {
+    ProducerRecord delayed = delay == null ? record : record.withDelay(delay);
+    return timeToLive == null ? delayed : delayed.withTimeToLive(timeToLive);
+  }
+}

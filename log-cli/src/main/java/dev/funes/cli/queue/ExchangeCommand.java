@@ -1,0 +1,66 @@
+package dev.funes.cli.queue;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.Subcommands;
+import dev.funes.cli.console.Table;
+import dev.funes.cli.console.Terminal;
+import dev.funes.client.ExchangeInfo;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** {@code funes exchange}. */
+@Command(
+    name = "exchange",
+    description = "List and describe the exchanges and bindings of AMQP clients.",
+    subcommands = {ExchangeListCommand.class, ExchangeDescribeCommand.class},
+    footer = {
+      "%nAMQP clients declare and delete exchanges. See docs/amqp.md.",
+      "%nExamples:",
+      "  funes exchange list",
+      "  funes exchange describe logs"
+    })
+public final class ExchangeCommand extends Subcommands {
+  static void write(ExchangeInfo exchange, JsonGenerator json) throws IOException {
+    json.writeStringField("vhost", exchange.virtualHost());
+    json.writeStringField("name", exchange.name());
+    json.writeStringField("type", exchange.type());
+    json.writeStringField("topic", exchange.topic());
+    json.writeBooleanField("durable", exchange.durable());
+    json.writeBooleanField("autoDelete", exchange.autoDelete());
+    json.writeBooleanField("internal", exchange.internal());
+    json.writeStringField("alternateExchange", exchange.alternateExchange());
+    json.writeNumberField("bindingCount", exchange.bindingCount());
+  }
+
+  static void print(List<ExchangeInfo> exchanges, PrintWriter out) {
+    Table table = new Table("VHOST", "EXCHANGE", "TYPE", "TOPIC", "BINDINGS", "OPTIONS");
+    for (ExchangeInfo each : exchanges) {
+      table.row(
+          cell(each.virtualHost()),
+          cell(each.name()),
+          each.type(),
+          each.topic(),
+          each.bindingCount(),
+          cell(options(each)));
+    }
+    table.print(out);
+  }
+
+  private static String options(ExchangeInfo exchange) {
+    return Stream.of(
+            exchange.durable() ? "durable" : "",
+            exchange.autoDelete() ? "auto-delete" : "",
+            exchange.internal() ? "internal" : "",
+            exchange.alternateExchange() == null ? "" : "alternate " + exchange.alternateExchange())
+        .filter(word -> !word.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
+  static String cell(String text) {
+    return text.isEmpty() ? "-" : Terminal.printable(text);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.client.Admin;
+import dev.funes.client.ExchangeInfo;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = {"List the exchanges of all virtual hosts."},
+    footer = {
+      "%nExamples:",
+      "  funes exchange list",
+      "  funes exchange list -f json | jq -r .topic"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class ExchangeListCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Override
+  public Integer call() {
+    List<ExchangeInfo> exchanges;
+    try (Admin admin = connection.admin()) {
+      exchanges = admin.exchanges().list();
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON ->
+          exchanges.forEach(each -> JsonOut.print(out, json -> ExchangeCommand.write(each, json)));
+      case TABLE -> ExchangeCommand.print(exchanges, out);
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.funes.cli.queue;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.format.JsonRecordFormat;
+import dev.funes.client.DeadLetter;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.QueueDescription;
+import dev.funes.client.QueueFigures;
+import dev.funes.client.QueueHolder;
+import dev.funes.client.QueueInfo;
+import dev.funes.client.QueuePartition;
+import dev.funes.client.QueueRecord;
+import dev.funes.client.QueueSettings;
+import dev.funes.client.QueueSummary;
+import dev.funes.record.LogRecord;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/** The JSON fields of queues. Their names are stable. */
+final class QueueJson {
+  private QueueJson() {}
+
+  static void write(QueueInfo queue, JsonGenerator json) throws IOException {
+    QueueSettings settings = queue.settings();
+    DeadLetterPolicy policy =
+        Objects.requireNonNullElse(settings.deadLetters(), DeadLetterPolicy.KEEP);
+    json.writeStringField("name", queue.name());
+    json.writeNumberField("id", queue.id());
+    json.writeStringField("topic", queue.topic());
+    json.writeBooleanField("ownsTopic", queue.ownsTopic());
+    json.writeNumberField("createdMillis", queue.created().toEpochMilli());
+    json.writeObjectField("leaseMillis", settings.leaseMillis());
+    json.writeObjectField("deliveriesMax", settings.deliveriesMax());
+    json.writeObjectField("ttlMillis", settings.ttlMillis());
+    json.writeObjectField("lengthMax", settings.lengthMax());
+    json.writeObjectField("orderedByKey", settings.orderedByKey());
+    json.writeObjectField("singleActiveConsumer", settings.singleActiveConsumer());
+    json.writeStringField("filter", settings.filter());
+    json.writeStringField("deadLetters", SettingOptions.describe(policy));
+    json.writeStringField("deadLetterRoutingKey", policy.routingKey());
+    writeMap("attributes", queue.attributes(), json);
+  }
+
+  static void writeMap(String name, Map<String, String> map, JsonGenerator json)
+      throws IOException {
+    json.writeObjectFieldStart(name);
+    for (Map.Entry<String, String> entry : map.entrySet()) {
+      json.writeStringField(entry.getKey(), entry.getValue());
+    }
+    json.writeEndObject();
+  }
+
+  static void write(QueueSummary queue, JsonGenerator json) throws IOException {
+    write(queue.info(), json);
+    write(queue.figures(), json);
+    json.writeNumberField("consumerCount", queue.consumerCount());
+    json.writeBooleanField("incomplete", queue.incomplete());
+  }
+
+  private static void write(QueueFigures figures, JsonGenerator json) throws IOException {
+    json.writeNumberField("ready", figures.ready());
+    json.writeNumberField("leased", figures.leased());
+    json.writeNumberField("delayed", figures.delayed());
+    json.writeNumberField("dead", figures.dead());
+    json.writeNumberField("oldestAgeMillis", figures.oldestAge().toMillis());
+    json.writeNumberField("deliveredTotal", figures.deliveredTotal());
+    json.writeNumberField("ackedTotal", figures.ackedTotal());
+    json.writeNumberField("deadTotal", figures.deadTotal());
+    json.writeNumberField("lostTotal", figures.lostTotal());
+    json.writeNumberField("retainedBytes", figures.retainedBytes());
+  }
+
+  static void write(QueueDescription queue, JsonGenerator json) throws IOException {
+    write(queue.summary(), json);
+    json.writeArrayFieldStart("partitionList");
+    for (QueuePartition partition : queue.partitions()) {
+      json.writeStartObject();
+      json.writeNumberField("partition", partition.partition());
+      JsonOut.number(
+          "leader",
+          partition.leaderNodeId() > 0 ? Long.valueOf(partition.leaderNodeId()) : null,
+          json);
+      json.writeNumberField("nextOffset", partition.nextOffset());
+      json.writeNumberField("endOffset", partition.endOffset());
+      write(partition.figures(), json);
+      JsonRecordFormat.writeBytes("blockingKey", partition.blockingKey(), json);
+      json.writeStringField("problem", partition.problem());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    json.writeArrayFieldStart("consumers");
+    for (QueueHolder consumer : queue.consumers()) {
+      json.writeStartObject();
+      json.writeStringField("id", consumer.id());
+      json.writeNumberField("leased", consumer.leased());
+      json.writeBooleanField("active", consumer.active());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  /** Writes what a delivery adds to the fields of its record. */
+  static void writeDelivery(String queue, QueueRecord record, JsonGenerator json)
+      throws IOException {
+    json.writeObjectFieldStart(JsonRecordFormat.QUEUE_FIELD);
+    json.writeStringField("name", queue);
+    json.writeNumberField("deliveryCount", record.deliveryCount());
+    json.writeEndObject();
+  }
+
+  static void write(String queue, String topic, DeadLetter letter, JsonGenerator json)
+      throws IOException {
+    LogRecord record = letter.record();
+    JsonRecordFormat.writeFields(
+        topic,
+        letter.position().partition(),
+        record != null
+            ? record
+            : new LogRecord(letter.position().offset(), -1, null, null, List.of()),
+        json);
+    json.writeObjectFieldStart(JsonRecordFormat.QUEUE_FIELD);
+    json.writeStringField("name", queue);
+    json.writeNumberField("deliveryCount", letter.deliveryCount());
+    json.writeStringField("reason", word(letter.reason()));
+    json.writeStringField("detail", letter.detail());
+    json.writeNumberField("deadMillis", letter.time().toEpochMilli());
+    json.writeBooleanField("removed", record == null);
+    json.writeEndObject();
+  }
+
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

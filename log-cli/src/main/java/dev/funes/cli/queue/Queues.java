@@ -1,0 +1,78 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.Confirmation;
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Hints;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.Suggestions;
+import dev.funes.cli.console.Terminal;
+import dev.funes.cli.format.Sizes;
+import dev.funes.client.Admin;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.QueueAdmin;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** What the queue commands share. */
+final class Queues {
+  private Queues() {}
+
+  /** Makes calls about one queue, and suggests a name if it does not exist. */
+  static <T> T call(Connection connection, String name, Function<QueueAdmin, T> calls) {
+    try (Admin admin = connection.admin()) {
+      try {
+        return calls.apply(admin.queues());
+      } catch (FunesException e) {
+        throw explain(admin, name, e);
+      }
+    }
+  }
+
+  /** Returns the exception to throw for a failed request about the queue. */
+  static RuntimeException explain(Admin admin, String name, FunesException failure) {
+    if (failure.code() != ErrorCode.UNKNOWN_QUEUE) {
+      return failure;
+    }
+    List<String> names = admin.queues().list().stream().map(each -> each.info().name()).toList();
+    if (names.contains(name)) {
+      return failure; // It was replaced, or the error is about its dead-letter target.
+    }
+    String closest = Suggestions.closest(name, names);
+    return new CommandFailure(
+        ExitCode.NOT_FOUND,
+        "queue '%s' does not exist%s"
+            .formatted(name, closest == null ? "" : "; did you mean '" + closest + "'?"),
+        closest == null
+            ? "create it with: funes queue create " + Hints.quoted(name)
+            : "funes queue list",
+        failure);
+  }
+
+  static void confirm(CommandSpec spec, String action, String name, String consequence)
+      throws IOException {
+    if (!Confirmation.ask(spec, action, name, consequence)) {
+      throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was changed");
+    }
+  }
+
+  /** Prints the result of a change as one line of text or JSON. */
+  static void print(CommandSpec spec, FormatOption format, String text, JsonOut.Fields fields) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON -> JsonOut.print(out, fields);
+      case TABLE -> out.println(Terminal.printable(text));
+    }
+    out.flush();
+  }
+
+  static String count(long count, String noun) {
+    return Sizes.count(count) + " " + noun + (count == 1 ? "" : "s");
+  }
+}
