@@ -239,6 +239,47 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "a rejects connections."}
 
+  - name: FunesQueueBacklog
+    interval: 1m
+    input_series:
+      - {series: 'funes_queue_age_seconds{job="funes", instance="a", queue="jobs"}', values: 400x30}
+      - {series: 'funes_queue_ready_records{job="funes", instance="a", queue="jobs"}', values: 5x30}
+      - {series: 'funes_queue_age_seconds{job="funes", instance="a", queue="slow"}', values: 400x30}
+      - {series: 'funes_queue_ready_records{job="funes", instance="a", queue="slow"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesQueueBacklog, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesQueueBacklog
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, queue: jobs, severity: warning}
+            exp_annotations: {summary: "Records have waited in queue jobs for more than 5 minutes."}
+
+  - name: FunesQueueDeadLetters
+    interval: 1m
+    input_series:
+      - {series: 'funes_queue_dead_letters{job="funes", instance="a", queue="jobs"}', values: 1x30}
+      - {series: 'funes_queue_dead_letters{job="funes", instance="a", queue="mail"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesQueueDeadLetters, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesQueueDeadLetters
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, queue: jobs, severity: warning}
+            exp_annotations: {summary: "Queue jobs has dead letters."}
+
+  - name: FunesQueueLosingRecords
+    interval: 1m
+    input_series:
+      - {series: 'funes_queue_lost_records_total{job="funes", instance="a", queue="jobs"}', values: 0+1x30}
+      - {series: 'funes_queue_lost_records_total{job="funes", instance="a", queue="mail"}', values: 7x30}
+    alert_rule_test:
+      - {alertname: FunesQueueLosingRecords, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesQueueLosingRecords
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, queue: jobs, severity: critical}
+            exp_annotations: {summary: "Unsettled records of queue jobs were removed from its topic."}
+
   - name: FunesTransactionOpenTooLong
     interval: 1m
     input_series:

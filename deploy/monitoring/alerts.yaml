@@ -113,6 +113,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} rejects connections."
 
+  - name: funes-queues
+    rules:
+      - alert: FunesQueueBacklog
+        expr: max by (job, queue) (funes_queue_age_seconds) > 300 and sum by (job, queue) (funes_queue_ready_records) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Records have waited in queue {{ $labels.queue }} for more than 5 minutes."
+      - alert: FunesQueueDeadLetters
+        expr: sum by (job, queue) (funes_queue_dead_letters) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Queue {{ $labels.queue }} has dead letters."
+      - alert: FunesQueueLosingRecords
+        expr: sum by (job, queue) (increase(funes_queue_lost_records_total[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Unsettled records of queue {{ $labels.queue }} were removed from its topic."
+
   - name: funes-transactions-and-compaction
     rules:
       - alert: FunesTransactionOpenTooLong

@@ -30,6 +30,7 @@ final class AuthorizedDiagnostics implements DiagnosticsApi {
     List<Need> needs =
         switch (request.getSubjectCase()) {
           case GROUP -> List.of(Need.onGroup(Operation.DESCRIBE, request.getGroup()));
+          case QUEUE -> List.of(Need.onGroup(Operation.DESCRIBE, request.getQueue()));
           case TOPIC -> List.of(Need.onTopic(Operation.DESCRIBE, request.getTopic()));
           // Every principal may learn the nodes and the leaders.
           case NODE_ID, SUBJECT_NOT_SET -> List.of();

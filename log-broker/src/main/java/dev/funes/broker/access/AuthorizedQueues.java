@@ -264,6 +264,11 @@ final class AuthorizedQueues implements QueueApi {
     }
 
     @Override
+    public boolean mayRead(Queue queue) {
+      return guard.allows(context, Need.onTopic(Operation.READ, queue.getTopic()));
+    }
+
+    @Override
     public boolean isVisible(Queue queue) {
       return requirement(queue).missing() == null;
     }

@@ -1,24 +1,28 @@
 package dev.funes.broker.activity;
 
 import dev.funes.broker.traffic.Traffic;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The gauges of one metric. A scrape reads stored numbers. Labels that have a gauge keep it, and
- * those beyond {@link Traffic#LABELS_MAX} are combined. Only the sampling thread calls it.
+ * those beyond {@link Traffic#LABELS_MAX} are combined. One thread at a time calls it.
  */
 final class GaugeFamily {
   private static final class Cell {
     volatile double value;
-    @Nullable Gauge gauge;
+    @Nullable Meter gauge;
   }
 
   private final MeterRegistry registry;
@@ -28,6 +32,7 @@ final class GaugeFamily {
   private final List<String> other;
   private final DoubleBinaryOperator combine;
   private final Map<List<String>, Cell> cells = new HashMap<>();
+  private boolean counts;
 
   GaugeFamily(
       MeterRegistry registry,
@@ -41,6 +46,12 @@ final class GaugeFamily {
     this.combine = combine;
     this.labels = List.of(labels);
     this.other = Collections.nCopies(labels.length, Traffic.OTHER);
+  }
+
+  /** Exports counters instead. {@link #set} then takes their increases. */
+  GaugeFamily counting() {
+    counts = true;
+    return this;
   }
 
   /** Replaces all values. Each key holds the values of the labels. */
@@ -69,18 +80,32 @@ final class GaugeFamily {
         });
     cells.keySet().retainAll(shown.keySet());
     shown.forEach(
-        (key, value) -> cells.computeIfAbsent(key, _ -> register(key, value)).value = value);
+        (key, value) -> {
+          Cell cell = cells.get(key);
+          if (cell == null) {
+            cells.put(key, register(key, value));
+          } else {
+            double before = counts ? cell.value : 0;
+            cell.value = before + value;
+          }
+        });
   }
 
   private Cell register(List<String> key, double value) {
     Cell cell = new Cell();
     cell.value = value;
-    Gauge.Builder<Cell> gauge =
-        Gauge.builder(name, cell, each -> each.value).description(description);
-    for (int i = 0; i < key.size(); i++) {
-      gauge.tag(labels.get(i), key.get(i));
-    }
-    cell.gauge = gauge.register(registry);
+    List<Tag> tags =
+        IntStream.range(0, key.size()).mapToObj(i -> Tag.of(labels.get(i), key.get(i))).toList();
+    cell.gauge =
+        counts
+            ? FunctionCounter.builder(name, cell, each -> each.value)
+                .description(description)
+                .tags(tags)
+                .register(registry)
+            : Gauge.builder(name, cell, each -> each.value)
+                .description(description)
+                .tags(tags)
+                .register(registry);
     return cell;
   }
 }

@@ -50,10 +50,18 @@ public final class Diagnostics implements DiagnosticsApi {
     return switch (request.getSubjectCase()) {
       case GROUP -> explainGroup(sources, request.getGroup());
       case TOPIC -> explainTopic(sources, request.getTopic());
+      case QUEUE ->
+          sources
+              .queue(request.getQueue())
+              .thenApply(
+                  described ->
+                      described
+                          .map(QueueFindings::explain)
+                          .orElseGet(QueueFindings::explainUndescribed));
       case NODE_ID -> explainNode(sources, request.getNodeId());
       case SUBJECT_NOT_SET ->
           throw new BrokerException(
-              Errors.invalid("subject", "one of group, topic and node_id must be set"));
+              Errors.invalid("subject", "one of group, queue, topic and node_id must be set"));
     };
   }
 

@@ -8,6 +8,8 @@ import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
@@ -80,6 +82,11 @@ final class Sources {
   CompletableFuture<Optional<DescribeTopicResponse>> topic(String name) {
     DescribeTopicRequest request = DescribeTopicRequest.newBuilder().setName(name).build();
     return read(() -> broker.topics().describe(context, request));
+  }
+
+  CompletableFuture<Optional<DescribeQueueResponse>> queue(String name) {
+    DescribeQueueRequest request = DescribeQueueRequest.newBuilder().setName(name).build();
+    return read(() -> broker.queues().describe(context, request));
   }
 
   /** Never fails: an explanation does without rates. */

@@ -32,13 +32,18 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   private final PrometheusMeterRegistry registry;
   private final Replica replica;
   private final InstantSource clock;
+  private final Runnable beforeScrape;
   private final StageTimers stages;
   private final ReplicaSampler sampler = new ReplicaSampler();
   private final ScrapeQueue scrapes = new ScrapeQueue();
   private @Nullable Meters meters; // Guarded by this, like closed.
   private boolean closed;
 
-  public NodeMetrics(MonitoredNode node) {
+  /**
+   * @param beforeScrape updates further meters; one thread at a time runs it
+   */
+  public NodeMetrics(MonitoredNode node, Runnable beforeScrape) {
+    this.beforeScrape = beforeScrape;
     this.registry = node.registry();
     this.replica = node.routing().replica();
     this.clock = node.clock();
@@ -88,6 +93,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     }
     meters.node().update(checkReadiness().isReady());
     meters.replicas().update(sampler.latest().values());
+    beforeScrape.run();
   }
 
   @Override

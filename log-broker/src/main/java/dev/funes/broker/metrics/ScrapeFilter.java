@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Removes lines from a scrape in the Prometheus text format: the series of topics and groups that
- * are not visible, and the maximum that Micrometer adds to every timer. Used for one scrape.
+ * Removes lines from a scrape in the Prometheus text format: the series of topics, groups and
+ * queues that are not visible, and the maximum that Micrometer adds to every timer. Used for one
+ * scrape.
  */
 final class ScrapeFilter {
   private static final String TIMER_MAX = "_seconds_max";
@@ -65,7 +66,8 @@ final class ScrapeFilter {
   }
 
   private boolean isVisible(String label, String value) {
-    if (value.isEmpty() || !(label.equals("topic") || label.equals("group"))) {
+    if (value.isEmpty()
+        || !(label.equals("topic") || label.equals("group") || label.equals("queue"))) {
       return true;
     }
     Resource resource = label.equals("topic") ? Resource.topic(value) : Resource.group(value);

@@ -32,6 +32,7 @@ import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.activity.ClusterActivity;
+import dev.funes.broker.activity.QueueMeters;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.catalog.CatalogOperations;
@@ -201,7 +202,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
             reports,
             clock,
             threads.requests());
-    this.metrics = new NodeMetrics(monitored);
+    QueueMeters queueMeters = new QueueMeters(registry);
+    this.metrics = new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures()));
     this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
     this.diagnostics = new Diagnostics(monitored, this);
   }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue;
 
+import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders for the state of queues. A leader that fails leaves a gap. Thread-safe. */
 final class QueueDescriptions {
-  private static final long RETRY_MILLIS_MAX = 3_000;
+  /** Shorter than the time that an explanation has. */
+  private static final long RETRY_MILLIS_MAX = 2_000;
+
   private static final int CONSUMERS_MAX = 1_000;
 
   private final QueuePeerApi leaders;
@@ -100,6 +103,15 @@ final class QueueDescriptions {
         .addAllPartitions(partitions.values())
         .addAllConsumers(consumers.values().stream().limit(CONSUMERS_MAX).toList())
         .build();
+  }
+
+  /** Empties the blocking keys, which are record content. */
+  static DescribeQueueResponse withoutKeys(DescribeQueueResponse description) {
+    DescribeQueueResponse.Builder shown = description.toBuilder();
+    shown.getPartitionsBuilderList().stream()
+        .filter(QueuePartition.Builder::hasBlockingKey)
+        .forEach(partition -> partition.setBlockingKey(ByteString.EMPTY));
+    return shown.build();
   }
 
   private static boolean isMissing(QueuePartition partition) {

@@ -133,7 +133,12 @@ final class QueueOperations implements QueueApi {
       RequestContext context, DescribeQueueRequest request) {
     return layout(request.getName(), 0, IntStream.empty())
         .thenCompose(layout -> node.descriptions.describe(List.of(layout)))
-        .thenApply(List::getFirst);
+        .thenApply(List::getFirst)
+        .thenApply(
+            found ->
+                rules.mayRead(found.getSummary().getQueue())
+                    ? found
+                    : QueueDescriptions.withoutKeys(found));
   }
 
   @Override

@@ -1,0 +1,132 @@
+package dev.funes.broker.activity;
+
+import dev.funes.broker.queue.engine.ShardFigures;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueuePartition;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.DoubleBinaryOperator;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+
+/**
+ * Exports the figures of the queue partitions that this node leads. One thread at a time calls it.
+ *
+ * <p>The totals of a partition are replicated, so they would jump when its leadership moves to this
+ * node. The counters therefore add only what has happened between two updates.
+ */
+public final class QueueMeters {
+  private record Level(GaugeFamily family, boolean sums, ToDoubleFunction<QueueFigures> value) {}
+
+  private record Total(GaugeFamily family, ToLongFunction<QueueFigures> value) {}
+
+  private record Part(long queueId, int partition) {}
+
+  private final MeterRegistry registry;
+  private final List<Level> levels;
+  private final List<Total> totals;
+  private final GaugeFamily consumers;
+  private Map<Part, QueueFigures> previous = Map.of();
+
+  public QueueMeters(MeterRegistry registry) {
+    this.registry = registry;
+    this.levels =
+        List.of(
+            sum("queue.ready.records", "Records that can be leased", QueueFigures::getReady),
+            sum("queue.leased.records", "Records that consumers hold", QueueFigures::getLeased),
+            sum("queue.delayed.records", "Records that are not due", QueueFigures::getDelayed),
+            sum("queue.dead.letters", "Dead letters that the queue keeps", QueueFigures::getDead),
+            new Level(
+                gauges("queue.age.seconds", "Age of the oldest ready or leased record", Math::max),
+                false,
+                figures -> figures.getOldestAgeMillis() / 1e3));
+    this.totals =
+        List.of(
+            total("queue.deliveries", "Leases that were granted", QueueFigures::getDeliveredTotal),
+            total("queue.acks", "Records that were acknowledged", QueueFigures::getAckedTotal),
+            total(
+                "queue.dead.lettered",
+                "Records that became dead letters",
+                QueueFigures::getDeadTotal),
+            total(
+                "queue.lost.records",
+                "Unsettled records that were removed from the topic",
+                QueueFigures::getLostTotal));
+    this.consumers =
+        gauges("queue.consumers", "Consumers; reported by the leader of partition 0", Double::sum);
+  }
+
+  public void update(List<ShardFigures> all) {
+    List<ShardFigures> shards = all.stream().filter(each -> !each.queue().getInternal()).toList();
+    for (Level level : levels) {
+      level.family.set(
+          collect(
+              shards,
+              (_, partition) -> level.value.applyAsDouble(partition.getFigures()),
+              level.sums ? Double::sum : Math::max));
+    }
+    for (Total total : totals) {
+      total.family.set(
+          collect(shards, (queue, partition) -> increase(total, queue, partition), Double::sum));
+    }
+    Map<List<String>, Double> counts = new HashMap<>();
+    Map<Part, QueueFigures> current = new HashMap<>();
+    for (ShardFigures shard : shards) {
+      counts.merge(labels(shard.queue()), (double) shard.consumerCount(), Double::sum);
+      for (QueuePartition partition : shard.partitions()) {
+        if (partition.hasFigures()) {
+          current.put(part(shard.queue(), partition), partition.getFigures());
+        }
+      }
+    }
+    consumers.set(counts);
+    previous = current;
+  }
+
+  private double increase(Total total, Queue queue, QueuePartition partition) {
+    QueueFigures now = partition.getFigures();
+    QueueFigures before = previous.getOrDefault(part(queue, partition), now);
+    return (double) Math.max(0, total.value.applyAsLong(now) - total.value.applyAsLong(before));
+  }
+
+  private static Map<List<String>, Double> collect(
+      List<ShardFigures> shards,
+      BiFunction<Queue, QueuePartition, Double> value,
+      DoubleBinaryOperator combine) {
+    Map<List<String>, Double> values = new HashMap<>();
+    for (ShardFigures shard : shards) {
+      for (QueuePartition partition : shard.partitions()) {
+        values.merge(
+            labels(shard.queue()), value.apply(shard.queue(), partition), combine::applyAsDouble);
+      }
+    }
+    return values;
+  }
+
+  private static Part part(Queue queue, QueuePartition partition) {
+    return new Part(queue.getQueueId(), partition.getPartition());
+  }
+
+  private static List<String> labels(Queue queue) {
+    return List.of(queue.getName(), queue.getTopic());
+  }
+
+  private Level sum(String name, String description, ToLongFunction<QueueFigures> value) {
+    return new Level(
+        gauges(name, description, Double::sum),
+        true,
+        figures -> (double) value.applyAsLong(figures));
+  }
+
+  private Total total(String name, String description, ToLongFunction<QueueFigures> value) {
+    return new Total(gauges(name, description, Double::sum).counting(), value);
+  }
+
+  private GaugeFamily gauges(String name, String description, DoubleBinaryOperator combine) {
+    return new GaugeFamily(registry, name, description, combine, "queue", "topic");
+  }
+}

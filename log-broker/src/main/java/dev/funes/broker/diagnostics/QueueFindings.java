@@ -1,0 +1,175 @@
+package dev.funes.broker.diagnostics;
+
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueuePartition;
+import dev.funes.proto.v1.QueueSummary;
+import dev.funes.proto.v1.Severity;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Explains the state of a queue. */
+final class QueueFindings {
+  /** A backlog is a warning once its oldest record has this age. */
+  private static final long BACKLOG_MILLIS = 60_000;
+
+  /** Clients that poll with Receive are no consumers, so the queue must be unused for a while. */
+  private static final long UNUSED_MILLIS = 30_000;
+
+  private final DescribeQueueResponse described;
+  private final QueueSummary summary;
+  private final QueueFigures figures;
+  private final String argument;
+  private final Findings findings = new Findings();
+
+  private QueueFindings(DescribeQueueResponse described) {
+    this.described = described;
+    this.summary = described.getSummary();
+    this.figures = summary.getFigures();
+    this.argument = Words.argument(summary.getQueue().getName(), "QUEUE");
+  }
+
+  static ExplainResponse explain(DescribeQueueResponse described) {
+    return new QueueFindings(described).explain();
+  }
+
+  static ExplainResponse explainUndescribed() {
+    Findings findings = new Findings();
+    findings
+        .warning("no-response", "The cluster did not describe the queue in time.")
+        .advice("Ask again. If this lasts, run 'funes cluster status' and 'funes doctor'.");
+    return findings.explanation(List.of());
+  }
+
+  private ExplainResponse explain() {
+    reportFailures();
+    reportConsumers();
+    reportBlockingKeys();
+    reportBacklog();
+    reportDeadLetters();
+    reportLosses();
+    if (findings.isOk()) {
+      findings.okFirst(
+          "healthy",
+          "The queue has %s and %s."
+              .formatted(
+                  Words.count(figures.getReady(), "ready record"),
+                  Words.count(summary.getConsumerCount(), "consumer")));
+    }
+    return findings.explanation(
+        List.of(
+            Figures.records("ready", figures.getReady()),
+            Figures.records("leased", figures.getLeased()),
+            Figures.records("delayed", figures.getDelayed()),
+            Figures.records("dead letters", figures.getDead()),
+            Figures.millis("oldest record", figures.getOldestAgeMillis()),
+            Figures.count("consumers", summary.getConsumerCount())));
+  }
+
+  private void reportFailures() {
+    List<QueuePartition> failed = partitions(QueuePartition::hasError);
+    if (!failed.isEmpty()) {
+      findings
+          .problem(
+              "partition-unavailable",
+              "The queue delivers nothing from %s. The first error is %s."
+                  .formatted(
+                      names(failed), Words.quoted(failed.getFirst().getError().getMessage())))
+          .advice(
+              "Run 'funes explain topic %s'."
+                  .formatted(Words.argument(summary.getQueue().getTopic(), "TOPIC")));
+    }
+  }
+
+  private void reportConsumers() {
+    if (summary.getConsumerCount() > 0 || figures.getReady() == 0 || summary.getIncomplete()) {
+      return;
+    }
+    findings
+        .add(
+            summary.getUnusedMillis() >= UNUSED_MILLIS
+                ? Severity.SEVERITY_PROBLEM
+                : Severity.SEVERITY_WARNING,
+            "no-consumers",
+            "The queue has no consumers for its %s."
+                .formatted(Words.count(figures.getReady(), "ready record")))
+        .with(Figures.millis("unused for", summary.getUnusedMillis()))
+        .advice(
+            "Start a consumer. If the queue is no longer used, run 'funes queue delete %s'."
+                .formatted(argument));
+  }
+
+  /**
+   * The key is record content, which needs more than DESCRIBE, so the finding does not quote it.
+   */
+  private void reportBlockingKeys() {
+    List<QueuePartition> blocked = partitions(QueuePartition::hasBlockingKey);
+    if (!blocked.isEmpty()) {
+      findings
+          .problem(
+              "blocking-key",
+              "The records of one key fill the window of %s, so records with other keys wait."
+                  .formatted(names(blocked)))
+          .advice(
+              "'funes queue describe %s' shows the key. Settle its oldest record, or use more distinct keys."
+                  .formatted(argument));
+    }
+  }
+
+  private void reportBacklog() {
+    if (summary.getConsumerCount() == 0 || figures.getOldestAgeMillis() < BACKLOG_MILLIS) {
+      return;
+    }
+    if (figures.getReady() > 0) {
+      findings
+          .warning(
+              "backlog",
+              "The consumers are behind by %s."
+                  .formatted(Words.count(figures.getReady(), "record")))
+          .with(Figures.millis("oldest record", figures.getOldestAgeMillis()))
+          .advice("Add consumers, or check that they settle the records that they hold.");
+    }
+  }
+
+  private void reportDeadLetters() {
+    if (figures.getDead() == 0) {
+      return;
+    }
+    DeadLetterPolicy policy = summary.getQueue().getSettings().getDeadLetters();
+    Findings.Draft finding =
+        findings
+            .warning(
+                "dead-letters",
+                "The queue has %s.".formatted(Words.count(figures.getDead(), "dead letter")))
+            .with(Figures.bytes("retained log", figures.getRetainedBytes()));
+    if (policy.getTarget().isEmpty()) {
+      finding.advice(
+          "Read them with 'funes queue dead-letters %s'. 'funes queue redrive %s' delivers them again."
+              .formatted(argument, argument));
+    } else {
+      finding.advice("They wait to be forwarded. If they stay, check that the target exists.");
+    }
+  }
+
+  /** The count covers the queue's whole life, so it is no warning. */
+  private void reportLosses() {
+    if (figures.getLostTotal() > 0) {
+      findings
+          .ok(
+              "lost-records",
+              "Retention, trimming or compaction has removed %s since the queue was created."
+                  .formatted(Words.count(figures.getLostTotal(), "unsettled record")))
+          .advice("If the number grows, raise the topic's retention or add consumers.");
+    }
+  }
+
+  private List<QueuePartition> partitions(Predicate<QueuePartition> condition) {
+    return described.getPartitionsList().stream().filter(condition).toList();
+  }
+
+  private static String names(List<QueuePartition> partitions) {
+    return Words.named("partition", partitions.stream().map(QueuePartition::getPartition).toList());
+  }
+}
