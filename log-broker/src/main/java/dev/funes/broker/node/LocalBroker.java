@@ -149,7 +149,9 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
-    this.queueEngine = new QueueEngine(routing, threads.fetches(), threads.filters(), clock);
+    this.queueEngine =
+        new QueueEngine(
+            routing, queueDefinitions.lookup(), threads.fetches(), threads.filters(), clock);
     this.queues =
         new NodeQueues(
             routing,

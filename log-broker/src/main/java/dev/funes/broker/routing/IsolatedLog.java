@@ -11,6 +11,7 @@ import dev.funes.replication.data.DataGroup;
 import dev.funes.transaction.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,16 @@ public final class IsolatedLog {
   /** The offset at which the reader has to wait. */
   public long end() {
     return committed ? log.stableOffset() : log.endOffset();
+  }
+
+  /**
+   * Returns the timestamp of the first record at or after an offset, if the reader can get one.
+   *
+   * @throws CorruptSegmentException if a batch is corrupt
+   * @throws IllegalStateException if the log was closed or replaced
+   */
+  public OptionalLong timestampFrom(long offset) {
+    return RecordSearch.atOffset(this, offset).timestampMillis();
   }
 
   /** True if the log may have records below {@link #end} that the reader must not get. */

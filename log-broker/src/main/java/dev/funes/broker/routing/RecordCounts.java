@@ -38,7 +38,7 @@ public final class RecordCounts {
   }
 
   /** Returns the number of records from one offset up to another, or an upper bound. */
-  static long between(IsolatedLog log, long from, long to) {
+  public static long between(IsolatedLog log, long from, long to) {
     RecordCounts counts = new RecordCounts(log, COUNT_BYTES_MAX);
     return from >= to ? 0 : counts.count(from, to, counts.aborted(from, to));
   }

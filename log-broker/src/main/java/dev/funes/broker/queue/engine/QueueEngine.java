@@ -1,17 +1,26 @@
 package dev.funes.broker.queue.engine;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.coordinator.ElapsedClock;
 import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePartition;
+import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -21,74 +30,289 @@ import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
+import dev.funes.replication.data.RetentionFloor;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 
 /** Runs the queues of the Raft groups that this node leads. Thread-safe. */
 public final class QueueEngine implements QueuePeerApi, AutoCloseable {
-  public QueueEngine(Routing routing, Executor fetches, Executor filters, InstantSource clock) {}
+  /** {@link ElapsedClock} takes a longer gap between two readings for a pause of the process. */
+  private static final long CLOCK_READING_MILLIS = 500;
 
-  public void start() {}
+  private final ElapsedClock elapsed = new ElapsedClock();
+  private final List<ObjIntConsumer<Queue>> deadLetterListeners = new CopyOnWriteArrayList<>();
+  private final EngineContext context;
+  private final Leaderships leaderships;
+
+  /**
+   * Creates an engine that does nothing until {@link #start}.
+   *
+   * @param fetches runs queues without a filter
+   * @param filters runs queues with a filter
+   */
+  public QueueEngine(
+      Routing routing,
+      QueueLookup queues,
+      Executor fetches,
+      Executor filters,
+      InstantSource clock) {
+    ScheduledThreadPoolExecutor timer =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("funes-queue-timer").daemon().factory());
+    timer.setRemoveOnCancelPolicy(true);
+    this.context =
+        new EngineContext(
+            routing.replica(),
+            queues,
+            fetches,
+            filters,
+            timer,
+            clock,
+            this::elapsedMillis,
+            new NodeMemory(),
+            (queue, partition) ->
+                deadLetterListeners.forEach(each -> each.accept(queue, partition)));
+    this.leaderships = new Leaderships(context);
+  }
+
+  public void start() {
+    var _ =
+        context
+            .timer()
+            .scheduleWithFixedDelay(
+                this::elapsedMillis, 0, CLOCK_READING_MILLIS, TimeUnit.MILLISECONDS);
+    leaderships.start();
+    context.replica().setRetentionFloor(this::retentionFloor);
+  }
 
   /** See {@link dev.funes.broker.QueueApi#watchDeadLetters}. */
-  public void watchDeadLetters(ObjIntConsumer<Queue> listener) {}
+  public void watchDeadLetters(ObjIntConsumer<Queue> listener) {
+    deadLetterListeners.add(listener);
+  }
 
   /** Returns the figures of the queues that this node leads. It may read from the log. */
   public List<ShardFigures> figures() {
-    return List.of();
+    List<ShardFigures> all = new ArrayList<>();
+    for (Leadership leadership : leaderships.all()) {
+      for (LiveShard shard : leadership.shards()) {
+        LiveShard.Published published = shard.published();
+        if (published != null && !published.parts().isEmpty()) {
+          List<QueuePartition> partitions =
+              published.parts().stream().map(part -> shard.figures().read(part).build()).toList();
+          all.add(
+              new ShardFigures(
+                  shard.queue(), leadership.group().id(), partitions, published.consumerCount()));
+        }
+      }
+    }
+    return all;
   }
-
-  @Override
-  public void close() {}
 
   @Override
   public CompletableFuture<LeaseRecordsResponse> lease(LeaseRecordsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
-  }
-
-  @Override
-  public CompletableFuture<RenewHoldersResponse> renew(RenewHoldersRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new LeaseCall(request));
   }
 
   @Override
   public CompletableFuture<SettleResponse> settle(SettlePartsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
-  }
-
-  @Override
-  public CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new SettleCall(request.getSettlementsList()));
   }
 
   @Override
   public CompletableFuture<ListDeadLettersResponse> deadLetters(ReadDeadLettersRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new DeadLettersCall(request));
   }
 
   @Override
   public CompletableFuture<RedriveResponse> redrive(RedrivePartsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new RedriveCall(request));
   }
 
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new PurgeCall());
   }
 
   @Override
   public CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request) {
-    return CompletableFuture.failedFuture(
-        new BrokerException(Errors.unavailable("queues are not implemented")));
+    return submit(request.getParts(), new RewindCall(request));
+  }
+
+  @Override
+  public CompletableFuture<RenewHoldersResponse> renew(RenewHoldersRequest request) {
+    return asLeader(
+        request.getRaftGroup(),
+        leadership -> {
+          Map<QueueParts, List<HolderRenewal>> byQueue = new HashMap<>();
+          request
+              .getHoldersList()
+              .forEach(
+                  each ->
+                      byQueue.computeIfAbsent(each.getParts(), _ -> new ArrayList<>()).add(each));
+          Map<QueueParts, CompletableFuture<Iterator<RenewHoldersResponse.Result>>> results =
+              new HashMap<>();
+          byQueue.forEach(
+              (parts, renewals) ->
+                  results.put(
+                      parts,
+                      orIfDeleted(
+                              submit(leadership, parts, new RenewCall(renewals)),
+                              Collections.nCopies(
+                                  renewals.size(), RenewHoldersResponse.Result.UNKNOWN_QUEUE))
+                          .thenApply(List::iterator)));
+          return allOf(results.values())
+              .thenCompose(
+                  _ ->
+                      leadership
+                          .confirm()
+                          .exceptionally(
+                              failure -> {
+                                throw new BrokerException(
+                                    Errors.unknownOutcome(Errors.from(failure).message()));
+                              }))
+              .thenApply(
+                  _ ->
+                      RenewHoldersResponse.newBuilder()
+                          .addAllResults(
+                              request.getHoldersList().stream()
+                                  .map(
+                                      each ->
+                                          requireNonNull(results.get(each.getParts()))
+                                              .join()
+                                              .next())
+                                  .toList())
+                          .build());
+        });
+  }
+
+  @Override
+  public CompletableFuture<DescribePartsResponse> describe(DescribePartsRequest request) {
+    return asLeader(
+        request.getRaftGroup(),
+        leadership -> {
+          List<CompletableFuture<DescribePartsResponse.Parts>> results =
+              request.getQueuesList().stream()
+                  .map(
+                      parts ->
+                          orIfDeleted(
+                              describe(leadership, parts),
+                              DescribePartsResponse.Parts.getDefaultInstance()))
+                  .toList();
+          return allOf(results)
+              .thenCompose(_ -> leadership.confirm())
+              .thenApply(
+                  _ ->
+                      DescribePartsResponse.newBuilder()
+                          .addAllQueues(results.stream().map(CompletableFuture::join).toList())
+                          .build());
+        });
+  }
+
+  /** Fails the calls that are waiting. Close the engine before its executors. */
+  @Override
+  public void close() {
+    leaderships.close();
+    context.timer().shutdownNow();
+  }
+
+  private CompletableFuture<DescribePartsResponse.Parts> describe(
+      Leadership leadership, QueueParts parts) {
+    return find(parts)
+        .thenApply(leadership::shard)
+        .thenCompose(
+            shard ->
+                shard
+                    .submit(new DescribeCall())
+                    .thenApplyAsync(
+                        described -> {
+                          DescribePartsResponse.Parts.Builder response =
+                              described.consumers().toBuilder();
+                          for (PartFigures part : described.parts()) {
+                            QueuePartition.Builder partition = shard.figures().read(part);
+                            Optional.ofNullable(described.blockingKeys().get(part.partition()))
+                                .ifPresent(partition::setBlockingKey);
+                            response.addPartitions(partition);
+                          }
+                          return response.build();
+                        },
+                        context.fetches()));
+  }
+
+  private <T> CompletableFuture<T> submit(QueueParts parts, Call<T> call) {
+    return asLeader(parts.getRaftGroup(), leadership -> submit(leadership, parts, call));
+  }
+
+  /** Returns the call's own future, so that the shard notices a cancellation. */
+  private <T> CompletableFuture<T> submit(Leadership leadership, QueueParts parts, Call<T> call) {
+    var _ =
+        find(parts)
+            .thenAccept(
+                queue -> {
+                  var _ = leadership.shard(queue).submit(call);
+                })
+            .exceptionally(
+                failure -> {
+                  call.fail(Errors.from(failure), false);
+                  return null;
+                });
+    return call.result();
+  }
+
+  private CompletableFuture<Queue> find(QueueParts parts) {
+    return context.queues().find(parts.getQueue(), parts.getQueueId());
+  }
+
+  private <T> CompletableFuture<T> asLeader(
+      int raftGroup, Function<Leadership, CompletableFuture<T>> work) {
+    try {
+      return work.apply(leaderships.require(raftGroup));
+    } catch (BrokerException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private long retentionFloor(long queueId, PartitionId partition) {
+    Leadership leadership = leaderships.find(context.replica().placement().raftGroupOf(partition));
+    LiveShard shard = leadership == null ? null : leadership.find(queueId);
+    LiveShard.Published published = shard == null ? null : shard.published();
+    return published == null
+        ? RetentionFloor.UNKNOWN
+        : published.parts().stream()
+            .filter(part -> part.partition() == partition.partition())
+            .mapToLong(PartFigures::heldOffset)
+            .findAny()
+            .orElse(RetentionFloor.UNKNOWN);
+  }
+
+  private long elapsedMillis() {
+    synchronized (elapsed) {
+      return elapsed.millis();
+    }
+  }
+
+  private static <T> CompletableFuture<T> orIfDeleted(CompletableFuture<T> result, T deleted) {
+    return result.exceptionallyCompose(
+        failure ->
+            Errors.from(failure).code() == ErrorCode.UNKNOWN_QUEUE
+                ? CompletableFuture.completedFuture(deleted)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  private static CompletableFuture<Void> allOf(Collection<? extends CompletableFuture<?>> futures) {
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
   }
 }

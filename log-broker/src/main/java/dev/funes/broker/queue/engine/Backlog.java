@@ -1,0 +1,76 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.filter.FilterCostException;
+import dev.funes.record.LogRecord;
+
+/**
+ * Counts the ready records of a part for its length limit. Unread records count only if the queue
+ * will deliver them at once, so they have to be read. Each is read once, and only when the offsets
+ * alone suggest that the queue is too long.
+ */
+final class Backlog {
+  private final Part part;
+
+  /** The unread records before this offset have been counted. */
+  private long countedTo;
+
+  private long counted;
+  private long generation;
+
+  Backlog(Part part) {
+    this.part = part;
+  }
+
+  /**
+   * The result must not depend on the time, because it is needed again when the record is passed.
+   */
+  static boolean counts(LogRecord selected) {
+    return RecordRules.deliverAtMillis(selected) <= Math.max(0, selected.timestampMillis());
+  }
+
+  void reset() {
+    countedTo = 0;
+    counted = 0;
+  }
+
+  /** The part has read a record that {@link #counts}. */
+  void passed(long offset) {
+    if (offset < countedTo) {
+      counted--;
+    }
+  }
+
+  /**
+   * Returns true if more records than the limit are ready, besides those that the credit will take.
+   */
+  boolean exceeds(Step step, long lengthMax, long credit) {
+    PartLog log = part.log();
+    long behind = part.readyBehind() - credit;
+    if (behind + Math.max(0, log.end() - part.next()) <= lengthMax) {
+      return false;
+    }
+    if (countedTo <= part.next() || generation != log.generation()) {
+      countedTo = part.next();
+      counted = 0;
+      generation = log.generation();
+    }
+    while (behind + counted <= lengthMax && countedTo < log.end() && step.hasBudget()) {
+      PartLog.Found found = log.read(countedTo, PartLog.Cursor.AHEAD);
+      LogRecord record = found.record();
+      step.countRead(record == null ? Grant.GAP_BYTES : Grant.sizeBytes(record));
+      countedTo = record == null ? found.offset() : found.offset() + 1;
+      if (record != null && counts(record) && isSelected(step, record)) {
+        counted++;
+      }
+    }
+    return behind + counted > lengthMax;
+  }
+
+  private boolean isSelected(Step step, LogRecord record) {
+    try {
+      return step.rules().selects(part.partition(), record);
+    } catch (FilterCostException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.funes.broker.queue.engine;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decoded records that a shard keeps, at most one chunk for each cursor of each part. Without
+ * it, a consumer that takes one record at a time would decode a whole batch for each. Not
+ * thread-safe.
+ */
+final class ChunkCache {
+  private static final long BYTES_MAX = 8 << 20;
+  private static final long IDLE_MILLIS = 2_000;
+
+  /** The place of one chunk. */
+  static final class Slot {
+    private @Nullable Chunk chunk;
+  }
+
+  private final NodeMemory.Share memory;
+
+  /** The slots that have a chunk, the oldest first. */
+  private final Deque<Slot> filled = new ArrayDeque<>(1);
+
+  private long bytes;
+  private boolean used;
+  private long usedMillis;
+
+  ChunkCache(NodeMemory.Share memory) {
+    this.memory = memory;
+  }
+
+  /** Returns the slot's chunk if it covers the offset. */
+  @Nullable Chunk get(Slot slot, long offset) {
+    used = true;
+    return slot.chunk != null && slot.chunk.covers(offset) ? slot.chunk : null;
+  }
+
+  void put(Slot slot, Chunk chunk) {
+    empty(slot);
+    while (!filled.isEmpty() && bytes + chunk.bytes() > BYTES_MAX) {
+      empty(filled.getFirst());
+    }
+    slot.chunk = chunk;
+    bytes += chunk.bytes();
+    filled.add(slot);
+  }
+
+  /** Drops the chunks if they are no longer read, or if the node has too many. */
+  void endStep(Step step) {
+    if (used) {
+      usedMillis = step.elapsedMillis();
+      used = false;
+    }
+    memory.set(bytes);
+    long leftMillis = usedMillis + IDLE_MILLIS - step.elapsedMillis();
+    if (leftMillis <= 0 || memory.room() < 0) {
+      clear();
+    } else if (!filled.isEmpty()) {
+      step.wakeIn(leftMillis);
+    }
+  }
+
+  void clear() {
+    while (!filled.isEmpty()) {
+      empty(filled.getFirst());
+    }
+    memory.set(0);
+  }
+
+  private void empty(Slot slot) {
+    if (slot.chunk != null) {
+      bytes -= slot.chunk.bytes();
+      slot.chunk = null;
+      filled.remove(slot);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.Queue;
+import java.util.List;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * Reports the parts of a shard that have dead letters for a target: when new ones appear, and every
+ * second.
+ */
+final class DeadLetterNotices {
+  private static final long REPEAT_MILLIS = 1_000;
+
+  private long reportedTotal = -1;
+  private long reportedMillis;
+
+  /** Call it once the step is applied. */
+  void report(Step step, List<PartFigures> parts, ObjIntConsumer<Queue> listener) {
+    if (!step.rules().hasDeadLetterTarget()
+        || parts.stream().allMatch(part -> part.head().dead() == 0)) {
+      return;
+    }
+    long total = parts.stream().mapToLong(part -> part.head().deadTotal()).sum();
+    if (total != reportedTotal || step.elapsedMillis() - reportedMillis >= REPEAT_MILLIS) {
+      reportedTotal = total;
+      reportedMillis = step.elapsedMillis();
+      parts.stream()
+          .filter(part -> part.head().dead() > 0)
+          .forEach(part -> listener.accept(step.rules().queue(), part.partition()));
+    }
+    step.wakeIn(reportedMillis + REPEAT_MILLIS - step.elapsedMillis());
+  }
+}

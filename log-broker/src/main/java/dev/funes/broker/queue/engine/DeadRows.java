@@ -1,0 +1,94 @@
+package dev.funes.broker.queue.engine;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The dead letters of a part, on disk by offset. */
+final class DeadRows {
+  static final long KEEP_MILLIS = Duration.ofDays(14).toMillis();
+
+  /** Finding the old dead letters reads all of them, so it is not done more often. */
+  private static final long SWEEP_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
+
+  private static final long NO_SWEEP = -1;
+
+  private final OffsetRows rows;
+  private long sinceMillis;
+  private long sweepOffset = NO_SWEEP;
+  private long sweepSinceMillis;
+  private long sweepAgainMillis;
+
+  DeadRows(RowDraft draft, int partition, Head head) {
+    this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, head.dead());
+    this.sinceMillis = head.deadSinceMillis();
+  }
+
+  long count() {
+    return rows.count();
+  }
+
+  long sinceMillis() {
+    return sinceMillis;
+  }
+
+  long lowestOffset() {
+    return rows.lowest();
+  }
+
+  boolean contains(long offset) {
+    return rows.get(offset) != null;
+  }
+
+  @Nullable Dead get(long offset) {
+    StoredRows.Entry row = rows.get(offset);
+    return row == null ? null : RowValues.dead(row);
+  }
+
+  List<Dead> scan(long from, long to, int rowsMax) {
+    return rows.scan(from, to, rowsMax).stream().map(RowValues::dead).toList();
+  }
+
+  void add(Dead dead) {
+    sinceMillis = count() == 0 ? dead.millis() : Math.min(sinceMillis, dead.millis());
+    sweepSinceMillis = Math.min(sweepSinceMillis, dead.millis());
+    rows.add(dead.offset(), RowValues.of(dead));
+  }
+
+  void remove(Dead dead) {
+    rows.remove(dead.offset());
+  }
+
+  /** Deletes the dead letters that have been kept long enough. */
+  void expire(Step step) {
+    long nowMillis = step.nowMillis();
+    if (sweepOffset == NO_SWEEP && count() > 0 && nowMillis >= nextSweepMillis()) {
+      sweepOffset = 0;
+      sweepSinceMillis = nowMillis;
+    }
+    while (sweepOffset != NO_SWEEP && step.hasBudget()) {
+      List<Dead> slice = scan(sweepOffset, Long.MAX_VALUE, Step.SLICE_RECORDS);
+      for (Dead dead : slice) {
+        step.countRead(dead.detail().length());
+        sweepOffset = dead.offset() + 1;
+        if (nowMillis - dead.millis() >= KEEP_MILLIS) {
+          remove(dead);
+        } else {
+          sweepSinceMillis = Math.min(sweepSinceMillis, dead.millis());
+        }
+      }
+      if (slice.isEmpty()) {
+        sweepOffset = NO_SWEEP;
+        sinceMillis = sweepSinceMillis;
+        sweepAgainMillis = nowMillis + SWEEP_INTERVAL_MILLIS;
+      }
+    }
+    if (count() > 0) {
+      step.wakeAt(nextSweepMillis());
+    }
+  }
+
+  private long nextSweepMillis() {
+    return Math.max(sinceMillis + KEEP_MILLIS, sweepAgainMillis);
+  }
+}

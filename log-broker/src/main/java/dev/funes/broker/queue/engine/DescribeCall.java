@@ -1,0 +1,83 @@
+package dev.funes.broker.queue.engine;
+
+import com.google.protobuf.ByteString;
+import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.QueueConsumerState;
+import dev.funes.record.LogRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a shard. It reads only what is in memory, and the key that blocks a part. */
+final class DescribeCall extends Call<DescribeCall.Description> {
+  private static final int CONSUMERS_MAX = 1_000;
+  private static final int KEY_BYTES_MAX = 1_024;
+
+  /**
+   * The result.
+   *
+   * @param blockingKeys by partition
+   * @param consumers the response without its partitions
+   */
+  record Description(
+      List<PartFigures> parts,
+      Map<Integer, ByteString> blockingKeys,
+      DescribePartsResponse.Parts consumers) {}
+
+  DescribeCall() {
+    super(Phase.READ);
+  }
+
+  @Override
+  boolean run(Shard shard, Step step) {
+    Holders holders = shard.holders();
+    DescribePartsResponse.Parts.Builder consumers =
+        DescribePartsResponse.Parts.newBuilder()
+            .setConsumerCount(holders.subscribers().size())
+            .setUnusedMillis(holders.unusedMillis(step.nowMillis()));
+    Map<String, Integer> leased = new HashMap<>();
+    Map<Integer, ByteString> blockingKeys = new HashMap<>();
+    for (Part part : shard.parts()) {
+      part.window()
+          .leasedByHolder()
+          .forEach((holder, count) -> leased.merge(holder, count, Integer::sum));
+      byte[] key = blockingKey(step, part);
+      if (key != null) {
+        blockingKeys.put(
+            part.partition(), ByteString.copyFrom(key, 0, Math.min(key.length, KEY_BYTES_MAX)));
+      }
+    }
+    holders.subscribers().stream()
+        .limit(CONSUMERS_MAX)
+        .map(Subscriber::holder)
+        .forEach(
+            holder ->
+                consumers.addConsumers(
+                    QueueConsumerState.newBuilder()
+                        .setHolder(holder)
+                        .setLeased(leased.getOrDefault(holder, 0))
+                        .setActive(holders.mayLease(step.rules(), holder))));
+    step.answer(this, new Description(shard.figures(), blockingKeys, consumers.build()));
+    return true;
+  }
+
+  /** The engine confirms its leadership once for all shards of a request. */
+  @Override
+  boolean needsLeadership() {
+    return false;
+  }
+
+  private static byte @Nullable [] blockingKey(Step step, Part part) {
+    long offset =
+        part.room(step) > 0 || part.window().firstEligible() != null
+            ? -1
+            : part.window().keys().firstOfLongest();
+    try {
+      LogRecord record = offset < 0 ? null : part.log().recordAt(offset, PartLog.Cursor.BEHIND);
+      return record == null ? null : record.key();
+    } catch (PartLog.UnreadableException e) {
+      return null;
+    }
+  }
+}

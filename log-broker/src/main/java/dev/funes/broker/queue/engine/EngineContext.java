@@ -1,0 +1,29 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.QueueLookup;
+import dev.funes.proto.v1.Queue;
+import dev.funes.replication.node.Replica;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+import java.util.function.ObjIntConsumer;
+
+/**
+ * What the shards of a node share.
+ *
+ * @param fetches runs the steps of queues without a filter
+ * @param filters runs the other steps, so that a costly filter delays only other filters
+ * @param elapsedMillis a monotonic clock that leaves out long pauses of the process
+ * @param deadLetters see {@link QueueEngine#watchDeadLetters}
+ */
+record EngineContext(
+    Replica replica,
+    QueueLookup queues,
+    Executor fetches,
+    Executor filters,
+    ScheduledExecutorService timer,
+    InstantSource clock,
+    LongSupplier elapsedMillis,
+    NodeMemory memory,
+    ObjIntConsumer<Queue> deadLetters) {}

@@ -1,0 +1,115 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.Isolation;
+import dev.funes.broker.routing.IsolatedLog;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.CorruptSegmentException;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentInfo;
+import dev.funes.log.UnmappedRead;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueuePartition;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.replication.data.DataGroup;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Completes the figures of a shard's parts with what the log knows now. Its cost does not depend on
+ * the backlog: it reads a batch only when the oldest record has changed. Thread-safe.
+ */
+final class FigureReader {
+  /** The timestamp of the first record at or after an offset. */
+  private record Oldest(long offset, long timestampMillis) {}
+
+  private final EngineContext context;
+  private final DataGroup group;
+  private final long topicId;
+  private final Map<Integer, Oldest> oldest = new ConcurrentHashMap<>(1);
+
+  FigureReader(EngineContext context, DataGroup group, long topicId) {
+    this.context = context;
+    this.group = group;
+    this.topicId = topicId;
+  }
+
+  QueuePartition.Builder read(PartFigures part) {
+    Head head = part.head();
+    QueueFigures.Builder figures =
+        QueueFigures.newBuilder()
+            .setReady(part.readyBehind())
+            .setLeased(part.leased())
+            .setDelayed(part.delayed())
+            .setDead(head.dead())
+            .setDeliveredTotal(head.deliveredTotal())
+            .setAckedTotal(head.ackedTotal())
+            .setDeadTotal(head.deadTotal())
+            .setLostTotal(head.lostTotal());
+    QueuePartition.Builder partition =
+        QueuePartition.newBuilder()
+            .setPartition(part.partition())
+            .setLeaderNodeId(context.replica().self().value())
+            .setNextOffset(head.next())
+            .setStartOffset(part.startOffset());
+    PartitionId id = new PartitionId(topicId, part.partition());
+    PartitionLog log = group.log(id);
+    if (log != null) {
+      IsolatedLog isolated = IsolatedLog.of(group, id, log, Isolation.READ_COMMITTED);
+      long start = log.logStartOffset();
+      long unread = ReplicaLog.count(isolated, Math.max(start, head.next()), isolated.end());
+      figures
+          .setReady(part.readyBehind() + unread)
+          .setRetainedBytes(bytesFrom(log, Math.max(start, part.heldOffset())));
+      if (figures.getReady() + figures.getLeased() > 0) {
+        figures.setOldestAgeMillis(
+            ageMillis(isolated, part.partition(), Math.max(start, part.oldestOffset())));
+      }
+      partition.setEndOffset(log.endOffset());
+    }
+    if (part.problem() != null) {
+      partition.setError(
+          dev.funes.proto.v1.Error.newBuilder()
+              .setCode(dev.funes.proto.v1.ErrorCode.UNAVAILABLE)
+              .setMessage(part.problem()));
+    }
+    return partition.setFigures(figures);
+  }
+
+  private long ageMillis(IsolatedLog log, int partition, long offset) {
+    Oldest known = oldest.get(partition);
+    if (known == null || known.offset() != offset) {
+      try {
+        OptionalLong timestamp = log.timestampFrom(offset);
+        if (timestamp.isEmpty()) {
+          return 0;
+        }
+        known = new Oldest(offset, timestamp.getAsLong());
+        oldest.put(partition, known);
+      } catch (CorruptSegmentException
+          | IllegalStateException
+          | UncheckedIOException
+          | InvalidBatchException e) {
+        UnmappedRead.recover();
+        return 0; // The part reports the problem when it reads the record.
+      }
+    }
+    return known.timestampMillis() < 0
+        ? 0
+        : Math.max(0, context.clock().millis() - known.timestampMillis());
+  }
+
+  /** Within the first segment, the size is estimated from the offset. */
+  private static long bytesFrom(PartitionLog log, long offset) {
+    long bytes = 0;
+    for (SegmentInfo segment : log.segments()) {
+      long offsets = segment.nextOffset() - segment.baseOffset();
+      if (offsets > 0) {
+        bytes +=
+            segment.sizeBytes() * Math.clamp(segment.nextOffset() - offset, 0, offsets) / offsets;
+      }
+    }
+    return bytes;
+  }
+}

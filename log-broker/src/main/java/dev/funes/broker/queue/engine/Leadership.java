@@ -1,0 +1,139 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.Queue;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The shards of one Raft group, during one period in which this node leads it. Thread-safe. */
+final class Leadership {
+  private static final long RETRY_MILLIS = 100;
+
+  private final EngineContext context;
+  private final DataGroup group;
+  private final int number;
+  private final Map<Long, LiveShard> shards = new ConcurrentHashMap<>();
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile boolean ready;
+
+  Leadership(EngineContext context, DataGroup group) {
+    this.context = context;
+    this.group = group;
+    this.number = group.leadership();
+  }
+
+  DataGroup group() {
+    return group;
+  }
+
+  Collection<LiveShard> shards() {
+    return shards.values();
+  }
+
+  @Nullable LiveShard find(long queueId) {
+    return shards.get(queueId);
+  }
+
+  LiveShard shard(Queue queue) {
+    LiveShard shard =
+        shards.computeIfAbsent(queue.getQueueId(), _ -> new LiveShard(context, this, queue));
+    if (context.queues().byId(queue.getQueueId()) == null) {
+      remove(queue); // Its deletion may have been announced already.
+    }
+    return shard;
+  }
+
+  boolean isCurrent() {
+    return !ended.get() && group.leads() && group.leadership() == number;
+  }
+
+  /** True once this node has the rows and the definitions that earlier leaders acted on. */
+  boolean isReady() {
+    return ready;
+  }
+
+  /** Waits until the replica is up to date, and then loads every queue. */
+  void start() {
+    if (!isCurrent()) {
+      return;
+    }
+    var _ =
+        CompletableFuture.allOf(group.readBarrier(), context.queues().sync())
+            .whenCompleteAsync(
+                (_, failure) -> {
+                  if (failure == null) {
+                    ready = true;
+                    shards().forEach(LiveShard::wake);
+                    context.queues().all().values().forEach(this::refresh);
+                  } else {
+                    var _ =
+                        context.timer().schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                  }
+                },
+                context.timer());
+  }
+
+  /** Runs a step of the queue, if it has partitions in this Raft group. */
+  void refresh(Queue queue) {
+    ClusterView view = context.replica().view();
+    Topic topic = view.topic(queue.getTopicId());
+    if (topic != null
+        && topic.partitions().anyMatch(id -> view.placement().raftGroupOf(id).equals(group.id()))) {
+      shard(queue).wake();
+    }
+  }
+
+  /** Fails the calls of a deleted queue. The replica deletes its rows. */
+  void remove(Queue queue) {
+    LiveShard shard = shards.remove(queue.getQueueId());
+    if (shard != null) {
+      shard.wake();
+    }
+  }
+
+  /** Fails the calls of all shards. */
+  void end() {
+    if (!ended.getAndSet(true)) {
+      shards().forEach(LiveShard::wake);
+    }
+  }
+
+  /** Succeeds only if no other node was the leader when it was called. */
+  CompletableFuture<Void> confirm() {
+    return group
+        .readBarrier()
+        .handleAsync(
+            (_, failure) -> {
+              // A follower passes a read barrier too, so check who leads afterwards.
+              if (failure != null
+                  || !isCurrent()
+                  || !context.replica().self().equals(group.leader())) {
+                throw new BrokerException(ended());
+              }
+              return null;
+            },
+            context.fetches());
+  }
+
+  BrokerError ended() {
+    return notLeader(context.replica(), group.id());
+  }
+
+  static BrokerError notLeader(Replica replica, RaftGroupId id) {
+    NodeId leader = replica.leader(id);
+    return Errors.notLeader(replica.placement(), replica.self().equals(leader) ? null : leader);
+  }
+}

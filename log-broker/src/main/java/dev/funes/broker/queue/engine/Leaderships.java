@@ -1,0 +1,115 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.Queue;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows which Raft groups this node leads, and which queues and partitions they have.
+ * Thread-safe.
+ */
+final class Leaderships {
+  private final EngineContext context;
+  private final Map<RaftGroupId, Leadership> led = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private boolean closed;
+
+  Leaderships(EngineContext context) {
+    this.context = context;
+  }
+
+  void start() {
+    Replica replica = context.replica();
+    replica.addLeadershipListener(id -> later(() -> update(id)));
+    replica.addPartitionListener(partition -> later(() -> partitionChanged(partition)));
+    context.queues().addListener((before, after) -> later(() -> queueChanged(before, after)));
+    replica.dataGroups().forEach(group -> update(group.id()));
+  }
+
+  Collection<Leadership> all() {
+    return led.values();
+  }
+
+  /** Returns null unless this node leads the Raft group. */
+  @Nullable Leadership find(RaftGroupId id) {
+    Leadership known = led.get(id);
+    if (known == null || !known.isCurrent()) {
+      update(id);
+      return led.get(id);
+    }
+    return known;
+  }
+
+  /** Throws a {@link BrokerException} unless this node leads the Raft group. */
+  Leadership require(int raftGroup) {
+    if (raftGroup < 1 || raftGroup > context.replica().placement().dataRaftGroupCount()) {
+      throw new BrokerException(
+          Errors.invalid("raft_group", "data Raft group " + raftGroup + " does not exist"));
+    }
+    RaftGroupId id = new RaftGroupId(raftGroup);
+    Leadership leadership = find(id);
+    if (leadership == null) {
+      throw new BrokerException(Leadership.notLeader(context.replica(), id));
+    }
+    return leadership;
+  }
+
+  synchronized void close() {
+    closed = true;
+    all().forEach(Leadership::end);
+    led.clear();
+  }
+
+  private synchronized void update(RaftGroupId id) {
+    DataGroup group = context.replica().dataGroup(id);
+    Leadership known = led.get(id);
+    if (known != null) {
+      if (known.isCurrent() && known.group().equals(group)) {
+        return;
+      }
+      led.remove(id);
+      known.end();
+    }
+    if (!closed && group != null && group.leads()) {
+      Leadership leadership = new Leadership(context, group);
+      led.put(id, leadership);
+      leadership.start();
+    }
+  }
+
+  private void partitionChanged(PartitionId partition) {
+    Leadership leadership = led.get(context.replica().placement().raftGroupOf(partition));
+    if (leadership != null) {
+      context.queues().ofTopic(partition.topicId()).forEach(leadership::refresh);
+    }
+  }
+
+  private void queueChanged(@Nullable Queue before, @Nullable Queue after) {
+    for (Leadership leadership : all()) {
+      if (after != null) {
+        leadership.refresh(after);
+      } else if (before != null) {
+        leadership.remove(before);
+      }
+    }
+  }
+
+  /** The notifications arrive on apply threads, which must not wait for a lock. */
+  private void later(Runnable task) {
+    try {
+      context.timer().execute(task);
+    } catch (RejectedExecutionException e) {
+      // The engine has closed.
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A request for records. It waits among the shard's {@link Waiters} until they answer it. */
+final class LeaseCall extends Call<LeaseRecordsResponse> {
+  private static final int BYTES_MAX = 2 << 20;
+
+  private final LeaseRecordsRequest request;
+  private final Set<Integer> partitions;
+  private long arrivedMillis;
+  private boolean waited;
+
+  LeaseCall(LeaseRecordsRequest request) {
+    super(Phase.ORDERED);
+    this.request = request;
+    this.partitions = Set.copyOf(request.getPartitionsList());
+  }
+
+  @Override
+  boolean run(Shard shard, Step step) {
+    arrivedMillis = step.elapsedMillis();
+    if (shard.holders().isCurrent(holder(), epoch())) {
+      shard.holders().use(step, holder(), epoch());
+      shard.waiters().add(this);
+    } else {
+      failAsReplaced();
+    }
+    return true;
+  }
+
+  String holder() {
+    return request.getHolder();
+  }
+
+  long epoch() {
+    return request.getEpoch();
+  }
+
+  int recordsMax() {
+    return request.getRecordsMax();
+  }
+
+  boolean readsAll() {
+    return partitions.isEmpty();
+  }
+
+  boolean reads(Part part) {
+    return readsAll() || partitions.contains(part.partition());
+  }
+
+  long deadlineMillis() {
+    return arrivedMillis + request.getWaitMillis();
+  }
+
+  /** True if the call was already waiting before this step. */
+  boolean hasWaited() {
+    return waited;
+  }
+
+  void waits() {
+    waited = true;
+  }
+
+  Grant newGrant(Step step, long recordsMax) {
+    int bytesMax =
+        request.getBytesMax() > 0 ? Math.min(request.getBytesMax(), BYTES_MAX) : BYTES_MAX;
+    return new Grant(
+        step.rules().queue().getQueueId(),
+        holder(),
+        step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
+        (int) Math.min(recordsMax, recordsMax()),
+        bytesMax);
+  }
+
+  void failAsReplaced() {
+    fail(Errors.of(ErrorCode.MEMBER_REPLACED, "the holder has left or has a later request"), false);
+  }
+
+  /** Only a call that does not wait takes an empty response as proof that the queue is empty. */
+  @Override
+  boolean needsLeadership() {
+    return request.getWaitMillis() == 0;
+  }
+
+  @Override
+  @Nullable Call<?> undo(LeaseRecordsResponse unwanted) {
+    List<Settlement> returns =
+        unwanted.getDeliveriesList().stream()
+            .map(
+                each ->
+                    Settlement.newBuilder()
+                        .setReceipt(each.getReceipt())
+                        .setAction(Settlement.Action.RETURN)
+                        .build())
+            .toList();
+    return returns.isEmpty() ? null : new SettleCall(returns);
+  }
+}

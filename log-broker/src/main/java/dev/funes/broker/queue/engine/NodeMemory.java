@@ -1,0 +1,60 @@
+package dev.funes.broker.queue.engine;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What the shards of a node keep in memory. Each shard reports its use after a step, so steps that
+ * run at the same time can exceed a limit by their own size. Thread-safe.
+ */
+final class NodeMemory {
+  static final long WINDOW_RECORDS_MAX = 500_000;
+
+  /** A record that is ordered by key needs as much memory as this many others. */
+  static final int ORDERED_WEIGHT = 4;
+
+  private static final long DELIVERY_BYTES_MAX = 32 << 20;
+  private static final long CACHE_BYTES_MAX = 32 << 20;
+
+  private final AtomicLong windowRecords = new AtomicLong();
+  private final AtomicLong deliveryBytes = new AtomicLong();
+  private final AtomicLong cacheBytes = new AtomicLong();
+
+  /** One shard's share of one total. Not thread-safe. */
+  static final class Share {
+    private final AtomicLong total;
+    private final long totalMax;
+    private long used;
+
+    private Share(AtomicLong total, long totalMax) {
+      this.total = total;
+      this.totalMax = totalMax;
+    }
+
+    /** What the node has left. Negative if it is over the limit. */
+    long room() {
+      return totalMax - total.get();
+    }
+
+    void set(long amount) {
+      if (amount != used) {
+        total.addAndGet(amount - used);
+        used = amount;
+      }
+    }
+  }
+
+  /** Records in windows. */
+  Share window() {
+    return new Share(windowRecords, WINDOW_RECORDS_MAX);
+  }
+
+  /** Bytes of records in responses that wait for their step. */
+  Share deliveries() {
+    return new Share(deliveryBytes, DELIVERY_BYTES_MAX);
+  }
+
+  /** Bytes of decoded records that are kept between steps. */
+  Share cache() {
+    return new Share(cacheBytes, CACHE_BYTES_MAX);
+  }
+}

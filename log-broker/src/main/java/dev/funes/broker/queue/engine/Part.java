@@ -1,0 +1,255 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.DeadLetterReason;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state of one queue on one partition. A record is in exactly one place: unread, in the window,
+ * waiting, dead or done. This class moves records between those places; {@link PartFront} decides
+ * which one is leased next.
+ */
+final class Part {
+  private static final long LAZY_HEAD_MILLIS = 1_000;
+
+  /** A part may have this many records in its window even when the node's windows are full. */
+  private static final int WINDOW_RECORDS_MIN = 16;
+
+  private final int partition;
+  private final PartLog log;
+  private final RowDraft rows;
+  private final Window window;
+  private final WaitingRows waiting;
+  private final DeadRows dead;
+  private final PartFront front = new PartFront(this);
+  private final PartRewind rewind;
+  private Head stored;
+  private long storedMillis;
+  private long next;
+  private long leaseId;
+  private long deliveredTotal;
+  private long ackedTotal;
+  private long deadTotal;
+  private long lostTotal;
+
+  /** Loads the part. It starts at the given offset if it has no rows yet. */
+  Part(int partition, PartLog log, RowDraft rows, long startOffset) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.HEAD));
+    this.stored = row == null ? Head.startingAt(startOffset) : RowValues.head(row);
+    this.partition = partition;
+    this.log = log;
+    this.rows = rows;
+    this.window = new Window(rows, partition);
+    this.waiting = new WaitingRows(rows, partition, stored.waiting());
+    this.dead = new DeadRows(rows, partition, stored);
+    this.rewind = new PartRewind(this, stored.clearing());
+    this.next = stored.next();
+    this.leaseId = stored.leaseId();
+    this.deliveredTotal = stored.deliveredTotal();
+    this.ackedTotal = stored.ackedTotal();
+    this.deadTotal = stored.deadTotal();
+    this.lostTotal = stored.lostTotal();
+  }
+
+  int partition() {
+    return partition;
+  }
+
+  PartLog log() {
+    return log;
+  }
+
+  Window window() {
+    return window;
+  }
+
+  WaitingRows waiting() {
+    return waiting;
+  }
+
+  DeadRows dead() {
+    return dead;
+  }
+
+  PartFront front() {
+    return front;
+  }
+
+  PartRewind rewind() {
+    return rewind;
+  }
+
+  long next() {
+    return next;
+  }
+
+  void moveNext(long offset) {
+    next = offset;
+  }
+
+  long newLeaseId() {
+    return ++leaseId;
+  }
+
+  void countDelivered() {
+    deliveredTotal++;
+  }
+
+  void countAcked(int records) {
+    ackedTotal += records;
+  }
+
+  void countLost(long records) {
+    lostTotal += records;
+  }
+
+  /** The ready records that the part has already read. */
+  long readyBehind() {
+    return window.ready() + waiting.due();
+  }
+
+  /** Returns how many more records the window may take. */
+  int room(Step step) {
+    int size = window.size();
+    return (int)
+        Math.min(
+            Window.RECORDS_MAX - size,
+            Math.max(Math.max(0, WINDOW_RECORDS_MIN - size), step.windowRoom()));
+  }
+
+  /** Makes dead letters of records that have been removed from their place. */
+  void bury(Step step, Run run, DeadLetterReason reason, String detail) {
+    deadTotal += run.size();
+    for (long offset = run.from(); offset < run.to() && step.rules().keepsDeadLetters(); offset++) {
+      dead.add(new Dead(offset, reason, detail, run.deliveries(), step.nowMillis(), run.key()));
+    }
+  }
+
+  /**
+   * Delays records that have been removed from their place. A key keeps blocking its successors.
+   */
+  void delay(Run run, long dueMillis) {
+    if (run.key() != 0) {
+      window.add(run.delayed(dueMillis));
+      return;
+    }
+    for (long offset = run.from(); offset < run.to(); offset++) {
+      waiting.add(new Waiting(offset, dueMillis, run.deliveries(), 0, run.redriven()));
+    }
+  }
+
+  /** Puts back records whose delivery has failed, unless it was their last one. */
+  void retry(Step step, Run run, long delayMillis) {
+    if (step.rules().isLastDelivery(run.deliveries())) {
+      bury(step, run, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
+    } else if (delayMillis > 0) {
+      delay(run, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
+    } else {
+      window.add(run);
+    }
+  }
+
+  /**
+   * Ends a holder's leases with ids greater than the given one.
+   *
+   * @param ending gives the state in which the records are put back
+   * @return false if the budget ran out first
+   */
+  boolean release(Step step, String holder, long afterLeaseId, UnaryOperator<Run> ending) {
+    if (afterLeaseId >= leaseId || !window.leasedByHolder().containsKey(holder)) {
+      return true;
+    }
+    List<Run> held =
+        window.from(0).stream()
+            .filter(
+                run ->
+                    run.state() == Run.State.LEASED
+                        && run.leaseId() > afterLeaseId
+                        && run.holder().equals(holder))
+            .toList();
+    for (Run run : held) {
+      for (long from = run.from(); from < run.to(); from += Step.SLICE_RECORDS) {
+        if (!step.hasBudget()) {
+          return false;
+        }
+        retry(
+            step, ending.apply(window.cutFirst(run.slice(from, run.to()), Step.SLICE_RECORDS)), 0);
+      }
+    }
+    return true;
+  }
+
+  /** Ends the leases and delays whose time has come. */
+  void advanceTime(Step step) {
+    Run run = window.firstTimed();
+    for (;
+        run != null && run.millis() <= step.nowMillis() && step.hasBudget();
+        run = window.firstTimed()) {
+      Run ended = window.cutFirst(run, Step.SLICE_RECORDS);
+      if (run.state() == Run.State.LEASED) {
+        retry(step, ended.expired(), 0);
+      } else {
+        window.add(ended.released());
+      }
+    }
+    waiting.advance(step);
+  }
+
+  /** Writes the rows that have changed, except for a head that has only passed records. */
+  void flush(Step step) {
+    window.flush();
+    Run timed = window.firstTimed();
+    if (timed != null) {
+      step.wakeAt(timed.millis());
+    }
+    if (!head().withNext(stored.next()).equals(stored)) {
+      step.storeHeads();
+    } else if (next != stored.next()) {
+      long leftMillis = storedMillis + LAZY_HEAD_MILLIS - step.elapsedMillis();
+      if (leftMillis <= 0) {
+        step.storeHeads();
+      } else {
+        step.wakeIn(leftMillis);
+      }
+    }
+  }
+
+  void storeHead(Step step) {
+    Head head = head();
+    if (!head.equals(stored)) {
+      rows.put(RowKeys.of(partition, RowKeys.HEAD), RowValues.of(head));
+      stored = head;
+      storedMillis = step.elapsedMillis();
+    }
+  }
+
+  PartFigures figures() {
+    Run first = window.first(_ -> true);
+    Run oldest = window.first(run -> run.state() != Run.State.DELAYED);
+    long unsettled = Math.min(waiting.lowestOffset(), first == null ? next : first.from());
+    return new PartFigures(
+        partition,
+        head(),
+        readyBehind(),
+        window.leased(),
+        window.size() + waiting.count() - readyBehind() - window.leased(),
+        oldest == null ? next : oldest.from(),
+        Math.min(unsettled, next),
+        Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
+        front.problem());
+  }
+
+  private Head head() {
+    return new Head(
+        next,
+        leaseId,
+        waiting.count(),
+        dead.count(),
+        dead.sinceMillis(),
+        deliveredTotal,
+        ackedTotal,
+        deadTotal,
+        lostTotal,
+        rewind.clearing());
+  }
+}

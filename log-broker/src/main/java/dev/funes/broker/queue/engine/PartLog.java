@@ -1,0 +1,59 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.record.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/** The committed records of a partition, as one part reads them. Offsets may have gaps. */
+interface PartLog {
+  /** The independent positions at which a part reads. Each may keep decoded records. */
+  enum Cursor {
+    /** At the first unread record. */
+    HEAD,
+    /** At records that were read before. */
+    BEHIND,
+    /** Where the unread records are being counted. */
+    AHEAD
+  }
+
+  /**
+   * The result of a read. There is no record between the requested offset and this one.
+   *
+   * @param record null if the read has only passed a gap
+   */
+  record Found(long offset, @Nullable LogRecord record) {}
+
+  /** The log cannot be read now. The same read may succeed later. */
+  final class UnreadableException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    UnreadableException(String message) {
+      super(message, null, false, false);
+    }
+  }
+
+  long start();
+
+  long end();
+
+  /** Changes when compaction rewrites a segment. */
+  long generation();
+
+  /** Returns an upper bound on the number of records from one offset up to another. */
+  long count(long from, long to);
+
+  /**
+   * Finds the first record at or after an offset that is below {@link #end}.
+   *
+   * @throws UnreadableException if a batch is corrupt, for example
+   */
+  Found read(long offset, Cursor cursor);
+
+  /** Sets whether an append must cause a step. Every step begins with true. */
+  void follow(boolean follow);
+
+  /** Returns null if the log no longer has the record. */
+  default @Nullable LogRecord recordAt(long offset, Cursor cursor) {
+    Found found = read(offset, cursor);
+    return found.offset() == offset ? found.record() : null;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.funes.broker.queue.engine;
+
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Moves a part's next offset back, and deletes the rows that this makes invalid. The head records
+ * that rows remain, so a new leader finishes the work. The part leases nothing until then.
+ */
+final class PartRewind {
+  private final Part part;
+  private Head.Clearing clearing;
+  private long waitingFrom;
+  private long deadFrom;
+
+  PartRewind(Part part, Head.Clearing clearing) {
+    this.part = part;
+    this.clearing = clearing;
+  }
+
+  Head.Clearing clearing() {
+    return clearing;
+  }
+
+  boolean isClearing() {
+    return clearing != Head.Clearing.NONE;
+  }
+
+  /** The unsettled records from this offset on are being removed. */
+  long clearsFrom() {
+    return switch (clearing) {
+      case NONE -> Long.MAX_VALUE;
+      case FROM_NEXT -> part.next();
+      case ALL_UNSETTLED -> 0;
+    };
+  }
+
+  /**
+   * Starts a rewind, unless the part has not reached the offset. No other may be in progress.
+   *
+   * @param skip true to continue exactly at the offset, and to drop the unsettled records before it
+   */
+  void begin(Step step, long offset, boolean skip) {
+    long start = part.log().start();
+    long target = Math.clamp(offset, start, Math.max(start, part.log().end()));
+    step.storeHeads(); // The response reports the next offset.
+    if (skip || (target < part.next() && offset < part.next())) {
+      clearing = skip ? Head.Clearing.ALL_UNSETTLED : Head.Clearing.FROM_NEXT;
+      waitingFrom = 0;
+      deadFrom = 0;
+      part.moveNext(target);
+      part.front().reset();
+      step.wakeIn(0);
+    }
+  }
+
+  /** Deletes as many rows as the budget allows. */
+  void proceed(Step step) {
+    while (isClearing() && step.hasBudget()) {
+      if (!clearRun() && !clearWaiting() && !clearDead()) {
+        clearing = Head.Clearing.NONE;
+        step.wakeIn(0);
+      }
+    }
+  }
+
+  private boolean clearRun() {
+    Iterator<Run> runs = part.window().from(clearsFrom()).iterator();
+    if (!runs.hasNext()) {
+      return false;
+    }
+    Run run = runs.next();
+    part.window().cut(run, Math.max(run.from(), clearsFrom()), run.to());
+    return true;
+  }
+
+  private boolean clearWaiting() {
+    if (waitingFrom == Long.MAX_VALUE) {
+      return false;
+    }
+    List<Waiting> slice =
+        part.waiting()
+            .scan(Math.max(waitingFrom, clearsFrom()), Long.MAX_VALUE, Step.SLICE_RECORDS);
+    slice.forEach(part.waiting()::remove);
+    waitingFrom = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
+    return !slice.isEmpty();
+  }
+
+  private boolean clearDead() {
+    List<Dead> slice =
+        part.dead().scan(Math.max(deadFrom, part.next()), Long.MAX_VALUE, Step.SLICE_RECORDS);
+    for (Dead dead : slice) {
+      part.dead().remove(dead);
+      deadFrom = dead.offset() + 1;
+    }
+    return !slice.isEmpty();
+  }
+}

@@ -1,0 +1,108 @@
+package dev.funes.broker.queue.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.filter.Filter;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import dev.funes.record.MessageHeaders;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a queue's settings mean for a record. One thread at a time may use an instance. */
+final class RecordRules {
+  static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
+  static final long NEVER = Long.MAX_VALUE;
+
+  private final Queue queue;
+  private final QueueSettings settings;
+  private @Nullable Filter filter;
+
+  /** The queue must have every setting. */
+  RecordRules(Queue queue) {
+    this.queue = queue;
+    this.settings = queue.getSettings();
+  }
+
+  Queue queue() {
+    return queue;
+  }
+
+  QueueSettings settings() {
+    return settings;
+  }
+
+  boolean hasFilter() {
+    return !settings.getFilter().isBlank();
+  }
+
+  /** Throws {@link FilterCostException} if the record is too expensive for the filter. */
+  boolean selects(int partition, LogRecord record) {
+    if (!hasFilter()) {
+      return true;
+    }
+    if (filter == null) {
+      filter = Filter.compile(settings.getFilter());
+    }
+    return filter.matches(queue.getTopic(), partition, record);
+  }
+
+  long key(LogRecord record) {
+    return settings.getOrderedByKey() ? KeyOrder.hash(record.key()) : 0;
+  }
+
+  /** A requested duration of 0 means the queue's setting. */
+  long leaseMillis(long requestedMillis) {
+    return requestedMillis > 0 ? requestedMillis : settings.getLeaseMillis();
+  }
+
+  boolean isLastDelivery(int deliveries) {
+    return settings.getDeliveriesMax() > 0 && deliveries >= settings.getDeliveriesMax();
+  }
+
+  boolean keepsDeadLetters() {
+    return settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.DISCARD;
+  }
+
+  boolean hasDeadLetterTarget() {
+    DeadLetterPolicy.Action action = settings.getDeadLetters().getAction();
+    return action == DeadLetterPolicy.Action.TO_QUEUE
+        || action == DeadLetterPolicy.Action.TO_EXCHANGE;
+  }
+
+  /** The time to live starts when the record's delay ends. */
+  long expiresMillis(LogRecord record) {
+    long expires = time(record, MessageHeaders.EXPIRES_AT, NEVER);
+    long ttl = settings.getTtlMillis();
+    if (ttl < 0 || record.timestampMillis() < 0) {
+      return expires;
+    }
+    long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
+    return Math.min(expires, from > NEVER - ttl ? NEVER : from + ttl);
+  }
+
+  /** Returns 0 for a record without a delay. */
+  static long deliverAtMillis(LogRecord record) {
+    return time(record, MessageHeaders.DELIVER_AT, 0);
+  }
+
+  /** The last header with the name counts, and only if it is a decimal number. */
+  private static long time(LogRecord record, String name, long absent) {
+    List<Header> headers = record.headers();
+    for (int i = headers.size() - 1; i >= 0; i--) {
+      if (headers.get(i).name().equals(name)) {
+        byte[] value = headers.get(i).value();
+        try {
+          return value == null ? absent : Long.parseLong(new String(value, UTF_8).strip());
+        } catch (NumberFormatException e) {
+          return absent;
+        }
+      }
+    }
+    return absent;
+  }
+}

@@ -1,0 +1,79 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Makes dead letters ready again, or discards them. */
+final class RedriveCall extends Call<RedriveResponse> {
+  private static final long RUN_MILLIS_MAX = 5_000;
+
+  private final RedrivePartsRequest request;
+
+  /** For each partition, where to continue. A record that dies again is not redriven twice. */
+  private final Map<Integer, Long> cursors = new HashMap<>();
+
+  private long deadlineMillis = -1;
+  private int positionsDone;
+  private long count;
+
+  RedriveCall(RedrivePartsRequest request) {
+    super(Phase.SLICED);
+    this.request = request;
+  }
+
+  @Override
+  boolean run(Shard shard, Step step) {
+    if (deadlineMillis < 0) {
+      deadlineMillis = step.elapsedMillis() + RUN_MILLIS_MAX;
+    }
+    boolean all = request.getPositionsCount() == 0;
+    boolean done =
+        all
+            ? shard.parts().stream().allMatch(part -> redriveAll(step, part))
+            : redriveListed(shard, step);
+    if (!done && (!all || step.elapsedMillis() < deadlineMillis)) {
+      return false;
+    }
+    step.answer(this, RedriveResponse.newBuilder().setCount(count).setMore(!done).build());
+    return true;
+  }
+
+  private boolean redriveListed(Shard shard, Step step) {
+    while (positionsDone < request.getPositionsCount()) {
+      if (!step.hasBudget()) {
+        return false;
+      }
+      QueuePosition position = request.getPositions(positionsDone++);
+      Part part = shard.part(position.getPartition());
+      Dead dead = part == null ? null : part.dead().get(position.getOffset());
+      if (part != null && dead != null) {
+        redrive(step, part, dead);
+      }
+    }
+    return true;
+  }
+
+  private boolean redriveAll(Step step, Part part) {
+    long from = cursors.getOrDefault(part.partition(), 0L);
+    while (from != Long.MAX_VALUE && step.hasBudget()) {
+      List<Dead> slice = part.dead().scan(from, Long.MAX_VALUE, Step.SLICE_RECORDS);
+      slice.forEach(dead -> redrive(step, part, dead));
+      from = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
+    }
+    cursors.put(part.partition(), from);
+    return from == Long.MAX_VALUE;
+  }
+
+  private void redrive(Step step, Part part, Dead dead) {
+    part.dead().remove(dead);
+    if (!request.getDiscard()) {
+      part.waiting().add(new Waiting(dead.offset(), 0, 0, dead.key(), true));
+      step.wakeIn(0);
+    }
+    count++;
+  }
+}

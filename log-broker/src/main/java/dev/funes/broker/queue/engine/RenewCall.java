@@ -1,0 +1,78 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.RenewHoldersResponse;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Renews, attaches and removes holders of one shard. */
+final class RenewCall extends Call<List<RenewHoldersResponse.Result>> {
+  private final List<HolderRenewal> renewals;
+  private final List<RenewHoldersResponse.Result> results = new ArrayList<>();
+
+  /** The last renewal that has a result, while its leases are still being released. */
+  private @Nullable HolderRenewal releasing;
+
+  RenewCall(List<HolderRenewal> renewals) {
+    super(Phase.ORDERED);
+    this.renewals = renewals;
+  }
+
+  @Override
+  boolean run(Shard shard, Step step) {
+    while (releasing != null || results.size() < renewals.size()) {
+      if (releasing == null) {
+        results.add(renew(shard.holders(), step, renewals.get(results.size())));
+      } else if (release(shard, step, releasing)) {
+        releasing = null;
+      } else {
+        return false;
+      }
+    }
+    step.answer(this, results);
+    return true;
+  }
+
+  /** The engine confirms its leadership once for all shards of a request. */
+  @Override
+  boolean needsLeadership() {
+    return false;
+  }
+
+  private RenewHoldersResponse.Result renew(Holders holders, Step step, HolderRenewal renewal) {
+    if (renewal.getKind() == HolderRenewal.Kind.LEAVE) {
+      if (!holders.leave(step, renewal)) {
+        return RenewHoldersResponse.Result.FENCED;
+      }
+      releasing = renewal.getKeepsLeases() ? null : renewal;
+      return RenewHoldersResponse.Result.RENEWED;
+    }
+    if (!holders.isCurrent(renewal.getHolder(), renewal.getEpoch())) {
+      return RenewHoldersResponse.Result.FENCED;
+    }
+    // A duplicate must not release what was leased after the original.
+    if (renewal.getKind() == HolderRenewal.Kind.ATTACH
+        && holders.attach(step, renewal)
+        && !renewal.getKeepsLeases()) {
+      releasing = renewal;
+    }
+    return holders.keep(step, renewal)
+        ? RenewHoldersResponse.Result.RENEWED
+        : RenewHoldersResponse.Result.IN_USE;
+  }
+
+  private static boolean release(Shard shard, Step step, HolderRenewal renewal) {
+    String holder = renewal.getHolder();
+    return shard.parts().stream()
+        .allMatch(
+            part ->
+                renewal.getKind() == HolderRenewal.Kind.LEAVE
+                    ? part.release(step, holder, 0, Run::released)
+                    : part.release(
+                        step,
+                        holder,
+                        renewal.getReceivedOrDefault(part.partition(), 0),
+                        Run::returned));
+  }
+}

@@ -1,0 +1,165 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.Isolation;
+import dev.funes.broker.routing.HiddenBatches;
+import dev.funes.broker.routing.IsolatedLog;
+import dev.funes.broker.routing.RecordCounts;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.CorruptSegmentException;
+import dev.funes.log.Corruption;
+import dev.funes.log.LogScrub;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import java.io.UncheckedIOException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a partition from the local replica for one part. A partition that has not been created yet
+ * is empty. Only the thread that runs the shard may call it.
+ */
+final class ReplicaLog implements PartLog {
+  private static final int SEQUENTIAL_READ_BYTES = 128 << 10;
+  private static final int RANDOM_READ_BYTES = 16 << 10;
+
+  private final Replica replica;
+  private final DataGroup group;
+  private final PartitionId id;
+  private final ChunkCache cache;
+  private final Map<Cursor, ChunkCache.Slot> slots = new EnumMap<>(Cursor.class);
+  private final Runnable onAppend;
+  private volatile boolean follows = true;
+  private @Nullable IsolatedLog isolated;
+
+  /** The action runs on the apply thread. */
+  ReplicaLog(Replica replica, DataGroup group, PartitionId id, ChunkCache cache, Runnable wake) {
+    this.replica = replica;
+    this.group = group;
+    this.id = id;
+    this.cache = cache;
+    this.onAppend =
+        () -> {
+          if (follows) {
+            wake.run();
+          }
+        };
+  }
+
+  /** Finds the log if it has been created or replaced. Call it before each step. */
+  void open() {
+    if (isolated == null || isolated.log().isClosed()) {
+      close();
+      PartitionLog log = group.log(id);
+      if (log != null) {
+        isolated = IsolatedLog.of(group, id, log, Isolation.READ_COMMITTED);
+        log.addListener(onAppend);
+      }
+    }
+  }
+
+  void close() {
+    if (isolated != null) {
+      isolated.log().removeListener(onAppend);
+      isolated = null;
+    }
+  }
+
+  @Override
+  public long start() {
+    return isolated == null ? 0 : isolated.log().logStartOffset();
+  }
+
+  @Override
+  public long end() {
+    return isolated == null ? 0 : isolated.end();
+  }
+
+  @Override
+  public long generation() {
+    return isolated == null ? 0 : isolated.log().lastGeneration();
+  }
+
+  @Override
+  public long count(long from, long to) {
+    return isolated == null ? 0 : count(isolated, from, to);
+  }
+
+  /** Returns an upper bound if the log cannot be read. Any thread may call it. */
+  static long count(IsolatedLog log, long from, long to) {
+    try {
+      return RecordCounts.between(log, from, to);
+    } catch (CorruptSegmentException
+        | IllegalStateException
+        | UncheckedIOException
+        | InvalidBatchException e) {
+      UnmappedRead.recover();
+      return to - from;
+    }
+  }
+
+  @Override
+  public void follow(boolean follow) {
+    if (follows != follow) {
+      follows = follow;
+    }
+  }
+
+  @Override
+  public Found read(long offset, Cursor cursor) {
+    IsolatedLog log = isolated;
+    if (log == null) {
+      throw unreadable("it is missing");
+    }
+    long start = start();
+    if (offset < start) {
+      return new Found(start, null);
+    }
+    ChunkCache.Slot slot = slots.computeIfAbsent(cursor, _ -> new ChunkCache.Slot());
+    Chunk chunk = cache.get(slot, offset);
+    if (chunk == null) {
+      chunk =
+          load(log, offset, cursor == Cursor.BEHIND ? RANDOM_READ_BYTES : SEQUENTIAL_READ_BYTES);
+      cache.put(slot, chunk);
+    }
+    return chunk.find(offset);
+  }
+
+  private Chunk load(IsolatedLog log, long offset, int bytesMax) {
+    try {
+      return switch (log.fetch(offset, Long.MAX_VALUE, bytesMax)) {
+        case PartitionLog.Fetch.Batches read -> {
+          HiddenBatches hidden = log.hidden(read, offset);
+          if (hidden == null) {
+            throw unreadable("it changed during the read");
+          }
+          yield Chunk.decode(read, hidden, offset);
+        }
+        case PartitionLog.Fetch.BelowStart(long start) -> new Chunk(offset, start, List.of(), 0);
+        case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
+          replica.scrubber().suspect(id, log.log(), corruption.offset());
+          throw new UnreadableException(Errors.corrupt(corruption).message());
+        }
+        case PartitionLog.Fetch.AtEnd _, PartitionLog.Fetch.BeyondEnd _ ->
+            throw unreadable("it ends before offset " + offset);
+      };
+    } catch (IllegalStateException e) {
+      UnmappedRead.recover();
+      throw unreadable("a segment was removed during the read");
+    } catch (UncheckedIOException | InvalidBatchException e) {
+      new LogScrub(log.log())
+          .distrust(); // The next fetch verifies the batches, and stops before a corrupt one.
+      replica.scrubber().suspect(id, log.log(), offset);
+      throw unreadable(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static UnreadableException unreadable(String why) {
+    return new UnreadableException("the leader cannot read its replica: " + why);
+  }
+}

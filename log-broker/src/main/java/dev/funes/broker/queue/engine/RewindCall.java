@@ -1,0 +1,35 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RewindPartsRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+
+/** Rewinds parts, and responds when their invalid rows are gone. */
+final class RewindCall extends Call<RewindQueueResponse> {
+  private final RewindPartsRequest request;
+  private final RewindQueueResponse.Builder response = RewindQueueResponse.newBuilder();
+  private int started;
+
+  RewindCall(RewindPartsRequest request) {
+    super(Phase.SLICED);
+    this.request = request;
+  }
+
+  @Override
+  boolean run(Shard shard, Step step) {
+    while (started < request.getPositionsCount()) {
+      QueuePosition position = request.getPositions(started++);
+      Part part = shard.part(position.getPartition());
+      if (part != null) {
+        part.rewind().begin(step, position.getOffset(), request.getSkip());
+        response.addPositions(position.toBuilder().setOffset(part.next()));
+        part.rewind().proceed(step);
+        if (part.rewind().isClearing()) {
+          return false;
+        }
+      }
+    }
+    step.answer(this, response.build());
+    return true;
+  }
+}

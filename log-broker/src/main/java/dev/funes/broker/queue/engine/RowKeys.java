@@ -1,0 +1,69 @@
+package dev.funes.broker.queue.engine;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The keys of a shard's rows, which are a stored format. A key is the partition (4 bytes), the kind
+ * of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
+ */
+final class RowKeys {
+  /** One row for the part. */
+  static final byte HEAD = 'h';
+
+  /** By the offset after the run, which stays the same while records are settled in order. */
+  static final byte RUN = 'r';
+
+  /** By offset. */
+  static final byte WAITING = 'w';
+
+  /** The waiting rows again, by due time and offset. */
+  static final byte DUE = 't';
+
+  /** By offset. */
+  static final byte DEAD = 'd';
+
+  private static final byte SOLE_CONSUMER = 'c';
+  private static final int PREFIX_BYTES = 5;
+
+  private RowKeys() {}
+
+  /** The row of the shard's exclusive or single active consumer. */
+  static byte[] soleConsumer() {
+    return of(0, SOLE_CONSUMER);
+  }
+
+  static byte[] of(int partition, byte kind) {
+    return prefix(partition, kind, 0).array();
+  }
+
+  static byte[] of(int partition, byte kind, long offset) {
+    return prefix(partition, kind, 1).putLong(offset).array();
+  }
+
+  static byte[] due(int partition, long dueMillis, long offset) {
+    return prefix(partition, DUE, 2).putLong(dueMillis).putLong(offset).array();
+  }
+
+  /** A key that follows all rows of the kind. */
+  static byte[] end(int partition, byte kind) {
+    return of(partition, (byte) (kind + 1));
+  }
+
+  /** The least key that follows the given one. */
+  static byte[] after(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  static long offset(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+  }
+
+  static long dueMillis(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(PREFIX_BYTES);
+  }
+
+  private static ByteBuffer prefix(int partition, byte kind, int numbers) {
+    return ByteBuffer.allocate(PREFIX_BYTES + numbers * Long.BYTES).putInt(partition).put(kind);
+  }
+}

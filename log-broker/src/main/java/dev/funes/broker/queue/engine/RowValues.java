@@ -1,0 +1,152 @@
+package dev.funes.broker.queue.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.proto.v1.DeadLetterReason;
+import java.nio.ByteBuffer;
+
+/**
+ * The values of a shard's rows, which are a stored format. Each starts with a layout byte. Numbers
+ * are big-endian, and a text is UTF-8 that runs to the end of the value.
+ */
+@SuppressWarnings("EnumOrdinal") // RowFormatTest pins the order of the constants.
+final class RowValues {
+  private static final byte LAYOUT = 1;
+
+  private RowValues() {}
+
+  static byte[] of(Head head) {
+    return writer(9 * Long.BYTES + 1)
+        .putLong(head.next())
+        .putLong(head.leaseId())
+        .putLong(head.waiting())
+        .putLong(head.dead())
+        .putLong(head.deadSinceMillis())
+        .putLong(head.deliveredTotal())
+        .putLong(head.ackedTotal())
+        .putLong(head.deadTotal())
+        .putLong(head.lostTotal())
+        .put(code(head.clearing()))
+        .array();
+  }
+
+  static Head head(byte[] value) {
+    ByteBuffer in = reader(value);
+    return new Head(
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        in.getLong(),
+        Head.Clearing.values()[in.get()]);
+  }
+
+  static byte[] of(Run run) {
+    byte[] holder = run.holder().getBytes(UTF_8);
+    return writer(2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
+        .putInt(run.size())
+        .put(code(run.state()))
+        .putInt(run.deliveries())
+        .putLong(run.millis())
+        .putLong(run.leaseId())
+        .putLong(run.key())
+        .put(flag(run.redriven()))
+        .put(holder)
+        .array();
+  }
+
+  static Run run(StoredRows.Entry row) {
+    long to = RowKeys.offset(row.key());
+    ByteBuffer in = reader(row.value());
+    long from = to - in.getInt();
+    Run.State state = Run.State.values()[in.get()];
+    int deliveries = in.getInt();
+    long millis = in.getLong();
+    long leaseId = in.getLong();
+    long key = in.getLong();
+    boolean redriven = in.get() != 0;
+    // The runs of a holder share one string.
+    return new Run(from, to, state, deliveries, millis, leaseId, text(in).intern(), key, redriven);
+  }
+
+  static byte[] of(Waiting waiting) {
+    return writer(2 * Long.BYTES + Integer.BYTES + 1)
+        .putLong(waiting.dueMillis())
+        .putInt(waiting.deliveries())
+        .putLong(waiting.key())
+        .put(flag(waiting.redriven()))
+        .array();
+  }
+
+  static Waiting waiting(StoredRows.Entry row) {
+    ByteBuffer in = reader(row.value());
+    return new Waiting(
+        RowKeys.offset(row.key()), in.getLong(), in.getInt(), in.getLong(), in.get() != 0);
+  }
+
+  static byte[] of(Dead dead) {
+    byte[] detail = dead.detail().getBytes(UTF_8);
+    return writer(1 + Integer.BYTES + 2 * Long.BYTES + detail.length)
+        .put((byte) dead.reason().getNumber())
+        .putInt(dead.deliveries())
+        .putLong(dead.millis())
+        .putLong(dead.key())
+        .put(detail)
+        .array();
+  }
+
+  static Dead dead(StoredRows.Entry row) {
+    ByteBuffer in = reader(row.value());
+    DeadLetterReason reason = requireNonNull(DeadLetterReason.forNumber(in.get()));
+    int deliveries = in.getInt();
+    long millis = in.getLong();
+    long key = in.getLong();
+    return new Dead(RowKeys.offset(row.key()), reason, text(in), deliveries, millis, key);
+  }
+
+  static byte[] of(Subscriber subscriber) {
+    byte[] holder = subscriber.holder().getBytes(UTF_8);
+    return writer(Long.BYTES + 1 + holder.length)
+        .putLong(subscriber.sinceMillis())
+        .put(flag(subscriber.exclusive()))
+        .put(holder)
+        .array();
+  }
+
+  static Subscriber subscriber(byte[] value) {
+    ByteBuffer in = reader(value);
+    long sinceMillis = in.getLong();
+    boolean exclusive = in.get() != 0;
+    return new Subscriber(text(in), sinceMillis, exclusive);
+  }
+
+  private static byte code(Enum<?> constant) {
+    return (byte) constant.ordinal();
+  }
+
+  private static byte flag(boolean value) {
+    return (byte) (value ? 1 : 0);
+  }
+
+  private static String text(ByteBuffer in) {
+    return UTF_8.decode(in).toString();
+  }
+
+  private static ByteBuffer writer(int bodyBytes) {
+    return ByteBuffer.allocate(1 + bodyBytes).put(LAYOUT);
+  }
+
+  private static ByteBuffer reader(byte[] value) {
+    ByteBuffer in = ByteBuffer.wrap(value);
+    byte layout = in.get();
+    if (layout != LAYOUT) {
+      throw new IllegalStateException("a row of a queue has the unknown layout " + layout);
+    }
+    return in;
+  }
+}

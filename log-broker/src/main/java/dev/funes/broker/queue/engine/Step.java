@@ -1,0 +1,162 @@
+package dev.funes.broker.queue.engine;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * One step of a shard: its inputs, its budget and its results other than rows. A step has a few
+ * phases, each with its own budget, so that one kind of work cannot starve another.
+ */
+final class Step {
+  /** How many records an operation may change between two checks of the budget. */
+  static final int SLICE_RECORDS = 128;
+
+  static final long NO_WAKE = Long.MAX_VALUE;
+
+  private static final int PHASE_ROW_BYTES = 80 << 10;
+  private static final int PHASE_READ_BYTES = 16 << 20;
+  private static final long PHASE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int READ_OVERHEAD_BYTES = 512;
+  private static final int DELIVERY_BYTES_MAX = 4 << 20;
+
+  /** How often a step is repeated while other shards use the node's memory. */
+  private static final long SHORTAGE_RETRY_MILLIS = 50;
+
+  /**
+   * What a step knows about its node.
+   *
+   * @param nowMillis the wall clock, for times that are stored
+   * @param elapsedMillis a monotonic clock, for timeouts
+   * @param nanos limits the time that reading and filtering take
+   * @param windowRoom how many records the windows of the node may still take
+   * @param deliveryRoom how many bytes of records the node may still hold for responses
+   */
+  record Inputs(
+      long nowMillis, long elapsedMillis, LongSupplier nanos, long windowRoom, long deliveryRoom) {}
+
+  private final Inputs inputs;
+  private final RecordRules rules;
+  private final RowDraft rows;
+  private final List<Call<?>> answered;
+  private long phaseRowBytes;
+  private long phaseReadBytes;
+  private long phaseNanos;
+  private long windowRecords;
+  private long deliveryBytes;
+  private long wakeMillis = NO_WAKE;
+  private boolean unfinished;
+  private boolean urgentHeads;
+
+  Step(Inputs inputs, RecordRules rules, RowDraft rows, List<Call<?>> answered) {
+    this.answered = answered;
+    this.inputs = inputs;
+    this.rules = rules;
+    this.rows = rows;
+  }
+
+  long nowMillis() {
+    return inputs.nowMillis();
+  }
+
+  long elapsedMillis() {
+    return inputs.elapsedMillis();
+  }
+
+  RecordRules rules() {
+    return rules;
+  }
+
+  void beginPhase() {
+    phaseRowBytes = rows.bytes();
+    phaseReadBytes = 0;
+    phaseNanos = inputs.nanos().getAsLong();
+  }
+
+  /** Call it only if there is work: a false result causes another step at once. */
+  boolean hasBudget() {
+    boolean spent =
+        rows.bytes() - phaseRowBytes >= PHASE_ROW_BYTES
+            || phaseReadBytes >= PHASE_READ_BYTES
+            || (phaseReadBytes > 0 && inputs.nanos().getAsLong() - phaseNanos > PHASE_NANOS);
+    if (spent) {
+      postpone(0);
+    }
+    return !spent;
+  }
+
+  /** Counts a record or row that was examined. */
+  void countRead(int bytes) {
+    phaseReadBytes += READ_OVERHEAD_BYTES + bytes;
+  }
+
+  /** Returns how many more records the node allows in this shard's windows. */
+  long windowRoom() {
+    long room = inputs.windowRoom() - windowRecords;
+    if (room <= 0) {
+      wakeIn(SHORTAGE_RETRY_MILLIS);
+    }
+    return room;
+  }
+
+  void countWindowRecord() {
+    windowRecords++;
+  }
+
+  boolean hasDeliveryRoom() {
+    if (deliveryBytes < Math.min(DELIVERY_BYTES_MAX, inputs.deliveryRoom())) {
+      return true;
+    }
+    postpone(deliveryBytes > 0 ? 0 : SHORTAGE_RETRY_MILLIS);
+    return false;
+  }
+
+  void countDelivery(int bytes) {
+    deliveryBytes += bytes;
+  }
+
+  long deliveryBytes() {
+    return deliveryBytes;
+  }
+
+  /** True if the step has left work undone, so that an empty result may be wrong. */
+  boolean isUnfinished() {
+    return unfinished;
+  }
+
+  /** Makes the step store every head, even if only its next offset has changed. */
+  void storeHeads() {
+    urgentHeads = true;
+  }
+
+  boolean storesHeads() {
+    return urgentHeads;
+  }
+
+  /** Asks for a step at a time of the wall clock. */
+  void wakeAt(long millis) {
+    if (millis != RecordRules.NEVER) {
+      wakeIn(millis - nowMillis());
+    }
+  }
+
+  void wakeIn(long millis) {
+    wakeMillis = Math.min(wakeMillis, Math.max(0, millis));
+  }
+
+  /** How long after its start the step wants to be followed by another, or {@link #NO_WAKE}. */
+  long wakeMillis() {
+    return wakeMillis;
+  }
+
+  /** Sets the response that the caller gets once this step is applied. */
+  <T> void answer(Call<T> call, T response) {
+    call.prepare(response);
+    answered.add(call);
+  }
+
+  private void postpone(long millis) {
+    unfinished = true;
+    wakeIn(millis);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.Errors;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The calls that wait for records of a shard. They are served in the order of their arrival, and
+ * each gets an equal share of the ready records, as far as its credit goes.
+ */
+final class Waiters {
+  private static final int CALLS_MAX = 20_000;
+  private static final long FULL_RETRY_MILLIS = 1_000;
+
+  /** How long an empty response is held back while the shard is still passing records. */
+  private static final long UNFINISHED_MILLIS_MAX = 2_000;
+
+  /**
+   * If the calls that were told about records do not take them, others are told after this long.
+   */
+  private static final long ANNOUNCE_AGAIN_MILLIS = 20;
+
+  private record Served(LeaseCall call, List<Delivery> deliveries) {}
+
+  private final Shard shard;
+  private List<LeaseCall> calls = new ArrayList<>();
+  private int rotation;
+
+  Waiters(Shard shard) {
+    this.shard = shard;
+  }
+
+  List<LeaseCall> calls() {
+    return calls;
+  }
+
+  void add(LeaseCall call) {
+    if (calls.size() < CALLS_MAX) {
+      calls.add(call);
+    } else {
+      call.fail(
+          Errors.retry(
+              "the queue has " + CALLS_MAX + " waiting requests, which is the limit",
+              FULL_RETRY_MILLIS),
+          false);
+    }
+  }
+
+  /**
+   * Drops the calls that were cancelled or replaced. Returns the credit of those that have waited.
+   */
+  long prune(Step step) {
+    long credit = 0;
+    for (LeaseCall call : calls) {
+      if (!shard.holders().isCurrent(call.holder(), call.epoch())) {
+        call.failAsReplaced();
+      } else if (call.hasWaited() && isTaker(step, call)) {
+        credit += call.recordsMax();
+      }
+    }
+    calls.removeIf(call -> call.result().isDone());
+    return credit;
+  }
+
+  /** Leases records, and answers the calls that got some or have waited long enough. */
+  void serve(Step step) {
+    if (calls.isEmpty()) {
+      return;
+    }
+    List<Served> served = lease(step);
+    List<Part> stocked = stocked(step);
+    for (Served each : served) {
+      answer(step, each.call(), each.deliveries(), isAvailable(step, each.call(), stocked));
+    }
+    long unannounced = ready(stocked);
+    List<LeaseCall> staying = new ArrayList<>();
+    for (LeaseCall call : calls) {
+      boolean available = isAvailable(step, call, stocked);
+      long leftMillis = call.deadlineMillis() - step.elapsedMillis();
+      boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
+      if (over || isAbandoned(call) || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
+        answer(step, call, List.of(), available);
+      } else {
+        call.waits();
+        staying.add(call);
+        step.wakeIn(available || leftMillis <= 0 ? ANNOUNCE_AGAIN_MILLIS : leftMillis);
+      }
+    }
+    calls = staying;
+  }
+
+  /** Removes the calls that get records. */
+  private List<Served> lease(Step step) {
+    List<Served> served = new ArrayList<>();
+    List<Part> stocked = stocked(step);
+    if (stocked.isEmpty()) {
+      return served;
+    }
+    long ready = ready(stocked);
+    long takers = calls.stream().filter(call -> isTaker(step, call)).count();
+    boolean drained = false;
+    List<LeaseCall> rest = new ArrayList<>();
+    for (LeaseCall call : calls) {
+      List<Delivery> deliveries = List.of();
+      if (!drained && isTaker(step, call)) {
+        Grant grant = call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers--)));
+        fill(step, call, grant, stocked);
+        deliveries = grant.deliveries();
+        ready -= deliveries.size();
+        drained = grant.hasRoom() && call.readsAll();
+      }
+      if (deliveries.isEmpty()) {
+        rest.add(call);
+      } else {
+        served.add(new Served(call, deliveries));
+      }
+    }
+    calls = rest;
+    return served;
+  }
+
+  /** Each grant starts at another partition, so that none is starved. */
+  private void fill(Step step, LeaseCall call, Grant grant, List<Part> stocked) {
+    List<Part> parts = call.readsAll() ? stocked : stocked.stream().filter(call::reads).toList();
+    int first = 0;
+    while (first < parts.size() && parts.get(first).partition() < rotation) {
+      first++;
+    }
+    for (int i = 0; i < parts.size() && grant.hasRoom(); i++) {
+      Part part = parts.get((first + i) % parts.size());
+      part.front().lease(step, grant);
+      rotation = part.partition() + 1;
+    }
+  }
+
+  private List<Part> stocked(Step step) {
+    List<Part> stocked = new ArrayList<>();
+    for (Part part : shard.parts()) {
+      if (part.front().hasRecord(step)) {
+        stocked.add(part);
+      }
+    }
+    return stocked;
+  }
+
+  /** An upper bound on the records that can be leased. */
+  private static long ready(List<Part> parts) {
+    long ready = 0;
+    for (Part part : parts) {
+      ready += part.readyBehind() + Math.max(0, part.log().end() - part.next());
+    }
+    return ready;
+  }
+
+  private boolean isTaker(Step step, LeaseCall call) {
+    return call.recordsMax() > 0 && mayLease(step, call);
+  }
+
+  private boolean isAvailable(Step step, LeaseCall call, List<Part> stocked) {
+    return !stocked.isEmpty()
+        && mayLease(step, call)
+        && (call.readsAll() || stocked.stream().anyMatch(call::reads));
+  }
+
+  private boolean mayLease(Step step, LeaseCall call) {
+    return !isAbandoned(call) && shard.holders().mayLease(step.rules(), call.holder());
+  }
+
+  /** True if the call's holder has timed out. */
+  private boolean isAbandoned(LeaseCall call) {
+    return !call.holder().isEmpty() && !shard.holders().contains(call.holder());
+  }
+
+  private static void answer(
+      Step step, LeaseCall call, List<Delivery> deliveries, boolean available) {
+    step.answer(
+        call,
+        LeaseRecordsResponse.newBuilder()
+            .addAllDeliveries(deliveries)
+            .setAvailable(available)
+            .build());
+  }
+}
