@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Gateway {
   /**
-   * Opens the state of one authenticated connection. Every valid virtual host exists. Fails if the
-   * cluster's feature level is too low.
+   * Opens the state of one authenticated connection. Every valid virtual host exists. Below feature
+   * level 4, declarations fail with UNSUPPORTED.
    */
   CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost);
 }

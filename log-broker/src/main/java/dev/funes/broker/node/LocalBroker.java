@@ -41,6 +41,7 @@ import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.diagnostics.Diagnostics;
+import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.group.GroupOperations;
 import dev.funes.broker.group.OffsetOperations;
 import dev.funes.broker.log.FetchContext;
@@ -320,7 +321,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public ExchangeApi exchanges() {
-    throw new UnsupportedOperationException();
+    return new ExchangeOperations(catalog(), authorizer());
   }
 
   @Override

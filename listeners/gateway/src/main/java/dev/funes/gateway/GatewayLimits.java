@@ -1,0 +1,54 @@
+package dev.funes.gateway;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.broker.PrintableText;
+
+/** The limits on what clients declare and publish. */
+public final class GatewayLimits {
+  /** Of a virtual host, exchange, queue or routing key, in UTF-8. */
+  public static final int NAME_BYTES_MAX = 255;
+
+  public static final int EXCHANGES_MAX = 5_000;
+  public static final int BINDINGS_MAX = 50_000;
+  public static final int EXCHANGE_BINDINGS_MAX = 10_000;
+
+  /** Of the names and values of a binding's arguments together. */
+  public static final int BINDING_ARGUMENTS_BYTES_MAX = 4_096;
+
+  /** The stored queues that one message may be routed to. */
+  public static final int COPIES_MAX = 1_000;
+
+  /** The routing keys of one message. */
+  public static final int ROUTING_KEYS_MAX = 100;
+
+  /** The exclusive queues of one connection. */
+  public static final int EXCLUSIVE_QUEUES_MAX = 1_000;
+
+  private GatewayLimits() {}
+
+  /** Throws LIMIT if the count exceeds the limit. */
+  public static void require(String what, long count, long limit) {
+    if (count > limit) {
+      throw new GatewayException(
+          GatewayException.Kind.LIMIT, "%s must not exceed %d".formatted(what, limit));
+    }
+  }
+
+  public static void requireKey(String what, String key) {
+    if (key.length() > NAME_BYTES_MAX / 3) { // A char takes at most three bytes.
+      require("the bytes of " + what, key.getBytes(UTF_8).length, NAME_BYTES_MAX);
+    }
+  }
+
+  /** Names appear in logs and terminals, so they must also be printable. */
+  public static void requireName(String what, String name) {
+    requireKey(what, name);
+    if (!name.codePoints().allMatch(PrintableText::isPrintable)) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID,
+          "%s must be UTF-8 without control characters, was '%s'"
+              .formatted(what, GatewayException.shown(name)));
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.funes.gateway.consume;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import dev.funes.gateway.Taken;
+import dev.funes.gateway.declare.QueueHandle;
+import dev.funes.proto.v1.Settlement;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** The subscriptions of one client, and the messages that it has not settled. Thread-safe. */
+public final class ClientConsumers {
+  /** A client that gets from more queues than this opens their sessions again. */
+  private static final int GETTERS_MAX = 100;
+
+  private final Executor executor;
+
+  // Guarded by this.
+  private final Set<Holder> holders = new HashSet<>();
+  private final Map<QueueHandle, Holder> getters = new LinkedHashMap<>();
+
+  public ClientConsumers(Executor executor) {
+    this.executor = executor;
+  }
+
+  public CompletableFuture<Subscription> subscribe(
+      QueueHandle queue, boolean exclusive, MessageSink sink) {
+    Holder holder = add(queue, sink);
+    return holder.open(exclusive).thenApply(_ -> holder);
+  }
+
+  public CompletableFuture<Optional<Taken>> get(QueueHandle queue) {
+    Holder getter;
+    Holder evicted = null;
+    boolean isNew;
+    synchronized (this) {
+      getter = getters.remove(queue);
+      isNew = getter == null;
+      if (getter == null) {
+        getter = add(queue, null);
+      }
+      getters.put(queue, getter);
+      if (getters.size() > GETTERS_MAX) {
+        evicted = getters.remove(getters.keySet().iterator().next());
+      }
+    }
+    if (evicted != null) {
+      var _ = evicted.cancel();
+    }
+    if (isNew) {
+      var _ = getter.open(false); // A failure also fails take().
+    }
+    return getter
+        .take()
+        .thenCompose(
+            received ->
+                received.isEmpty()
+                    ? completedFuture(Optional.empty())
+                    : Futures.call(queue::remaining)
+                        .exceptionally(_ -> 0L)
+                        .thenApply(ready -> Optional.of(new Taken(received.get(), ready))));
+  }
+
+  public CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+    Settlement.Action action =
+        switch (disposition) {
+          case ACK -> Settlement.Action.ACK;
+          case REQUEUE -> Settlement.Action.NACK;
+          case REJECT -> Settlement.Action.REJECT;
+          case RETURN -> Settlement.Action.RETURN;
+        };
+    Set<CompletableFuture<Void>> requests = Collections.newSetFromMap(new IdentityHashMap<>(1));
+    for (Received message : messages) {
+      Lease lease = (Lease) message;
+      requests.add(lease.holder.settle(lease.receipt, action));
+    }
+    return Futures.all(requests);
+  }
+
+  /** Never fails. */
+  public CompletableFuture<Void> close() {
+    List<Holder> all;
+    synchronized (this) {
+      all = List.copyOf(holders);
+    }
+    return Futures.all(all.stream().map(Holder::close).toList());
+  }
+
+  private synchronized Holder add(QueueHandle queue, @Nullable MessageSink sink) {
+    Holder holder = new Holder(queue, sink, executor, this::remove);
+    holders.add(holder);
+    return holder;
+  }
+
+  private synchronized void remove(Holder holder) {
+    holders.remove(holder);
+    getters.remove(holder.handle(), holder);
+  }
+}

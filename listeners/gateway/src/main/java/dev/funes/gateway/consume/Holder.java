@@ -1,0 +1,194 @@
+package dev.funes.gateway.consume;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import dev.funes.gateway.declare.QueueHandle;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.Settlement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One session on a queue, and the messages that a client has from it. After it is cancelled, it
+ * keeps the session until they are settled, because leaving would release them. Thread-safe.
+ */
+final class Holder implements Subscription, QueueSink {
+  private final QueueHandle queue;
+  private final @Nullable MessageSink sink;
+  private final Settler settler;
+  private final Consumer<Holder> onEnd;
+  private final CompletableFuture<QueueSession> session = new CompletableFuture<>();
+
+  // Guarded by this.
+  private long unsettled;
+  private boolean stopped;
+  private boolean failed;
+  private @Nullable CompletableFuture<Void> cancelled;
+  private @Nullable CompletableFuture<Void> left;
+
+  /**
+   * @param sink null for a holder that only takes messages with {@link #take}
+   */
+  Holder(QueueHandle queue, @Nullable MessageSink sink, Executor executor, Consumer<Holder> onEnd) {
+    this.queue = queue;
+    this.sink = sink;
+    this.settler = new Settler(queue::settle, executor, this::release);
+    this.onEnd = onEnd;
+  }
+
+  CompletableFuture<Void> open(boolean exclusive) {
+    return Futures.call(() -> sink == null ? queue.hold(this) : queue.consume(this, exclusive))
+        .whenComplete(
+            (opened, failure) -> {
+              if (failure == null) {
+                session.complete(opened);
+              } else {
+                onEnd.accept(this);
+                session.completeExceptionally(failure);
+              }
+            })
+        .thenRun(() -> {});
+  }
+
+  QueueHandle handle() {
+    return queue;
+  }
+
+  @Override
+  public String queue() {
+    return queue.name();
+  }
+
+  @Override
+  public void grant(int messages) {
+    session.join().grant(messages);
+  }
+
+  @Override
+  public CompletableFuture<Integer> withdraw() {
+    return session.thenCompose(QueueSession::withdraw);
+  }
+
+  @Override
+  public void onReady() {
+    session.join().onReady();
+  }
+
+  @Override
+  public CompletableFuture<Void> cancel() {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    synchronized (this) {
+      if (cancelled != null) {
+        return cancelled;
+      }
+      cancelled = result;
+    }
+    var _ =
+        Futures.ended(session.thenCompose(QueueSession::unsubscribe))
+            .thenCompose(
+                _ -> {
+                  synchronized (this) {
+                    stopped = true;
+                  }
+                  release(0);
+                  return sink == null ? completedFuture(null) : queue.consumerLeft();
+                })
+            .whenComplete((_, _) -> result.complete(null));
+    return result;
+  }
+
+  @Override
+  public boolean isReady() {
+    return sink == null || sink.isReady();
+  }
+
+  @Override
+  public void deliver(List<Delivery> deliveries) {
+    Objects.requireNonNull(sink).deliver(leases(deliveries));
+  }
+
+  @Override
+  public void fail(BrokerError error) {
+    boolean isListening;
+    synchronized (this) {
+      isListening = !stopped && !failed;
+      failed = true;
+    }
+    onEnd.accept(this);
+    if (sink != null && isListening) {
+      sink.fail(GatewayException.of(error));
+    }
+  }
+
+  CompletableFuture<Optional<Received>> take() {
+    synchronized (this) {
+      unsettled++; // Keeps the session while the call is in flight.
+    }
+    return session
+        .thenCompose(opened -> Futures.retry(() -> opened.receive(1)))
+        .thenApply(deliveries -> leases(deliveries).stream().findFirst())
+        .whenComplete((_, _) -> release(1));
+  }
+
+  CompletableFuture<Void> settle(Receipt receipt, Settlement.Action action) {
+    return settler.add(Settlement.newBuilder().setReceipt(receipt).setAction(action).build());
+  }
+
+  /** Ends the session after the pending settlements, and releases the other messages. */
+  CompletableFuture<Void> close() {
+    return settler.flushed().thenCompose(_ -> cancel()).thenCompose(_ -> leave());
+  }
+
+  private List<Received> leases(List<Delivery> deliveries) {
+    synchronized (this) {
+      unsettled += deliveries.size();
+    }
+    List<Received> leases = new ArrayList<>(deliveries.size());
+    deliveries.forEach(delivery -> leases.add(new Lease(this, delivery)));
+    return leases;
+  }
+
+  private void release(int count) {
+    synchronized (this) {
+      unsettled -= count;
+      if (!stopped || unsettled > 0) {
+        return;
+      }
+    }
+    var _ = leave();
+  }
+
+  private CompletableFuture<Void> leave() {
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    synchronized (this) {
+      if (left != null) {
+        return left;
+      }
+      left = result;
+    }
+    var _ =
+        session
+            .thenCompose(QueueSession::leave)
+            .whenComplete(
+                (_, _) -> {
+                  onEnd.accept(this);
+                  result.complete(null);
+                });
+    return result;
+  }
+}

@@ -1,0 +1,194 @@
+package dev.funes.gateway.declare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.Router;
+import dev.funes.gateway.route.Routes;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Binding.DestinationType;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * One client's operations on bindings. They need READ on the source exchange, and WRITE on the
+ * topic of the destination unless that is one of the client's taps. Thread-safe.
+ */
+public final class ClientBindings {
+  private final Caller caller;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final Removals removals;
+  private final ClientQueues queues;
+
+  /** An authorized destination. The id is that of its catalog entry, or 0 if any will do. */
+  private record Destination(DestinationType type, String resource, long id) {}
+
+  public ClientBindings(
+      Caller caller,
+      Routes routes,
+      Definitions definitions,
+      Removals removals,
+      ClientQueues queues) {
+    this.caller = caller;
+    this.routes = routes;
+    this.definitions = definitions;
+    this.removals = removals;
+    this.queues = queues;
+  }
+
+  public CompletableFuture<Void> bind(BindingSpec spec) {
+    return Futures.retry(
+        () ->
+            authorize(spec)
+                .thenCompose(
+                    destination ->
+                        use(spec.exchange())
+                            .thenCompose(
+                                source -> {
+                                  Router.validate(source.getType(), spec.arguments());
+                                  return add(stored(spec, destination), destination.id());
+                                })));
+  }
+
+  public CompletableFuture<Void> unbind(BindingSpec spec) {
+    return Futures.retry(() -> authorize(spec).thenCompose(to -> remove(stored(spec, to))))
+        .exceptionallyCompose(
+            failure ->
+                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                    ? completedFuture(null)
+                    : failedFuture(failure));
+  }
+
+  private CompletableFuture<Destination> authorize(BindingSpec spec) {
+    validate(spec);
+    String name = spec.destination();
+    CompletableFuture<Void> mayRead = caller.requireOnExchange(Operation.READ, spec.exchange());
+    if (spec.toExchange()) {
+      return mayRead
+          .thenCompose(_ -> caller.requireOnExchange(Operation.WRITE, name))
+          .thenCompose(_ -> use(name))
+          .thenApply(exchange -> new Destination(DestinationType.EXCHANGE, exchange.getTopic(), 0));
+    }
+    return mayRead
+        .thenCompose(_ -> queues.open(name))
+        .thenCompose(
+            handle ->
+                switch (handle) {
+                  case TapQueue _ ->
+                      completedFuture(
+                          new Destination(
+                              DestinationType.EXCLUSIVE_QUEUE, caller.queueResource(name), 0));
+                  case StoredQueue stored -> {
+                    Queue queue = stored.declared().queue();
+                    yield caller
+                        .requireWriteToQueue(name, queue.getTopic())
+                        .thenApply(
+                            _ ->
+                                new Destination(
+                                    DestinationType.QUEUE, queue.getName(), queue.getQueueId()));
+                  }
+                });
+  }
+
+  private CompletableFuture<Exchange> use(String name) {
+    return definitions
+        .use(caller.virtualHost(), name)
+        .thenApply(found -> found.orElseThrow(() -> caller.noExchange(name)));
+  }
+
+  private CompletableFuture<Void> add(StoredBinding binding, long destinationId) {
+    Catalog catalog = routes.catalog();
+    CatalogKey key = ExchangeEntries.key(binding);
+    if (catalog.get(key) != null) {
+      return completedFuture(null);
+    }
+    CatalogEntry from = catalog.get(CatalogKind.EXCHANGE, binding.getSourceTopic());
+    CatalogEntry to = catalog.get(ExchangeEntries.destination(binding.getBinding()));
+    if (from == null || to == null || (destinationId != 0 && to.id() != destinationId)) {
+      return definitions.conflict();
+    }
+    GatewayLimits.require(
+        "the number of bindings", routes.bindingCount() + 1L, GatewayLimits.BINDINGS_MAX);
+    GatewayLimits.require(
+        "the number of bindings of an exchange",
+        routes.bindingCount(from.name()) + 1L,
+        GatewayLimits.EXCHANGE_BINDINGS_MAX);
+    List<CatalogKey> ends = Stream.of(from.key(), to.key()).distinct().toList();
+    CatalogChange change =
+        CatalogChange.NONE.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, ends);
+    if (to.key().kind()
+        != CatalogKind.EXCHANGE) { // A later queue with this name is not authorized.
+      change = change.require(to.key(), to.version());
+    }
+    if (ExchangeEntries.exchange(from).getAutoDelete()) { // See Removals.deleteIfAbandoned.
+      change = change.put(from.key(), from.version(), from.value());
+    }
+    return audited("Bind", binding, definitions.change(change));
+  }
+
+  private CompletableFuture<Void> remove(StoredBinding binding) {
+    return routes
+        .find(() -> routes.catalog().get(ExchangeEntries.key(binding)))
+        .thenCompose(
+            entry ->
+                entry.isEmpty()
+                    ? completedFuture(null)
+                    : audited("Unbind", binding, removals.delete(entry.get())));
+  }
+
+  private CompletableFuture<Void> audited(
+      String call, StoredBinding binding, CompletableFuture<Void> change) {
+    return caller.audited(
+        call, Resource.topic(binding.getSourceTopic()), binding.getBinding().getResource(), change);
+  }
+
+  private StoredBinding stored(BindingSpec spec, Destination destination) {
+    return StoredBinding.newBuilder()
+        .setSourceTopic(caller.exchangeTopic(spec.exchange()))
+        .setBinding(
+            Binding.newBuilder()
+                .setDestinationType(destination.type())
+                .setDestination(spec.destination())
+                .setResource(destination.resource())
+                .setRoutingKey(spec.routingKey())
+                .putAllArguments(spec.arguments())
+                .addAllPresentHeaders(new TreeSet<>(spec.presentHeaders())))
+        .build();
+  }
+
+  private static void validate(BindingSpec spec) {
+    ClientExchanges.requireNotDefault(spec.exchange());
+    if (spec.toExchange()) {
+      ClientExchanges.requireNotDefault(spec.destination());
+    }
+    GatewayLimits.requireKey("a binding key", spec.routingKey());
+    long bytes =
+        Stream.of(spec.arguments().keySet(), spec.arguments().values(), spec.presentHeaders())
+            .flatMap(Collection::stream)
+            .mapToLong(text -> text.getBytes(UTF_8).length)
+            .sum();
+    GatewayLimits.require(
+        "the bytes of a binding's arguments", bytes, GatewayLimits.BINDING_ARGUMENTS_BYTES_MAX);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.Routes;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeType;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.concurrent.CompletableFuture;
+
+/** One client's operations on exchanges. Thread-safe. */
+public final class ClientExchanges {
+  private final Caller caller;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final Removals removals;
+
+  public ClientExchanges(Caller caller, Routes routes, Definitions definitions, Removals removals) {
+    this.caller = caller;
+    this.routes = routes;
+    this.definitions = definitions;
+    this.removals = removals;
+  }
+
+  /** DESCRIBE is enough if the exchange exists, because nothing changes then. */
+  public CompletableFuture<Void> declare(ExchangeSpec spec) {
+    requireNotDefault(spec.name());
+    Exchange wanted = exchange(spec);
+    Resource topic = Resource.topic(wanted.getTopic());
+    return (caller.allows(Operation.DESCRIBE, topic) ? routes.ready() : requireCreate(topic))
+        .thenCompose(_ -> definitions.find(caller.virtualHost(), spec.name()))
+        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
+        .thenAccept(
+            current ->
+                Equivalence.require(
+                    caller.exchange(spec.name()),
+                    Equivalence.settings(wanted),
+                    Equivalence.settings(current)));
+  }
+
+  public CompletableFuture<Void> check(String name) {
+    if (name.isEmpty()) {
+      return completedFuture(null);
+    }
+    return caller
+        .requireOnExchange(Operation.DESCRIBE, name)
+        .thenCompose(_ -> definitions.find(caller.virtualHost(), name))
+        .thenAccept(
+            found -> {
+              if (found.isEmpty()) {
+                throw caller.noExchange(name);
+              }
+            });
+  }
+
+  public CompletableFuture<Void> delete(String name, boolean ifUnused) {
+    requireNotDefault(name);
+    requireNotReserved(name);
+    String topic = caller.exchangeTopic(name);
+    return caller
+        .requireOnExchange(Operation.DELETE, name)
+        .thenCompose(
+            _ ->
+                caller.audited(
+                    "DeleteExchange",
+                    Resource.topic(topic),
+                    "",
+                    Futures.retry(() -> routes.sync().thenCompose(_ -> remove(name, ifUnused)))));
+  }
+
+  static void requireNotDefault(String name) {
+    if (name.isEmpty()) {
+      throw new GatewayException(
+          Kind.ACCESS_DENIED, "operation not permitted on the default exchange");
+    }
+  }
+
+  private CompletableFuture<Void> remove(String name, boolean ifUnused) {
+    Catalog catalog = routes.catalog();
+    CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, caller.exchangeTopic(name));
+    if (entry == null) {
+      return completedFuture(null);
+    }
+    if (ifUnused && !ExchangeEntries.bindingsFrom(catalog, entry.name()).isEmpty()) {
+      throw new GatewayException(Kind.IN_USE, caller.exchange(name) + " in use");
+    }
+    return removals.delete(entry);
+  }
+
+  private CompletableFuture<Exchange> create(Exchange wanted) {
+    requireNotReserved(wanted.getName());
+    Resource topic = Resource.topic(wanted.getTopic());
+    CompletableFuture<Void> allowed = requireCreate(topic);
+    if (wanted.hasAlternateExchange()) { // It acts as a binding.
+      allowed =
+          allowed
+              .thenCompose(_ -> caller.require(Operation.READ, topic))
+              .thenCompose(
+                  _ -> caller.requireOnExchange(Operation.WRITE, wanted.getAlternateExchange()));
+    }
+    return allowed.thenCompose(
+        _ ->
+            caller.audited(
+                "DeclareExchange",
+                topic,
+                "",
+                Futures.retry(() -> definitions.createIfAbsent(wanted))));
+  }
+
+  private CompletableFuture<Void> requireCreate(Resource topic) {
+    return caller.allows(Operation.CREATE, Resource.CLUSTER)
+        ? completedFuture(null)
+        : caller.require(Operation.CREATE, topic);
+  }
+
+  private void requireNotReserved(String name) {
+    if (name.startsWith(Definitions.RESERVED_PREFIX)) {
+      throw new GatewayException(
+          Kind.ACCESS_DENIED, caller.exchange(name) + " has the reserved prefix 'amq.'");
+    }
+  }
+
+  private Exchange exchange(ExchangeSpec spec) {
+    GatewayLimits.requireName("an exchange name", spec.name());
+    if (spec.type() == ExchangeType.EXCHANGE_TYPE_UNSPECIFIED
+        || spec.type() == ExchangeType.UNRECOGNIZED) {
+      throw new GatewayException(Kind.INVALID, "an exchange must have a type");
+    }
+    Exchange.Builder exchange =
+        Exchange.newBuilder()
+            .setVirtualHost(caller.virtualHost())
+            .setName(spec.name())
+            .setType(spec.type())
+            .setTopic(caller.exchangeTopic(spec.name()))
+            .setDurable(spec.durable())
+            .setAutoDelete(spec.autoDelete())
+            .setInternal(spec.internal());
+    spec.alternateExchange()
+        .ifPresent(
+            name -> {
+              GatewayLimits.requireName("the name of the alternate exchange", name);
+              exchange.setAlternateExchange(name);
+            });
+    return exchange.build();
+  }
+}

@@ -1,0 +1,241 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.gateway.GatewayException.Setting;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.QueueStatus;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.TapAddress;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One client's operations on queues. Stored queues and taps share their names. Thread-safe. */
+public final class ClientQueues {
+  private static final String GENERATED_PREFIX = "amq.gen-";
+  private static final int GENERATED_BYTES = 16;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Caller caller;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final Removals removals;
+  private final ExclusiveQueues exclusive;
+
+  public ClientQueues(
+      Caller caller,
+      Routes routes,
+      Definitions definitions,
+      Removals removals,
+      ExclusiveQueues exclusive) {
+    this.caller = caller;
+    this.routes = routes;
+    this.definitions = definitions;
+    this.removals = removals;
+    this.exclusive = exclusive;
+  }
+
+  public CompletableFuture<QueueStatus> declare(QueueSpec given) {
+    validate(given);
+    boolean generated = given.name().isEmpty();
+    QueueSpec spec =
+        generated
+            ? new QueueSpec(
+                newName(),
+                given.durable(),
+                given.exclusive(),
+                given.autoDelete(),
+                given.arguments())
+            : given;
+    return Futures.retry(
+        () ->
+            requireDescribe(spec.name())
+                .thenCompose(_ -> routes.ready())
+                .thenCompose(
+                    _ -> {
+                      // A miss needs no read barrier, because the creation then meets a conflict.
+                      QueueHandle known = lookUp(spec.name());
+                      return known == null ? create(spec, generated) : redeclare(known, spec);
+                    }));
+  }
+
+  public CompletableFuture<QueueStatus> check(String name) {
+    // Servers ask this before they reply. Only the requester's node knows the answer.
+    return TapAddress.ofReplyName(name) != null
+        ? completedFuture(new QueueStatus(name, 0, 1))
+        : open(name).thenCompose(QueueHandle::status);
+  }
+
+  public CompletableFuture<Long> delete(String name, boolean ifUnused, boolean ifEmpty) {
+    return open(name)
+        .thenCompose(
+            queue ->
+                queue
+                    .status()
+                    .thenCompose(
+                        status -> {
+                          if (ifUnused && status.consumers() > 0) {
+                            throw new GatewayException(Kind.IN_USE, caller.queue(name) + " in use");
+                          }
+                          if (ifEmpty && status.ready() > 0) {
+                            throw new GatewayException(
+                                Kind.NOT_EMPTY, caller.queue(name) + " not empty");
+                          }
+                          return queue.delete().thenApply(_ -> status.ready());
+                        }))
+        .exceptionallyCompose(
+            failure -> isNotFound(failure) ? completedFuture(0L) : failedFuture(failure));
+  }
+
+  /** Fails with NOT_FOUND, or with LOCKED if the queue is exclusive to another client. */
+  public CompletableFuture<QueueHandle> open(String name) {
+    return requireDescribe(name)
+        .thenCompose(_ -> routes.find(() -> lookUp(name)))
+        .thenApply(found -> found.orElseThrow(() -> caller.noQueue(name)));
+  }
+
+  private CompletableFuture<Void> requireDescribe(String name) {
+    return caller.require(Operation.DESCRIBE, Resource.group(caller.queueResource(name)));
+  }
+
+  private @Nullable QueueHandle lookUp(String name) {
+    String resource = caller.queueResource(name);
+    StoredTap tap = routes.tap(resource);
+    if (tap != null) {
+      return Optional.ofNullable(exclusive.get(tap)).orElseThrow(() -> locked(name));
+    }
+    Queue queue = caller.broker().queueLookup().byName(resource);
+    if (queue == null) {
+      return null;
+    }
+    StoredQueue stored = new StoredQueue(caller, removals, queue);
+    if (queue.getInternal()
+        || stored
+            .declared()
+            .owner()
+            .filter(owner -> !owner.equals(exclusive.owner()))
+            .isPresent()) {
+      throw locked(name);
+    }
+    return stored;
+  }
+
+  private CompletableFuture<QueueStatus> redeclare(QueueHandle queue, QueueSpec spec) {
+    Map<Setting, String> received = DeclaredQueue.settings(spec);
+    boolean isExclusive =
+        !(queue instanceof StoredQueue stored) || stored.declared().owner().isPresent();
+    if (isExclusive != spec.exclusive()) {
+      throw locked(spec.name());
+    }
+    Equivalence.require(
+        caller.queue(spec.name()),
+        received,
+        switch (queue) {
+          case StoredQueue stored -> stored.declared().expectedOf(received);
+          case TapQueue tap -> DeclaredQueue.settings(tap.spec());
+        });
+    return queue
+        .status()
+        .exceptionallyCompose(
+            failure -> isNotFound(failure) ? definitions.conflict() : failedFuture(failure));
+  }
+
+  private CompletableFuture<QueueStatus> create(QueueSpec spec, boolean generated) {
+    if (!generated && spec.name().startsWith(Definitions.RESERVED_PREFIX)) {
+      throw new GatewayException(
+          Kind.ACCESS_DENIED, caller.queue(spec.name()) + " has the reserved prefix 'amq.'");
+    }
+    QueueStatus empty = new QueueStatus(spec.name(), 0, 0);
+    if (spec.exclusive() && spec.arguments().equals(QueueArguments.NONE)) {
+      return exclusive
+          .createTap(spec)
+          .thenCompose(created -> created ? completedFuture(empty) : definitions.conflict());
+    }
+    CreateQueueRequest request =
+        DeclaredQueue.request(caller.virtualHost(), spec, exclusive.owner());
+    if (spec.exclusive()) {
+      exclusive.addStored(request.getName());
+    }
+    return Futures.call(() -> caller.broker().queues().create(caller.context(), request))
+        .thenCompose(
+            response -> routes.ready().thenCompose(_ -> created(response.getQueue(), empty)))
+        .exceptionallyCompose(
+            failure ->
+                Futures.failedWith(failure, ErrorCode.QUEUE_EXISTS)
+                    ? definitions.conflict()
+                    : failedFuture(failure));
+  }
+
+  private CompletableFuture<QueueStatus> created(Queue queue, QueueStatus empty) {
+    // A tap is created only while no queue has its name, so one that exists now came first.
+    if (routes.tap(queue.getName()) != null) {
+      return removals.deleteQueue(queue).thenCompose(_ -> definitions.conflict());
+    }
+    return queue.getOwnsTopic()
+        ? completedFuture(empty)
+        : new StoredQueue(caller, removals, queue).status();
+  }
+
+  private GatewayException locked(String name) {
+    return new GatewayException(
+        Kind.LOCKED,
+        "cannot obtain exclusive access to locked %s: it belongs to another connection, or its exclusive flag differs"
+            .formatted(caller.queue(name)));
+  }
+
+  private static boolean isNotFound(Throwable failure) {
+    return GatewayException.from(failure).kind() == Kind.NOT_FOUND;
+  }
+
+  /** The broker checks the upper limits of the settings that it knows. */
+  private static void validate(QueueSpec spec) {
+    QueueArguments arguments = spec.arguments();
+    GatewayLimits.requireName("a queue name", spec.name());
+    arguments
+        .deadLetterExchange()
+        .ifPresent(name -> GatewayLimits.requireName("the name of the dead-letter exchange", name));
+    arguments
+        .deadLetterRoutingKey()
+        .ifPresent(key -> GatewayLimits.requireKey("the dead-letter routing key", key));
+    if (arguments.deadLetterRoutingKey().isPresent() && arguments.deadLetterExchange().isEmpty()) {
+      throw new GatewayException(
+          Kind.INVALID, "a dead-letter routing key requires a dead-letter exchange");
+    }
+    requireAtLeast("the message TTL", arguments.ttlMillis(), 0);
+    requireAtLeast("the maximum length", arguments.lengthMax(), 0);
+    requireAtLeast("the expiry of a queue", arguments.expiresMillis(), 1);
+    requireAtLeast("the number of deliveries", arguments.deliveriesMax(), 1);
+  }
+
+  private static void requireAtLeast(String what, OptionalLong value, long min) {
+    if (value.orElse(min) < min) {
+      throw new GatewayException(
+          Kind.INVALID, "%s must be at least %d, was %d".formatted(what, min, value.getAsLong()));
+    }
+  }
+
+  private static String newName() {
+    byte[] bits = new byte[GENERATED_BYTES];
+    RANDOM.nextBytes(bits);
+    return GENERATED_PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
+  }
+}

@@ -1,0 +1,184 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.Tap;
+import dev.funes.gateway.tap.Taps;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The queues that belong to one client and end with it. Thread-safe. */
+public final class ExclusiveQueues {
+  private final Caller caller;
+  private final DeclaredQueue.Owner owner;
+  private final Taps taps;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final Removals removals;
+
+  /** By tap id. */
+  private final Map<String, TapQueue> open = new ConcurrentHashMap<>();
+
+  /** The resource names of the stored queues that the client has tried to create. */
+  private final Set<String> stored = ConcurrentHashMap.newKeySet();
+
+  public ExclusiveQueues(
+      Caller caller,
+      DeclaredQueue.Owner owner,
+      Taps taps,
+      Routes routes,
+      Definitions definitions,
+      Removals removals) {
+    this.caller = caller;
+    this.owner = owner;
+    this.taps = taps;
+    this.routes = routes;
+    this.definitions = definitions;
+    this.removals = removals;
+  }
+
+  /** Opens a tap without a catalog entry, which ends with its consumer. */
+  public CompletableFuture<QueueHandle> openReplies() {
+    requireRoom();
+    return taps.open("of direct replies", _ -> {})
+        .thenApply(
+            tap -> {
+              var spec =
+                  new QueueSpec(tap.address().replyName(), false, true, true, QueueArguments.NONE);
+              return add(tap, spec, () -> completedFuture(null));
+            });
+  }
+
+  /** Never fails: the sweeper deletes what is left. */
+  public CompletableFuture<Void> deleteAll() {
+    List<CompletableFuture<Void>> deletions = new ArrayList<>();
+    open.values().forEach(tap -> deletions.add(tap.delete()));
+    for (String resource : stored) {
+      Queue queue = caller.broker().queueLookup().byName(resource);
+      if (queue != null && DeclaredQueue.of(queue).owner().equals(Optional.of(owner))) {
+        deletions.add(removals.deleteQueue(queue));
+      }
+    }
+    return Futures.ended(Futures.all(deletions));
+  }
+
+  DeclaredQueue.Owner owner() {
+    return owner;
+  }
+
+  /** Returns null if the tap is another client's. */
+  @Nullable TapQueue get(StoredTap tap) {
+    return open.get(tap.getTapId());
+  }
+
+  /** Call it before an exclusive stored queue is created. */
+  void addStored(String resource) {
+    if (stored.size() >= GatewayLimits.EXCLUSIVE_QUEUES_MAX / 2) {
+      stored.removeIf(name -> routes.catalog().get(CatalogKind.QUEUE, name) == null);
+    }
+    requireRoom();
+    stored.add(resource);
+  }
+
+  /** Returns false if the name has been taken meanwhile. */
+  CompletableFuture<Boolean> createTap(QueueSpec spec) {
+    requireRoom();
+    String resource = caller.queueResource(spec.name());
+    // As for a stored queue, because the tap receives what is published to this name.
+    return caller
+        .require(Operation.READ, Resource.group(resource))
+        .thenCompose(_ -> caller.require(Operation.READ, Resource.topic(resource)))
+        .thenCompose(_ -> taps.open(spec.name(), _ -> forgetLost()))
+        .thenCompose(tap -> register(tap, spec, resource));
+  }
+
+  private CompletableFuture<Boolean> register(Tap tap, QueueSpec spec, String resource) {
+    StoredTap entry =
+        StoredTap.newBuilder()
+            .setVirtualHost(caller.virtualHost())
+            .setName(spec.name())
+            .setResource(resource)
+            .setNodeId(owner.node())
+            .setIncarnation(owner.incarnation())
+            .setTapId(tap.address().id())
+            .build();
+    TapQueue queue = add(tap, spec, () -> removals.deleteTap(entry));
+    return Futures.retry(() -> put(entry))
+        .whenComplete(
+            (created, _) -> {
+              if (created == null || !created) {
+                var _ = queue.delete();
+              }
+            });
+  }
+
+  private CompletableFuture<Boolean> put(StoredTap tap) {
+    Catalog catalog = routes.catalog();
+    CatalogKey key = ExchangeEntries.key(tap);
+    CatalogKey queue = CatalogKind.QUEUE.key(tap.getResource());
+    CatalogEntry current = catalog.get(key);
+    if (current != null || catalog.get(queue) != null) {
+      return completedFuture(current != null && ExchangeEntries.tap(current).equals(tap));
+    }
+    return definitions
+        .change(
+            CatalogChange.NONE
+                .require(queue, CatalogChange.ABSENT)
+                .put(key, CatalogChange.ABSENT, tap.toByteArray()))
+        .thenApply(_ -> true);
+  }
+
+  private TapQueue add(Tap tap, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
+    String id = tap.address().id();
+    TapQueue queue =
+        new TapQueue(
+            tap,
+            spec,
+            () -> {
+              open.remove(id);
+              return unregister.get();
+            });
+    open.put(id, queue);
+    return queue;
+  }
+
+  private void forgetLost() {
+    open.forEach(
+        (id, queue) -> {
+          if (!taps.isOpen(id)) {
+            var _ = queue.delete();
+          }
+        });
+  }
+
+  private void requireRoom() {
+    GatewayLimits.require(
+        "the exclusive queues of a connection",
+        open.size() + stored.size() + 1L,
+        GatewayLimits.EXCLUSIVE_QUEUES_MAX);
+  }
+}

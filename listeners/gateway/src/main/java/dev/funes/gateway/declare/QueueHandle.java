@@ -1,0 +1,39 @@
+package dev.funes.gateway.declare;
+
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.gateway.QueueStatus;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A stored queue or a tap, as one client uses it. Two handles are equal if they stand for the same
+ * queue. Thread-safe.
+ */
+public sealed interface QueueHandle permits StoredQueue, TapQueue {
+  /** The name that the client uses. */
+  String name();
+
+  CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive);
+
+  /** Opens a session that takes messages one at a time, and does not count as a consumer. */
+  CompletableFuture<QueueSession> hold(QueueSink sink);
+
+  CompletableFuture<SettleResponse> settle(List<Settlement> settlements);
+
+  /** Counts every message that was confirmed before the call. */
+  CompletableFuture<QueueStatus> status();
+
+  /** Returns the approximate number of ready messages. */
+  CompletableFuture<Long> remaining();
+
+  CompletableFuture<Long> purge();
+
+  /** Deletes the queue, if the client may. */
+  CompletableFuture<Void> delete();
+
+  /** Deletes the queue if it is auto-delete and has no consumer left. */
+  CompletableFuture<Void> consumerLeft();
+}

@@ -1,0 +1,110 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.route.Routes;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredTap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes definitions with the node's authority. The catalog deletes their bindings with them, and
+ * this class then deletes the auto-delete exchanges that have lost their last binding. Deleting
+ * what no longer exists succeeds. Thread-safe.
+ */
+public final class Removals {
+  private final Broker broker;
+  private final RequestContext node;
+  private final Routes routes;
+  private final Definitions definitions;
+
+  public Removals(Broker broker, RequestContext node, Routes routes, Definitions definitions) {
+    this.broker = broker;
+    this.node = node;
+    this.routes = routes;
+    this.definitions = definitions;
+  }
+
+  public CompletableFuture<Void> deleteQueue(Queue queue) {
+    return deleteQueue(node, queue);
+  }
+
+  /** Leaves a later tap with the same name alone. */
+  public CompletableFuture<Void> deleteTap(StoredTap tap) {
+    CatalogKey key = ExchangeEntries.key(tap);
+    return Futures.retry(
+        () -> {
+          CatalogEntry entry = routes.catalog().get(key);
+          return entry == null || !ExchangeEntries.tap(entry).equals(tap)
+              ? completedFuture(null)
+              : delete(entry);
+        });
+  }
+
+  /**
+   * Deletes the exchange if it is auto-delete, and has had a binding but has none now. Each binding
+   * of such an exchange gives it a new version, so one that is added meanwhile keeps it.
+   */
+  public CompletableFuture<Void> deleteIfAbandoned(String topic) {
+    return Futures.retry(
+        () -> {
+          Catalog catalog = routes.catalog();
+          CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
+          return entry != null
+                  && entry.version() != entry.id()
+                  && ExchangeEntries.exchange(entry).getAutoDelete()
+                  && ExchangeEntries.bindingsFrom(catalog, topic).isEmpty()
+              ? delete(entry)
+              : completedFuture(null);
+        });
+  }
+
+  CompletableFuture<Void> deleteQueue(RequestContext context, Queue queue) {
+    var request =
+        DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
+    Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
+    return Futures.ignoring(
+            ErrorCode.UNKNOWN_QUEUE,
+            Futures.retry(() -> broker.queues().delete(context, request.build())))
+        .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  /** Deletes an exchange, tap or binding. Fails as {@link Definitions#change} does. */
+  CompletableFuture<Void> delete(CatalogEntry entry) {
+    Set<String> sources = sourcesOf(entry);
+    CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
+    return definitions
+        .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
+        .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {
+    return Futures.all(topics.stream().map(this::deleteIfAbandoned).toList());
+  }
+
+  /** Returns the topics of the exchanges that lose a binding with the entry. */
+  private Set<String> sourcesOf(@Nullable CatalogEntry entry) {
+    if (entry == null) {
+      return Set.of();
+    }
+    return Stream.concat(Stream.of(entry), routes.catalog().children(entry).stream())
+        .filter(each -> each.key().kind() == CatalogKind.BINDING)
+        .map(binding -> ExchangeEntries.binding(binding).getSourceTopic())
+        .collect(Collectors.toSet());
+  }
+}

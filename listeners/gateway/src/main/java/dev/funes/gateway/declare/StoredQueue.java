@@ -1,0 +1,162 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.QueueStatus;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.PurgeQueueRequest;
+import dev.funes.proto.v1.PurgeQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSummary;
+import dev.funes.proto.v1.SettleRequest;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A queue of the broker, which authorizes each operation. */
+final class StoredQueue implements QueueHandle {
+  private final Caller caller;
+  private final Removals removals;
+  private final DeclaredQueue declared;
+  private final QueueApi queues;
+  private final String resource;
+
+  StoredQueue(Caller caller, Removals removals, Queue queue) {
+    this.caller = caller;
+    this.removals = removals;
+    this.declared = DeclaredQueue.of(queue);
+    this.queues = caller.broker().queues();
+    this.resource = queue.getName();
+  }
+
+  DeclaredQueue declared() {
+    return declared;
+  }
+
+  @Override
+  public String name() {
+    return declared.name();
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
+    // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
+    OpenConsumer.Builder open = newHolder().setExclusive(exclusive);
+    return call(
+        () ->
+            queues.consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink));
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> hold(QueueSink sink) {
+    return call(() -> queues.hold(caller.context(), newHolder().build(), sink));
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
+    return queues.settle(
+        caller.context(),
+        SettleRequest.newBuilder().setQueue(resource).addAllSettlements(settlements).build());
+  }
+
+  @Override
+  public CompletableFuture<QueueStatus> status() {
+    return call(() -> describe().thenApply(this::status));
+  }
+
+  @Override
+  public CompletableFuture<Long> remaining() {
+    return describe().handle((summary, _) -> summary == null ? 0 : summary.getFigures().getReady());
+  }
+
+  @Override
+  public CompletableFuture<Long> purge() {
+    PurgeQueueRequest request = PurgeQueueRequest.newBuilder().setQueue(resource).build();
+    return call(() -> queues.purge(caller.context(), request))
+        .thenApply(PurgeQueueResponse::getCount);
+  }
+
+  @Override
+  public CompletableFuture<Void> delete() {
+    return declared.owner().isPresent()
+        ? removals.deleteQueue(declared.queue()) // Closing the connection would do the same.
+        : removals.deleteQueue(caller.context(), declared.queue());
+  }
+
+  @Override
+  public CompletableFuture<Void> consumerLeft() {
+    if (!declared.isAutoDelete()) {
+      return completedFuture(null);
+    }
+    return status()
+        .thenCompose(
+            status ->
+                status.consumers() > 0
+                    ? completedFuture(null)
+                    : removals.deleteQueue(declared.queue()));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof StoredQueue that && id() == that.id();
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(id());
+  }
+
+  private long id() {
+    return declared.queue().getQueueId();
+  }
+
+  private OpenConsumer.Builder newHolder() {
+    long lease = declared.queue().getSettings().getLeaseMillis();
+    return OpenConsumer.newBuilder()
+        .setQueue(resource)
+        .setQueueId(id())
+        .setHolder(caller.context().connection().listener() + "-" + UUID.randomUUID())
+        .setLeaseMillis(declared.isNative() ? Math.max(lease, DeclaredQueue.LEASE_MILLIS) : 0);
+  }
+
+  private CompletableFuture<QueueSummary> describe() {
+    return queues
+        .describe(caller.context(), DescribeQueueRequest.newBuilder().setName(resource).build())
+        .thenApply(DescribeQueueResponse::getSummary);
+  }
+
+  private QueueStatus status(QueueSummary summary) {
+    if (summary.getIncomplete()) {
+      throw new GatewayException(
+          GatewayException.Kind.UNAVAILABLE,
+          "a partition of " + caller.queue(name()) + " did not respond");
+    }
+    return new QueueStatus(name(), summary.getFigures().getReady(), summary.getConsumerCount());
+  }
+
+  /** Retries, and replaces the broker's name for the queue with the client's. */
+  private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> operation) {
+    return Futures.retry(operation)
+        .exceptionallyCompose(
+            failure ->
+                failedFuture(
+                    Futures.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
+                        ? caller.noQueue(name())
+                        : failure));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.funes.gateway.declare;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.QueueStatus;
+import dev.funes.gateway.tap.Tap;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * An exclusive queue in the memory of this node, or the receiver of direct replies.
+ *
+ * @param onDelete removes its catalog entry
+ */
+record TapQueue(Tap tap, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
+    implements QueueHandle {
+  @Override
+  public String name() {
+    return spec.name();
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
+    return tap.consume(sink, exclusive);
+  }
+
+  @Override
+  public CompletableFuture<QueueSession> hold(QueueSink sink) {
+    return tap.hold(sink);
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
+    return tap.settle(settlements);
+  }
+
+  @Override
+  public CompletableFuture<QueueStatus> status() {
+    return tap.counts()
+        .thenApply(counts -> new QueueStatus(name(), counts.ready(), counts.consumers()));
+  }
+
+  @Override
+  public CompletableFuture<Long> remaining() {
+    return tap.recentCounts().thenApply(Tap.Counts::ready);
+  }
+
+  @Override
+  public CompletableFuture<Long> purge() {
+    return tap.purge();
+  }
+
+  @Override
+  public CompletableFuture<Void> delete() {
+    tap.close();
+    return onDelete.get();
+  }
+
+  @Override
+  public CompletableFuture<Void> consumerLeft() {
+    if (!spec.autoDelete()) {
+      return completedFuture(null);
+    }
+    return tap.recentCounts()
+        .thenCompose(counts -> counts.consumers() > 0 ? completedFuture(null) : delete());
+  }
+}

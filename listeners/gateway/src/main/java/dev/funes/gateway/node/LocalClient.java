@@ -1,0 +1,197 @@
+package dev.funes.gateway.node;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.QueueStatus;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import dev.funes.gateway.Taken;
+import dev.funes.gateway.consume.ClientConsumers;
+import dev.funes.gateway.declare.ClientBindings;
+import dev.funes.gateway.declare.ClientExchanges;
+import dev.funes.gateway.declare.ClientQueues;
+import dev.funes.gateway.declare.ExclusiveQueues;
+import dev.funes.gateway.declare.QueueHandle;
+import dev.funes.gateway.publish.ClientPublisher;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Passes the operations of one client to the parts that implement them, and closes those in order.
+ */
+final class LocalClient implements GatewayClient {
+  private final ClientExchanges exchanges;
+  private final ClientQueues queues;
+  private final ExclusiveQueues exclusive;
+  private final ClientBindings bindings;
+  private final ClientPublisher publisher;
+  private final ClientConsumers consumers;
+  private final Runnable onClosed;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  // Guarded by this.
+  private final Map<Object, CompletableFuture<?>> pending = new HashMap<>();
+  private volatile boolean closing;
+
+  LocalClient(
+      ClientExchanges exchanges,
+      ClientQueues queues,
+      ExclusiveQueues exclusive,
+      ClientBindings bindings,
+      ClientPublisher publisher,
+      ClientConsumers consumers,
+      Runnable onClosed) {
+    this.exchanges = exchanges;
+    this.queues = queues;
+    this.exclusive = exclusive;
+    this.bindings = bindings;
+    this.publisher = publisher;
+    this.consumers = consumers;
+    this.onClosed = onClosed;
+  }
+
+  @Override
+  public CompletableFuture<Void> declareExchange(ExchangeSpec exchange) {
+    return run(() -> exchanges.declare(exchange));
+  }
+
+  @Override
+  public CompletableFuture<Void> checkExchange(String name) {
+    return run(() -> exchanges.check(name));
+  }
+
+  @Override
+  public CompletableFuture<Void> deleteExchange(String name, boolean ifUnused) {
+    return run(() -> exchanges.delete(name, ifUnused));
+  }
+
+  @Override
+  public CompletableFuture<QueueStatus> declareQueue(QueueSpec queue) {
+    return run(() -> queues.declare(queue));
+  }
+
+  @Override
+  public CompletableFuture<QueueStatus> checkQueue(String name) {
+    return run(() -> queues.check(name));
+  }
+
+  @Override
+  public CompletableFuture<Long> deleteQueue(String name, boolean ifUnused, boolean ifEmpty) {
+    return run(() -> queues.delete(name, ifUnused, ifEmpty));
+  }
+
+  @Override
+  public CompletableFuture<Long> purge(String queue) {
+    return run(() -> queues.open(queue).thenCompose(QueueHandle::purge));
+  }
+
+  @Override
+  public CompletableFuture<Void> bind(BindingSpec binding) {
+    return run(() -> bindings.bind(binding));
+  }
+
+  @Override
+  public CompletableFuture<Void> unbind(BindingSpec binding) {
+    return run(() -> bindings.unbind(binding));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys) {
+    return closing ? isClosed() : Futures.call(() -> publisher.publish(message, moreRoutingKeys));
+  }
+
+  @Override
+  public CompletableFuture<Void> capacity() {
+    return publisher.capacity();
+  }
+
+  @Override
+  public CompletableFuture<Subscription> subscribe(
+      String queue, boolean isExclusive, MessageSink sink) {
+    return run(
+        () ->
+            queues
+                .open(queue)
+                .thenCompose(opened -> consumers.subscribe(opened, isExclusive, sink)));
+  }
+
+  @Override
+  public CompletableFuture<Subscription> subscribeToReplies(MessageSink sink) {
+    return run(
+        () -> exclusive.openReplies().thenCompose(tap -> consumers.subscribe(tap, true, sink)));
+  }
+
+  @Override
+  public CompletableFuture<Optional<Taken>> get(String queue) {
+    return run(() -> queues.open(queue).thenCompose(consumers::get));
+  }
+
+  @Override
+  public CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+    return Futures.call(() -> consumers.settle(messages, disposition));
+  }
+
+  @Override
+  public CompletableFuture<Void> close() {
+    CompletableFuture<Void> operations;
+    synchronized (this) {
+      if (closing) {
+        return closed;
+      }
+      closing = true;
+      operations = Futures.all(pending.values());
+    }
+    CompletableFuture<Void> published = publisher.drain();
+    var _ =
+        operations
+            .thenCompose(_ -> consumers.close())
+            .thenCompose(_ -> exclusive.deleteAll())
+            .thenCompose(_ -> published)
+            .whenComplete(
+                (_, _) -> {
+                  onClosed.run();
+                  closed.complete(null);
+                });
+    return closed;
+  }
+
+  /** Closing waits for the operation, because it may still create a queue or a session. */
+  private <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> operation) {
+    Object key = new Object();
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    synchronized (this) {
+      if (closing) {
+        return isClosed();
+      }
+      pending.put(key, ended);
+    }
+    CompletableFuture<T> result = Futures.call(operation);
+    var _ =
+        result.whenComplete(
+            (_, _) -> {
+              synchronized (this) {
+                pending.remove(key);
+              }
+              ended.complete(null);
+            });
+    return result;
+  }
+
+  private static <T> CompletableFuture<T> isClosed() {
+    return failedFuture(
+        new GatewayException(GatewayException.Kind.UNAVAILABLE, "the connection is closing"));
+  }
+}

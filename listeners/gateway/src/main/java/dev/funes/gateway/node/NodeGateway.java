@@ -1,0 +1,113 @@
+package dev.funes.gateway.node;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.NodeService;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.NodeId;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.Gateway;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.consume.ClientConsumers;
+import dev.funes.gateway.declare.ClientBindings;
+import dev.funes.gateway.declare.ClientExchanges;
+import dev.funes.gateway.declare.ClientQueues;
+import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.declare.ExclusiveQueues;
+import dev.funes.gateway.declare.Removals;
+import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.Taps;
+import dev.funes.security.Principal;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The parts of the gateway that all clients of a node share. Thread-safe. */
+final class NodeGateway implements Gateway, NodeService.Running {
+  private static final Principal PRINCIPAL =
+      new Principal("gateway", Principal.Kind.NODE, Principal.NEVER, 0);
+
+  /** The owner of an exclusive queue has a client number of at most nine digits. */
+  private static final int CLIENT_NUMBERS = 1_000_000_000;
+
+  private final ListenerContext node;
+  private final Broker broker;
+  private final int self;
+  private final RequestContext own;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final Removals removals;
+  private final Dispatcher dispatcher;
+  private final Taps taps;
+  private final AtomicLong connected = new AtomicLong();
+  private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
+
+  NodeGateway(ListenerContext node, NodeId self) {
+    this.node = node;
+    this.broker = node.broker();
+    this.self = self.value();
+    this.own = ownContext(Dispatcher.LISTENER);
+    this.routes = new Routes(broker.catalog());
+    this.definitions = new Definitions(broker, routes);
+    this.removals = new Removals(broker, own, routes, definitions);
+    this.dispatcher = new Dispatcher(node, this::ownContext, routes, definitions);
+    this.taps = new Taps(broker, own, this.self, node.clock());
+    MeterRegistry registry = broker.metrics().registry();
+    Gauge.builder("gateway.exchanges", routes, Routes::exchangeCount)
+        .description("Exchanges in the cluster")
+        .register(registry);
+    Gauge.builder("gateway.bindings", routes, all -> all.bindingCount())
+        .description("Bindings in the cluster")
+        .register(registry);
+  }
+
+  @Override
+  public CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost) {
+    return Futures.call(
+        () -> {
+          if (virtualHost.isEmpty()) {
+            throw new GatewayException(
+                GatewayException.Kind.INVALID, "the virtual host must not be empty");
+          }
+          GatewayLimits.requireName("a virtual host", virtualHost);
+          return completedFuture(client(new Caller(broker, context, virtualHost)));
+        });
+  }
+
+  @Override
+  public void close() {
+    taps.close();
+    dispatcher.close();
+    own.connection().close();
+  }
+
+  private GatewayClient client(Caller caller) {
+    int number = (int) (connected.getAndIncrement() % CLIENT_NUMBERS);
+    var owner = new DeclaredQueue.Owner(self, taps.incarnation(), number);
+    var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);
+    var queues = new ClientQueues(caller, routes, definitions, removals, exclusive);
+    clients.add(owner);
+    return new LocalClient(
+        new ClientExchanges(caller, routes, definitions, removals),
+        queues,
+        exclusive,
+        new ClientBindings(caller, routes, definitions, removals, queues),
+        dispatcher.open(caller, number),
+        new ClientConsumers(node.executor()),
+        () -> clients.remove(owner));
+  }
+
+  private RequestContext ownContext(String listener) {
+    return RequestContext.ofClient(PRINCIPAL, broker.connect(listener, ""));
+  }
+}

@@ -1,0 +1,202 @@
+package dev.funes.gateway.publish;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.quota.Throttle;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.route.Router;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.tap.TapAddress;
+import dev.funes.security.Operation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Authorizes, routes and charges the messages of one client, in order. A message that has to wait,
+ * for a read barrier or for a built-in exchange, holds back the later ones. Thread-safe.
+ */
+public final class ClientPublisher {
+  /** Roughly the heap that a message takes besides its bytes, and that each of its copies adds. */
+  private static final int MESSAGE_OVERHEAD_BYTES = 512;
+
+  private static final int COPY_OVERHEAD_BYTES = 128;
+  private static final CompletableFuture<Void> DONE = completedFuture(null);
+
+  private final Caller caller;
+  private final Dispatcher dispatcher;
+  private final Routes routes;
+  private final Router router;
+  private final Definitions definitions;
+  private final ConnectionQuota quota;
+  private final Sender sender;
+
+  /** The messages without a result, and one more until {@link #drain} is called. */
+  private final AtomicLong pending = new AtomicLong(1);
+
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+  /** Completes when every earlier message has its place in the order. */
+  private volatile CompletableFuture<Void> queued = DONE;
+
+  private volatile CompletableFuture<Void> room = DONE;
+  private volatile long lastBytes;
+
+  ClientPublisher(
+      Caller caller,
+      int number,
+      Dispatcher dispatcher,
+      Routes routes,
+      Router router,
+      Definitions definitions) {
+    this.caller = caller;
+    this.dispatcher = dispatcher;
+    this.routes = routes;
+    this.router = router;
+    this.definitions = definitions;
+    this.quota = caller.context().connection().quota();
+    this.sender =
+        new Sender() {
+          @Override
+          public int number() {
+            return number;
+          }
+
+          @Override
+          public void pauseUntil(CompletableFuture<Void> until) {
+            room = until;
+          }
+        };
+  }
+
+  public synchronized CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
+    List<String> keys = keys(message, moreKeys);
+    Outgoing record = dispatcher.record(message);
+    long held = record.bytes() + MESSAGE_OVERHEAD_BYTES;
+    lastBytes = held;
+    pending.incrementAndGet();
+    quota.begin(held);
+    CompletableFuture<Dispatcher.Dispatched> dispatched =
+        queued
+            .thenCompose(_ -> route(message, keys))
+            .thenApply(targets -> dispatch(message, record, targets));
+    queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
+    return dispatched
+        .thenCompose(Dispatcher.Dispatched::committed)
+        .whenComplete(
+            (_, _) -> {
+              quota.end(held);
+              release();
+            });
+  }
+
+  /** See {@link dev.funes.gateway.GatewayClient#capacity}. */
+  public CompletableFuture<Void> capacity() {
+    return queued
+        .thenCompose(_ -> room)
+        .thenCompose(_ -> caller.context().produceThrottle().whenAllowed(() -> {}))
+        .thenCompose(
+            _ -> {
+              CompletableFuture<Void> free = new CompletableFuture<>();
+              quota.whenCapacity(lastBytes, () -> free.complete(null));
+              return free;
+            });
+  }
+
+  /** Completes when every message has a result. Call it once. */
+  public CompletableFuture<Void> drain() {
+    release();
+    return drained;
+  }
+
+  private void release() {
+    if (pending.decrementAndGet() == 0) {
+      drained.complete(null);
+    }
+  }
+
+  private CompletableFuture<Targets> route(Message message, List<String> keys) {
+    Supplier<Targets> lookup =
+        () -> router.route(caller.virtualHost(), message.exchange(), keys, message.headers());
+    boolean byName = message.exchange().isEmpty();
+    CompletableFuture<Targets> found =
+        (byName ? routes.ready() : authorizeExchange(message.exchange()))
+            .thenCompose(
+                _ -> {
+                  Targets targets = lookup.get();
+                  return !targets.isEmpty() || routes.hasSyncedRecently()
+                      ? completedFuture(targets)
+                      : Futures.retry(routes::sync).thenApply(_ -> lookup.get());
+                });
+    return byName && !caller.context().principal().isUnrestricted()
+        ? found.thenCompose(targets -> authorizeQueues(keys).thenApply(_ -> targets))
+        : found;
+  }
+
+  private CompletableFuture<Void> authorizeExchange(String name) {
+    return caller
+        .requireOnExchange(Operation.WRITE, name)
+        .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
+        .thenAccept(
+            found -> {
+              if (found.orElseThrow(() -> caller.noExchange(name)).getInternal()) {
+                throw new GatewayException(
+                    GatewayException.Kind.ACCESS_DENIED,
+                    "cannot publish to internal " + caller.exchange(name));
+              }
+            });
+  }
+
+  /** Also for queues that do not exist, so that the result does not reveal which ones do. */
+  private CompletableFuture<Void> authorizeQueues(List<String> names) {
+    // A reply address cannot be guessed, so knowing it is the permission.
+    CompletableFuture<Void> allowed = caller.broker().authorizer().ready(caller.context());
+    for (String name : names) {
+      if (!name.startsWith(TapAddress.REPLY_PREFIX)) {
+        String resource = caller.queueResource(name);
+        Topic topic = dispatcher.topicOf(resource);
+        String written = topic == null ? resource : topic.name();
+        allowed = allowed.thenCompose(_ -> caller.requireWriteToQueue(name, written));
+      }
+    }
+    return allowed;
+  }
+
+  private Dispatcher.Dispatched dispatch(Message message, Outgoing record, Targets targets) {
+    String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
+    Dispatcher.Dispatched dispatched =
+        dispatcher.dispatch(
+            caller.context().connection().listener(), sender, record, topic, targets);
+    Throttle throttle = caller.context().produceThrottle();
+    if (throttle.isLimited()) {
+      throttle.charge(record.bytes() * Math.max(1, dispatched.copies()));
+    }
+    if (dispatched.copies() > 2) {
+      long more = (long) COPY_OVERHEAD_BYTES * dispatched.copies();
+      quota.begin(more);
+      var _ = dispatched.committed().whenComplete((_, _) -> quota.end(more));
+    }
+    return dispatched;
+  }
+
+  private static List<String> keys(Message message, List<String> more) {
+    GatewayLimits.require(
+        "the routing keys of a message", more.size() + 1L, GatewayLimits.ROUTING_KEYS_MAX);
+    List<String> keys =
+        more.isEmpty()
+            ? List.of(message.routingKey())
+            : Stream.concat(Stream.of(message.routingKey()), more.stream()).distinct().toList();
+    keys.forEach(key -> GatewayLimits.requireKey("a routing key", key));
+    return keys;
+  }
+}

@@ -1,0 +1,246 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.route.Router;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.tap.Inbox;
+import dev.funes.gateway.tap.TapAddress;
+import dev.funes.record.Header;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends a message to the topic of its exchange, to the topic of each stored queue that it is
+ * routed to, and to the inbox of each node that has such a tap. It checks no permissions.
+ * Thread-safe.
+ */
+public final class Dispatcher implements AutoCloseable {
+  /** The listener under which the gateway's own traffic counts. */
+  public static final String LISTENER = "gateway";
+
+  private final ListenerContext node;
+  private final Function<String, RequestContext> contexts;
+  private final Routes routes;
+  private final Router router;
+  private final Definitions definitions;
+  private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
+  private final Counter routed;
+  private final Counter unroutable;
+  private final Counter failed;
+
+  /** The forwarders limit what they have in flight themselves. */
+  private final Sender forwarders =
+      new Sender() {
+        @Override
+        public int number() {
+          return 0;
+        }
+
+        @Override
+        public void pauseUntil(CompletableFuture<Void> room) {}
+      };
+
+  /**
+   * The appends of one message.
+   *
+   * @param copies the number of records
+   * @param committed completes with false if the message reached no queue
+   */
+  record Dispatched(int copies, CompletableFuture<Boolean> committed) {}
+
+  private record Copy(Topic topic, Outgoing record, long bytes) {}
+
+  /**
+   * @param contexts opens a connection with the node's authority for a listener
+   */
+  public Dispatcher(
+      ListenerContext node,
+      Function<String, RequestContext> contexts,
+      Routes routes,
+      Definitions definitions) {
+    this.node = node;
+    this.contexts = contexts;
+    this.routes = routes;
+    this.router = new Router(routes);
+    this.definitions = definitions;
+    MeterRegistry registry = node.broker().metrics().registry();
+    this.routed = counter(registry, "routed");
+    this.unroutable = counter(registry, "unroutable");
+    this.failed = counter(registry, "failed");
+    Gauge.builder(
+            "gateway.unconfirmed.bytes",
+            publishers,
+            all -> all.values().stream().mapToLong(Publisher::bytes).sum())
+        .description("Bytes of the published messages that are not committed yet, for each copy")
+        .register(registry);
+  }
+
+  /** Opens the publishing side of a client. */
+  public ClientPublisher open(Caller caller, int number) {
+    return new ClientPublisher(caller, number, this, routes, router, definitions);
+  }
+
+  /**
+   * Routes a message through its exchange, for a forwarder. Calls keep their order while {@link
+   * Routes#ready} is complete, which the caller waits for first.
+   *
+   * @param skipQueue selects stored queues, by resource name, that get no copy
+   * @param keepInExchangeTopic false if the message comes from that topic
+   * @return false if the message reached no queue, or the exchange does not exist
+   */
+  public CompletableFuture<Boolean> forward(
+      String virtualHost,
+      Message message,
+      Predicate<String> skipQueue,
+      boolean keepInExchangeTopic) {
+    return Futures.call(
+        () -> {
+          Targets targets =
+              router.route(
+                  virtualHost,
+                  message.exchange(),
+                  List.of(message.routingKey()),
+                  message.headers());
+          targets.queues().removeIf(skipQueue);
+          String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
+          String kept = keepInExchangeTopic && routes.exchangeOfTopic(topic) != null ? topic : null;
+          return dispatch(LISTENER, forwarders, record(message), kept, targets).committed();
+        });
+  }
+
+  /** Appends a record to a topic, for a forwarder. Fails with UNKNOWN_TOPIC if there is none. */
+  public CompletableFuture<Void> append(
+      String topic, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+    return Futures.call(
+        () -> {
+          Topic found = node.broker().view().topic(topic);
+          if (found == null) {
+            throw new BrokerException(Errors.unknownTopic(topic));
+          }
+          Outgoing record = new Outgoing(node.clock().millis(), key, value, headers);
+          Publisher publisher = publisher(LISTENER);
+          publisher.check(found, record, record.bytes());
+          return publisher.append(found, record, record.bytes(), forwarders).copy();
+        });
+  }
+
+  @Override
+  public void close() {
+    publishers.values().forEach(Publisher::close);
+  }
+
+  Outgoing record(Message message) {
+    return new Outgoing(
+        node.clock().millis(), message.key(), message.value(), message.recordHeaders());
+  }
+
+  /** Returns the topic that a stored queue reads; null if there is no such queue. */
+  @Nullable Topic topicOf(String queue) {
+    CatalogEntry entry = routes.catalog().get(CatalogKind.QUEUE, queue);
+    return entry == null ? null : node.broker().view().topic(entry.topicId());
+  }
+
+  /** Throws, and appends nothing, if one of the topics would reject the record. */
+  Dispatched dispatch(
+      String listener,
+      Sender sender,
+      Outgoing record,
+      @Nullable String exchangeTopic,
+      Targets targets) {
+    GatewayLimits.require(
+        "the stored queues of a message", targets.queues().size(), GatewayLimits.COPIES_MAX);
+    long bytes = record.bytes();
+    List<Copy> copies = new ArrayList<>(targets.queues().size() + 1);
+    Set<String> topics = HashSet.newHashSet(targets.queues().size());
+    for (String queue : targets.queues()) {
+      Topic topic = topicOf(queue);
+      // Queues that read the same topic share one copy.
+      if (topic != null && !ResourceNames.isReserved(topic.name()) && topics.add(topic.name())) {
+        copies.add(new Copy(topic, record, bytes));
+      }
+    }
+    if (!targets.taps().isEmpty()) {
+      addInboxCopies(record, targets.taps(), copies);
+    }
+    boolean isRouted = !copies.isEmpty();
+    Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
+    if (kept != null) {
+      copies.add(new Copy(kept, record, bytes));
+    }
+    Publisher publisher = publisher(listener);
+    copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
+    List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
+    for (Copy copy : copies) {
+      CompletableFuture<Void> append =
+          publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
+      // A queue that is deleted meanwhile would have lost the message anyway.
+      appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, append));
+    }
+    CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
+    return new Dispatched(
+        copies.size(),
+        all.handle(
+            (_, failure) -> {
+              (failure != null ? failed : isRouted ? routed : unroutable).increment();
+              if (failure != null) {
+                throw GatewayException.from(failure);
+              }
+              return isRouted;
+            }));
+  }
+
+  private void addInboxCopies(Outgoing record, Set<TapAddress> taps, List<Copy> copies) {
+    Map<Integer, List<String>> byNode = new HashMap<>();
+    taps.forEach(tap -> byNode.computeIfAbsent(tap.node(), _ -> new ArrayList<>()).add(tap.id()));
+    byNode.forEach(
+        (id, tapIds) -> {
+          Topic inbox = node.broker().view().topic(Inbox.topic(id));
+          for (int from = 0; inbox != null && from < tapIds.size(); from += Inbox.TAPS_MAX) {
+            int to = Math.min(tapIds.size(), from + Inbox.TAPS_MAX);
+            Outgoing addressed = record.with(Inbox.header(tapIds.subList(from, to)));
+            copies.add(new Copy(inbox, addressed, addressed.bytes()));
+          }
+        });
+  }
+
+  private Publisher publisher(String listener) {
+    Publisher known = publishers.get(listener);
+    return known != null
+        ? known
+        : publishers.computeIfAbsent(listener, _ -> new Publisher(node, contexts.apply(listener)));
+  }
+
+  private static Counter counter(MeterRegistry registry, String result) {
+    return Counter.builder("gateway.messages")
+        .description("Messages that were published or forwarded through exchanges")
+        .tag("result", result)
+        .register(registry);
+  }
+}

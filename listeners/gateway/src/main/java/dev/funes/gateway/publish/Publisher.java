@@ -1,0 +1,284 @@
+package dev.funes.gateway.publish;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.AppendRequest;
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.Appender;
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
+import dev.funes.record.Compression;
+import dev.funes.record.Murmur2;
+import dev.funes.record.RecordBatch;
+import dev.funes.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * An idempotent, batching producer that all clients of one listener share. It appends with the
+ * node's own authority, so callers authorize and charge their clients.
+ *
+ * <p>Each partition has its own {@link Lane}, so a partition without a leader delays no other. A
+ * record is sent at once if its partition is idle, and otherwise joins the next batch. Thread-safe.
+ */
+final class Publisher implements AutoCloseable {
+  private final Broker broker;
+  private final RequestContext context;
+  private final Executor executor;
+  private final Appender appender;
+  private final Identities identities;
+  private final ScheduledFuture<?> ticks;
+
+  /** Queued copies of a message share its bytes, but encoded batches do not. */
+  private final long sentBytesMax;
+
+  /** Used only by the task that sends. */
+  private final RecordBatchBuilder builder;
+
+  private final AtomicBoolean sending = new AtomicBoolean();
+
+  // Guarded by this.
+  private final Map<NamedPartition, Lane> lanes = new HashMap<>();
+  private final Set<Lane> toVisit = new LinkedHashSet<>();
+  private List<Runnable> completions = new ArrayList<>();
+  private long sentBytes;
+  private boolean closed;
+
+  /** The traffic counts under the listener of the context's connection. */
+  Publisher(ListenerContext node, RequestContext context) {
+    this.broker = node.broker();
+    this.context = context;
+    this.executor = node.executor();
+    this.sentBytesMax = broker.limits().inFlightBytesMax() / 2;
+    this.appender = broker.log().openAppender(context);
+    this.builder = new RecordBatchBuilder(Compression.NONE, broker.limits().batchBytesMax());
+    // Asynchronous, because Identities calls it with its own lock held.
+    this.identities =
+        new Identities(() -> broker.log().allocateProducerId(context), () -> execute(this::tick));
+    this.ticks = node.timer().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Throws a {@link BrokerException} if the record would make the topic reject its batch. */
+  void check(Topic topic, Outgoing record, long bytes) {
+    int limit =
+        Math.min(broker.limits().recordBytesMax(), batchBytesMax(topic) - RecordBatch.HEADER_BYTES);
+    if (bytes > limit) {
+      String message =
+          "the message has %d bytes with its headers, more than the limit of %d"
+              .formatted(bytes, limit);
+      throw new BrokerException(
+          Errors.overLimit(ErrorCode.RECORD_TOO_LARGE, "message", message, limit));
+    }
+    if (record.key() == null && topic.isCompacted()) {
+      throw new BrokerException(
+          Errors.invalid("key", "the message has no key, but is routed to a compacted topic"));
+    }
+  }
+
+  /**
+   * Queues a record that has passed {@link #check}. The result is shared with other records, and
+   * completes when they are committed. It fails with UNKNOWN_TOPIC if the topic is deleted.
+   */
+  CompletableFuture<Void> append(Topic topic, Outgoing record, long bytes, Sender sender) {
+    byte[] key = record.key();
+    int partition =
+        key == null
+            ? Math.floorMod(sender.number(), topic.partitionCount())
+            : Murmur2.partition(key, topic.partitionCount());
+    CompletableFuture<Void> committed;
+    CompletableFuture<Void> room;
+    synchronized (this) {
+      if (closed) {
+        return failedFuture(new BrokerException(Errors.unavailable("this node is shutting down")));
+      }
+      Lane lane = lanes.computeIfAbsent(new NamedPartition(topic.name(), partition), this::newLane);
+      committed = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
+      room = lane.room();
+      toVisit.add(lane);
+    }
+    if (room != null) {
+      sender.pauseUntil(room);
+    }
+    wake();
+    return committed;
+  }
+
+  /** The size of the records that are not confirmed yet. */
+  synchronized long bytes() {
+    return lanes.values().stream().mapToLong(Lane::bytes).sum();
+  }
+
+  @Override
+  public void close() {
+    ticks.cancel(false);
+    synchronized (this) {
+      closed = true;
+      BrokerError error = Errors.unknownOutcome("this node is shutting down");
+      lanes.values().forEach(lane -> lane.failAll(error));
+    }
+    complete();
+    appender.close();
+    context.connection().close();
+  }
+
+  private Lane newLane(NamedPartition partition) {
+    return new Lane(partition, completion -> completions.add(completion));
+  }
+
+  private int batchBytesMax(Topic topic) {
+    return Math.min(broker.limits().batchBytesMax(), topic.batchBytesMax());
+  }
+
+  private void wake() {
+    if (!sending.get() && sending.compareAndSet(false, true)) {
+      execute(this::send);
+    }
+  }
+
+  private void send() {
+    while (true) {
+      Lane lane;
+      Lane.Attempt attempt;
+      synchronized (this) {
+        if (toVisit.isEmpty() || sentBytes >= sentBytesMax) {
+          sending.set(false);
+          return;
+        }
+        Iterator<Lane> first = toVisit.iterator();
+        lane = first.next();
+        first.remove();
+        attempt = lane.next(identities::next, System.nanoTime());
+        if (attempt == null) {
+          continue;
+        }
+        toVisit.add(lane);
+        sentBytes += attempt.batch().bytes;
+      }
+      CompletableFuture<Void> queued = new CompletableFuture<>();
+      var _ =
+          Futures.call(
+                  () ->
+                      appender.append(context, request(lane, attempt), () -> queued.complete(null)))
+              .exceptionally(failure -> new AppendResult.Failed(Errors.from(failure)))
+              .thenAccept(
+                  result -> {
+                    queued.complete(null);
+                    execute(() -> onResult(lane, attempt, result));
+                  });
+      if (!queued.isDone()) {
+        var _ = queued.thenRun(() -> execute(this::send));
+        return;
+      }
+    }
+  }
+
+  private AppendRequest request(Lane lane, Lane.Attempt attempt) {
+    for (Outgoing record : attempt.batch().records) {
+      if (!builder.append(
+          record.timestampMillis(), record.key(), record.value(), record.headers())) {
+        var _ = builder.build(); // Empties it for the next batch.
+        throw new IllegalStateException("a batch is larger than its estimate");
+      }
+    }
+    Identity identity = attempt.identity();
+    ByteBuffer batch =
+        builder.producer(identity.producerId(), identity.epoch(), attempt.sequence()).build();
+    return new AppendRequest(
+        lane.partition.topic(),
+        lane.partition.partition(),
+        () -> batch,
+        OptionalLong.empty(),
+        false,
+        batch.remaining(),
+        false);
+  }
+
+  private void onResult(Lane lane, Lane.Attempt attempt, AppendResult result) {
+    long delayMillis;
+    synchronized (this) {
+      sentBytes -= attempt.batch().bytes;
+      delayMillis = lane.onResult(attempt, result, System.nanoTime());
+    }
+    if (delayMillis > 0) {
+      CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::execute)
+          .execute(() -> visit(lane));
+      wake();
+    } else {
+      visit(lane);
+    }
+    complete();
+  }
+
+  private void visit(Lane lane) {
+    synchronized (this) {
+      failIfDeleted(lane);
+      toVisit.add(lane);
+    }
+    wake();
+    complete();
+  }
+
+  private void tick() {
+    long now = System.nanoTime();
+    synchronized (this) {
+      lanes.values().removeIf(lane -> lane.isIdle(now));
+      for (Lane lane : lanes.values()) {
+        if (lane.bytes() > 0) {
+          failIfDeleted(lane);
+          lane.expire(now);
+          toVisit.add(lane);
+        }
+      }
+    }
+    wake();
+    complete();
+  }
+
+  private void failIfDeleted(Lane lane) {
+    Topic topic = broker.view().topic(lane.partition.topic());
+    if (topic == null || !topic.hasPartition(lane.partition.partition())) {
+      lane.failAll(Errors.unknownTopic(lane.partition.topic()));
+    }
+  }
+
+  private void complete() {
+    List<Runnable> due;
+    synchronized (this) {
+      if (completions.isEmpty()) {
+        return;
+      }
+      due = completions;
+      completions = new ArrayList<>();
+    }
+    due.forEach(Runnable::run);
+  }
+
+  private void execute(Runnable task) {
+    try {
+      executor.execute(task);
+    } catch (RejectedExecutionException e) {
+      // The node is stopping, and close() fails what is left.
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package dev.funes.gateway.route;
+
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.GatewayException.Setting;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * A stored queue as messaging clients see it. The queue's attributes keep its declaration, so an
+ * operator can alter its settings without making the clients' declarations fail.
+ *
+ * @param isNative true if no messaging client declared the queue
+ */
+public record DeclaredQueue(Queue queue, String virtualHost, String name, boolean isNative) {
+  /** Clients of the gateway cannot extend a lease, and it ends with their connection. */
+  public static final long LEASE_MILLIS = TimeUnit.MINUTES.toMillis(30);
+
+  private static final String PREFIX = "gateway.";
+  private static final String VIRTUAL_HOST = PREFIX + "virtual-host";
+  private static final String NAME = PREFIX + "name";
+  private static final String OWNER = PREFIX + "owner";
+  private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
+
+  /** The connection that an exclusive queue belongs to. */
+  public record Owner(int node, String incarnation, int client) {}
+
+  /** An exchange, by the name that clients use. */
+  public record ExchangeName(String virtualHost, String name) {}
+
+  /** Any creator can set attributes, so they count only if they map to the queue's name. */
+  public static DeclaredQueue of(Queue queue) {
+    String host = queue.getAttributesOrDefault(VIRTUAL_HOST, "");
+    String name = queue.getAttributesOrDefault(NAME, "");
+    return !name.isEmpty() && ResourceNames.queue(host, name).equals(queue.getName())
+        ? new DeclaredQueue(queue, host, name, false)
+        : new DeclaredQueue(queue, ResourceNames.DEFAULT_VIRTUAL_HOST, queue.getName(), true);
+  }
+
+  /** Returns the request that creates a queue. The owner is used only if it is exclusive. */
+  public static CreateQueueRequest request(String virtualHost, QueueSpec spec, Owner owner) {
+    QueueArguments arguments = spec.arguments();
+    QueueSettings.Builder settings =
+        QueueSettings.newBuilder()
+            .setLeaseMillis(arguments.leaseMillis().orElse(LEASE_MILLIS))
+            .setDeliveriesMax(
+                (int) Math.min(arguments.deliveriesMax().orElse(-1), Integer.MAX_VALUE))
+            .setSingleActiveConsumer(arguments.singleActiveConsumer());
+    arguments.ttlMillis().ifPresent(settings::setTtlMillis);
+    arguments.lengthMax().ifPresent(settings::setLengthMax);
+    DeadLetterPolicy.Builder policy =
+        settings.getDeadLettersBuilder().setAction(DeadLetterPolicy.Action.DISCARD);
+    arguments
+        .deadLetterExchange()
+        .ifPresent(
+            exchange ->
+                policy
+                    .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
+                    .setTarget(target(virtualHost, exchange)));
+    arguments.deadLetterRoutingKey().ifPresent(policy::setRoutingKey);
+    CreateQueueRequest.Builder request =
+        CreateQueueRequest.newBuilder()
+            .setName(ResourceNames.queue(virtualHost, spec.name()))
+            .setSettings(settings)
+            .putAttributes(VIRTUAL_HOST, virtualHost)
+            .putAttributes(NAME, spec.name());
+    settings(spec).forEach((setting, value) -> request.putAttributes(attribute(setting), value));
+    if (spec.exclusive()) {
+      request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());
+    }
+    return request.build();
+  }
+
+  /** Returns the settings of a declaration as text. Equivalent declarations give equal results. */
+  public static Map<Setting, String> settings(QueueSpec spec) {
+    QueueArguments arguments = spec.arguments();
+    Map<Setting, String> settings = new EnumMap<>(Setting.class);
+    BiConsumer<Setting, OptionalLong> number =
+        (setting, value) -> value.ifPresent(each -> settings.put(setting, Long.toString(each)));
+    if (!spec.exclusive()) { // An exclusive queue ends with its connection anyway.
+      settings.put(Setting.DURABLE, Boolean.toString(spec.durable()));
+    }
+    settings.put(Setting.AUTO_DELETE, Boolean.toString(spec.autoDelete()));
+    number.accept(Setting.MESSAGE_TTL, arguments.ttlMillis());
+    number.accept(Setting.LENGTH_MAX, arguments.lengthMax());
+    number.accept(Setting.EXPIRES, arguments.expiresMillis());
+    number.accept(Setting.DELIVERIES_MAX, arguments.deliveriesMax());
+    if (arguments.leaseMillis().orElse(LEASE_MILLIS) != LEASE_MILLIS) {
+      number.accept(Setting.LEASE, arguments.leaseMillis());
+    }
+    arguments
+        .deadLetterExchange()
+        .ifPresent(name -> settings.put(Setting.DEAD_LETTER_EXCHANGE, name));
+    arguments
+        .deadLetterRoutingKey()
+        .ifPresent(key -> settings.put(Setting.DEAD_LETTER_ROUTING_KEY, key));
+    if (arguments.singleActiveConsumer()) {
+      settings.put(Setting.SINGLE_ACTIVE_CONSUMER, "true");
+    }
+    return settings;
+  }
+
+  /**
+   * Returns the settings that a declaration must have. A native queue accepts one that leaves out
+   * any of them, and is durable or not.
+   */
+  public Map<Setting, String> expectedOf(Map<Setting, String> received) {
+    Map<Setting, String> expected = new EnumMap<>(Setting.class);
+    for (Setting setting : Setting.values()) {
+      String value = received.get(setting);
+      Optional<String> current =
+          !isNative ? declared(setting) : value == null ? Optional.empty() : actual(setting, value);
+      current.ifPresent(text -> expected.put(setting, text));
+    }
+    return expected;
+  }
+
+  public boolean isAutoDelete() {
+    return declared(Setting.AUTO_DELETE).equals(Optional.of("true"));
+  }
+
+  /** The time without use after which the queue is deleted. */
+  public OptionalLong expiresMillis() {
+    return declared(Setting.EXPIRES).filter(text -> text.matches("[0-9]{1,18}")).stream()
+        .mapToLong(Long::parseLong)
+        .findFirst();
+  }
+
+  /** Present if the queue is exclusive. */
+  public Optional<Owner> owner() {
+    var parts = OWNER_FORMAT.matcher(queue.getAttributesOrDefault(OWNER, ""));
+    return isNative || !parts.matches()
+        ? Optional.empty()
+        : Optional.of(
+            new Owner(
+                Integer.parseInt(parts.group(1)),
+                parts.group(2),
+                Integer.parseInt(parts.group(3))));
+  }
+
+  /**
+   * Returns the exchange that the dead-letter policy names; empty unless its action is TO_EXCHANGE.
+   * The policy decides, because access rules were checked for its target.
+   */
+  public Optional<ExchangeName> deadLetterExchange() {
+    DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
+    if (policy.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
+      return Optional.empty();
+    }
+    String target = policy.getTarget();
+    String plain = target.equals(ResourceNames.DEFAULT_EXCHANGE) ? "" : target;
+    return declared(Setting.DEAD_LETTER_EXCHANGE)
+        .filter(exchange -> target(virtualHost, exchange).equals(target))
+        .map(exchange -> new ExchangeName(virtualHost, exchange))
+        .or(() -> Optional.of(new ExchangeName(ResourceNames.DEFAULT_VIRTUAL_HOST, plain)));
+  }
+
+  private Optional<String> declared(Setting setting) {
+    return Optional.ofNullable(isNative ? null : queue.getAttributesMap().get(attribute(setting)));
+  }
+
+  private Optional<String> actual(Setting setting, String received) {
+    QueueSettings settings = queue.getSettings();
+    return switch (setting) {
+      case DURABLE -> Optional.of(received);
+      case AUTO_DELETE -> Optional.of("false");
+      case MESSAGE_TTL -> limit(settings.getTtlMillis());
+      case LENGTH_MAX -> limit(settings.getLengthMax());
+      case DELIVERIES_MAX -> limit(settings.getDeliveriesMax());
+      case LEASE -> limit(settings.getLeaseMillis());
+      case SINGLE_ACTIVE_CONSUMER ->
+          Optional.of(Boolean.toString(settings.getSingleActiveConsumer()));
+      case DEAD_LETTER_EXCHANGE -> deadLetterExchange().map(ExchangeName::name);
+      case DEAD_LETTER_ROUTING_KEY ->
+          Optional.of(settings.getDeadLetters())
+              .filter(DeadLetterPolicy::hasRoutingKey)
+              .map(DeadLetterPolicy::getRoutingKey);
+      case TYPE, INTERNAL, ALTERNATE_EXCHANGE, EXPIRES -> Optional.empty();
+    };
+  }
+
+  private static Optional<String> limit(long value) {
+    return value < 0 ? Optional.empty() : Optional.of(Long.toString(value));
+  }
+
+  private static String target(String virtualHost, String exchange) {
+    return ResourceNames.exchangeTopic(virtualHost, exchange)
+        .substring(ResourceNames.EXCHANGE_PREFIX.length());
+  }
+
+  private static String attribute(Setting setting) {
+    return PREFIX + setting.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

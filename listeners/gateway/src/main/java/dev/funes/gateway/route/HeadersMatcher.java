@@ -1,0 +1,73 @@
+package dev.funes.gateway.route;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.record.Header;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Matches for headers exchanges. It compares values as UTF-8 text, and tries every binding. */
+final class HeadersMatcher implements Matcher {
+  static final String MODE = "x-match";
+  static final List<String> MODES = List.of("all", "any", "all-with-x", "any-with-x");
+
+  /** A header without a value here matches any value. */
+  private record Condition(boolean all, List<Header> headers) {
+    static Condition of(Binding binding) {
+      String mode = binding.getArgumentsOrDefault(MODE, "all");
+      List<Header> headers = new ArrayList<>();
+      binding
+          .getArgumentsMap()
+          .forEach((name, value) -> headers.add(new Header(name, value.getBytes(UTF_8))));
+      binding.getPresentHeadersList().forEach(name -> headers.add(new Header(name, null)));
+      headers.removeIf(
+          header ->
+              mode.endsWith("-with-x")
+                  ? header.name().equals(MODE)
+                  : header.name().startsWith("x-"));
+      return new Condition(mode.startsWith("all"), headers);
+    }
+
+    boolean matches(Map<String, Header> actual) {
+      for (Header wanted : headers) {
+        Header found = actual.get(wanted.name());
+        boolean matches = found != null && (wanted.value() == null || wanted.equals(found));
+        if (matches != all) {
+          return matches;
+        }
+      }
+      return all;
+    }
+  }
+
+  private final Map<StoredBinding, Condition> conditions = new ConcurrentHashMap<>();
+
+  @Override
+  public void add(StoredBinding binding) {
+    conditions.put(binding, Condition.of(binding.getBinding()));
+  }
+
+  @Override
+  public void remove(StoredBinding binding) {
+    conditions.remove(binding);
+  }
+
+  @Override
+  public void match(
+      List<String> routingKeys, List<Header> headers, Consumer<StoredBinding> matched) {
+    Map<String, Header> actual = HashMap.newHashMap(headers.size());
+    headers.forEach(header -> actual.put(header.name(), header));
+    conditions.forEach(
+        (binding, condition) -> {
+          if (condition.matches(actual)) {
+            matched.accept(binding);
+          }
+        });
+  }
+}

@@ -1,0 +1,86 @@
+package dev.funes.broker.exchange;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.proto.v1.StoredTap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The catalog entries of exchanges, bindings and taps. An exchange is stored under its topic, and a
+ * tap under its resource name. The key of a binding starts with the topic of its source.
+ */
+public final class ExchangeEntries {
+  private ExchangeEntries() {}
+
+  public static CatalogKey key(Exchange exchange) {
+    return CatalogKind.EXCHANGE.key(exchange.getTopic());
+  }
+
+  public static CatalogKey key(StoredTap tap) {
+    return CatalogKind.TAP.key(tap.getResource());
+  }
+
+  /** Equal bindings have equal keys, whatever the order of their arguments. */
+  public static CatalogKey key(StoredBinding stored) {
+    Binding binding = stored.getBinding();
+    List<String> identity = new ArrayList<>();
+    identity.add(binding.getRoutingKey());
+    identity.add(Integer.toString(binding.getArgumentsCount()));
+    new TreeMap<>(binding.getArgumentsMap())
+        .forEach((name, value) -> identity.addAll(List.of(name, value)));
+    identity.addAll(new TreeSet<>(binding.getPresentHeadersList()));
+    return CatalogKind.BINDING.key(
+        "%s/%d/%s/%s"
+            .formatted(
+                stored.getSourceTopic(),
+                binding.getDestinationTypeValue(),
+                binding.getResource(),
+                ResourceNames.hash(identity)));
+  }
+
+  /** Returns the key of the entry that the binding leads to. */
+  public static CatalogKey destination(Binding binding) {
+    CatalogKind kind =
+        switch (binding.getDestinationType()) {
+          case EXCHANGE -> CatalogKind.EXCHANGE;
+          case EXCLUSIVE_QUEUE -> CatalogKind.TAP;
+          case QUEUE, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> CatalogKind.QUEUE;
+        };
+    return kind.key(binding.getResource());
+  }
+
+  /** Returns the bindings whose source is the exchange with this topic. */
+  public static List<CatalogEntry> bindingsFrom(Catalog catalog, String topic) {
+    return catalog.scan(CatalogKind.BINDING, topic + "/");
+  }
+
+  public static Exchange exchange(CatalogEntry entry) {
+    return parse(Exchange.parser(), entry);
+  }
+
+  public static StoredBinding binding(CatalogEntry entry) {
+    return parse(StoredBinding.parser(), entry);
+  }
+
+  public static StoredTap tap(CatalogEntry entry) {
+    return parse(StoredTap.parser(), entry);
+  }
+
+  private static <T> T parse(Parser<T> parser, CatalogEntry entry) {
+    try {
+      return parser.parseFrom(entry.value());
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("cannot read the catalog entry " + entry.key(), e);
+    }
+  }
+}
