@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
@@ -29,11 +30,16 @@ import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.client.TransactionalProducer;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.proto.v1.CatalogPeerServiceGrpc;
+import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
@@ -43,9 +49,11 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProducerEpoch;
+import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.metadata.CatalogCodec;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.PeerDialer;
@@ -58,6 +66,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +95,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(3, 3));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(4, 4));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
@@ -108,7 +117,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 3");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 4");
       } finally {
         channel.shutdownNow();
       }
@@ -203,7 +212,7 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 3));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 4));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
@@ -273,12 +282,43 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 3));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 4));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
           .isEqualTo(new AccessDecision(true, rule, false, false));
-      assertThat(identityFile(1)).content().contains("\"featureLevel\" : 3");
+      assertThat(identityFile(1)).content().contains("\"featureLevel\" : 4");
+    }
+  }
+
+  @Test
+  void theCatalogIsEmptyUntilLevel4() throws Exception {
+    try (DevCluster cluster = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, FeatureLevel.TRANSACTIONS);
+        var queues = QueueServiceGrpc.newBlockingStub(channel);
+        CreateQueueRequest create = CreateQueueRequest.newBuilder().setName("jobs").build();
+        ByteBuffer change =
+            CatalogCodec.encode(CatalogChange.NONE.put(CatalogKind.TAP.key("t"), 0, new byte[1]));
+        ChangeCatalogRequest forwarded =
+            ChangeCatalogRequest.newBuilder().setChange(ByteString.copyFrom(change)).build();
+        String message = "requires feature level 4, but the cluster is at level 3";
+
+        assertThatThrownBy(() -> queues.createQueue(create)).hasMessageContaining(message);
+        assertThatThrownBy(
+                () -> CatalogPeerServiceGrpc.newBlockingStub(channel).changeCatalog(forwarded))
+            .hasMessageContaining(message);
+        assertThat(admin.listTopics()).isEmpty();
+        assertThat(cluster.node(1).replica().metadata().catalog().version()).isZero();
+
+        admin.upgradeCluster(false);
+        assertThat(queues.createQueue(create).getQueue().getOwnsTopic()).isTrue();
+        assertThat(identityFile(1)).content().contains("\"featureLevel\" : 4");
+      } finally {
+        channel.shutdownNow();
+      }
     }
   }
 

@@ -41,6 +41,9 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
   private static final int RETRY_PAUSE_MILLIS = 50;
 
+  /** Leaves time to try the next leader if this one is cut off. */
+  private static final int FORWARD_MILLIS_MAX = 5_000;
+
   private final Routing routing;
   private final Replica replica;
   private final PeerClient peers;
@@ -131,7 +134,12 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     NodeId leader = replica.leader(RaftGroupId.METADATA);
     return leader == null || leader.equals(replica.self())
         ? propose(change)
-        : peers.write(leader, CatalogMessages.request(change), ChangeCatalogResponse.class);
+        : peers.call(
+            leader,
+            CatalogMessages.request(change),
+            ChangeCatalogResponse.class,
+            FORWARD_MILLIS_MAX,
+            Errors::unknownOutcome);
   }
 
   private CompletableFuture<ChangeCatalogResponse> propose(CatalogChange change) {

@@ -14,12 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the rows of owners whose catalog entries were deleted, one slice at a time. It deletes by
  * key, because range deletions slow down every later read. Runs on the maintenance thread.
  */
 final class RowExpiry {
+  private static final Logger LOG = LoggerFactory.getLogger(RowExpiry.class);
+
   static final int SLICE_ROWS = 1_000;
 
   /** A change that was in flight when its queue was deleted can leave rows after the sweep. */
@@ -53,13 +57,9 @@ final class RowExpiry {
     // Only a round that finds nothing counts, so an interrupted sweep is repeated.
     checkedVersion = orphans.isEmpty() ? catalog.version() : -1;
     checkedMillis = nowMillis;
-    sweep = deleteNext(orphans);
-  }
-
-  private CompletableFuture<?> deleteNext(Deque<Long> orphans) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     deleteNext(orphans, done);
-    return done;
+    sweep = done;
   }
 
   private void deleteNext(Deque<Long> orphans, CompletableFuture<Void> done) {
@@ -99,7 +99,11 @@ final class RowExpiry {
                 maintenance)
             .exceptionally(
                 failure -> {
-                  done.completeExceptionally(failure); // The replica closed. A later round retries.
+                  LOG.debug(
+                      "deleting the rows of queue {} failed; a later round retries",
+                      owner,
+                      failure);
+                  done.complete(null);
                   return null;
                 });
   }

@@ -37,6 +37,7 @@ class DataGroupStateModelTest {
     List<Reply> replies = new ArrayList<>();
     StateHarness steady = new StateHarness(directory.resolve("steady"), Long.MAX_VALUE / 2);
     for (int index = 0; index < ENTRIES; index++) {
+      model.rows.index = index;
       Entry entry = entries.next();
       List<Applied> expected = new ArrayList<>();
       for (Command command : entry.commands()) {
@@ -105,6 +106,7 @@ class DataGroupStateModelTest {
               .isEqualTo(log.values.subList((int) log.start, log.values.size()));
         });
     assertSameGroups(replica.state.keyed(), model.consumerGroups);
+    model.rows.assertSame(new OwnedRows(replica.state.keyed().rows()));
   }
 
   private static void assertSameGroups(KeyedState keyed, ModelConsumerGroups model) {

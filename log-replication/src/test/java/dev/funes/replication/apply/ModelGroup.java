@@ -45,6 +45,7 @@ final class ModelGroup {
   final Map<PartitionId, Log> logs = new TreeMap<>();
   final Map<ProducerKey, Producer> producers = new HashMap<>();
   final ModelConsumerGroups consumerGroups = new ModelConsumerGroups();
+  final ModelRows rows = new ModelRows();
 
   Applied apply(Command command, long timeMillis) {
     return switch (command) {
@@ -69,8 +70,9 @@ final class ModelGroup {
         }
         yield new Done();
       }
-      case CompactionCommand _, RowCommand _, TransactionCommand _, Command.OfSlots _ ->
+      case CompactionCommand _, TransactionCommand _, Command.OfSlots _ ->
           throw new AssertionError("not modelled");
+      case RowCommand change -> rows.apply(change);
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);
       case Command.ExpireProducers(long beforeMillis) -> {
         producers.values().removeIf(producer -> producer.lastMillis < beforeMillis);

@@ -34,6 +34,9 @@ final class RandomEntries {
     for (int i = random.nextInt(4); i >= 0; i--) {
       commands.add(command());
     }
+    while (random.nextInt(3) == 0) {
+      commands.add(random.nextInt(commands.size() + 1), model.rows.next(random));
+    }
     return new Entry(timeMillis, commands);
   }
 

@@ -248,11 +248,11 @@ class PlacementCommandsTest {
     state.close();
     Path file = directory.resolve(MetadataSnapshot.FILE);
     byte[] bytes = Files.readAllBytes(file);
-    bytes[0] = 4;
+    bytes[0] = 5;
     Files.write(file, bytes);
 
     assertThatThrownBy(() -> restore(THREE))
-        .hasMessageContaining("version 4, but this version of Funes reads versions 1 to 3");
+        .hasMessageContaining("version 5, but this version of Funes reads versions 1 to 4");
   }
 
   @Test

@@ -3,6 +3,9 @@ package dev.funes.replication.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -27,6 +30,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,6 +80,7 @@ class CatchUpTest {
                       instanceof Outcome.Applied applied
                   ? applied
                   : null);
+      trio.putRow(trio.raftGroupOf(topic, 0), 1, new byte[] {7});
       writeUntilPurged(trio, topic);
       write(trio, another, 2);
       awaitRewrittenSegment(trio, prices);
@@ -83,6 +89,8 @@ class CatchUpTest {
       write(trio, topic, 4); // while it copies
 
       trio.awaitEqualReplicas();
+      assertThat(trio.replica(away).dataGroup(trio.raftGroupOf(topic, 0)).rows().owners())
+          .containsExactly(1L);
       assertThat(trio.checkpoints.reads)
           .as("a rewritten segment")
           .anyMatch(read -> read.matches(".*/prices-.*/\\d{20}\\.\\d+\\.log from 0"));
@@ -172,7 +180,15 @@ class CatchUpTest {
     try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
       trio.createTopic("first", 1, TestCommands.SMALL);
       NodeId away = trio.ids().get(2);
+      CatalogKey gone = CatalogKind.QUEUE.key("gone");
+      CatalogKey added = CatalogKind.QUEUE.key("added");
+      trio.changeCatalog(CatalogChange.NONE.put(gone, CatalogChange.ABSENT, new byte[1]));
+      trio.awaitEqualReplicas();
       trio.stop(away);
+      trio.changeCatalog(
+          CatalogChange.NONE
+              .delete(gone, CatalogChange.ANY)
+              .put(added, CatalogChange.ABSENT, new byte[1]));
       for (int round = 0; round < 4; round++) {
         for (int i = 0; i < 8; i++) {
           trio.createTopic("topic-" + round + "-" + i, 1, TestCommands.SMALL);
@@ -183,12 +199,27 @@ class CatchUpTest {
       int count = createTopicsUntilPurged(trio, 33);
 
       trio.start(away);
+      Set<CatalogKey> announced = ConcurrentHashMap.newKeySet();
+      trio.replica(away)
+          .metadata()
+          .groupState()
+          .addCatalogListener(
+              update -> {
+                for (CatalogKey key : update.keys()) {
+                  if (update.after().get(key) == null) {
+                    announced.remove(key);
+                  } else {
+                    announced.add(key);
+                  }
+                }
+              });
 
       await()
           .atMost(ReplicaTrio.PATIENCE)
           .until(() -> trio.replica(away).view().topics().size() == count);
       assertThat(trio.checkpoints.described).contains(RaftGroupId.METADATA);
       trio.awaitEqualReplicas();
+      assertThat(announced).containsExactly(added);
       lead(trio, RaftGroupId.METADATA, away);
       trio.createTopic("by the new leader".replace(' ', '-'), 1, TestCommands.SMALL);
       trio.stop(away);

@@ -3,6 +3,7 @@ package dev.funes.replication.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -17,11 +18,13 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.LocalCheckpoints;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.stall.StallRecovery;
 import dev.funes.testing.FreePorts;
@@ -191,6 +194,33 @@ public final class ReplicaTrio implements AutoCloseable {
     };
   }
 
+  /**
+   * Makes a change that expects its entries to be absent or present, so that a repeat conflicts.
+   */
+  public void changeCatalog(CatalogChange change) {
+    onAny(
+        replica ->
+            replica.changeCatalog(change).orTimeout(30, TimeUnit.SECONDS).join()
+                    instanceof CatalogOutcome.Failed
+                ? null
+                : true);
+  }
+
+  /** Writes a row, whatever the owner's version is. */
+  public void putRow(RaftGroupId id, long owner, byte[] key) {
+    onAny(
+        replica -> {
+          DataGroup group = replica.dataGroup(id);
+          RowCommand put =
+              new RowCommand.ChangeRows(
+                  owner,
+                  group.rows().version(owner),
+                  List.of(new RowCommand.Row(key, key)),
+                  List.of());
+          return group.propose(put).join() instanceof Outcome.RowsChanged changed ? changed : null;
+        });
+  }
+
   /** Tries an append on every node until one gives an answer that stands. */
   public Outcome append(Topic topic, int partition, ByteBuffer batch) {
     return onAny(
@@ -253,6 +283,7 @@ public final class ReplicaTrio implements AutoCloseable {
                 for (Map.Entry<String, String> each : all.entrySet()) {
                   String name = each.getKey();
                   if (name.startsWith("topic ")
+                      || name.equals("catalog")
                       || replica.dataGroups().stream()
                           .anyMatch(group -> name.startsWith(partitions(group)))) {
                     assertThat(own).as("node %s", replica.self()).contains(each);
@@ -280,6 +311,12 @@ public final class ReplicaTrio implements AutoCloseable {
       }
     }
     replica.view().topics().forEach(topic -> prints.put("topic " + topic.name(), topic.toString()));
+    prints.put(
+        "catalog",
+        replica.metadata().catalog().entries().stream()
+            .map(each -> each.key() + " " + each.version())
+            .toList()
+            .toString());
     return prints;
   }
 

@@ -53,7 +53,8 @@ public final class QueueDefinitions {
           Duration.ofHours(24).toMillis(),
           LogSettings.UNLIMITED);
 
-  private static final int ATTEMPTS_MAX = 10;
+  /** The pauses between them add up to 6.5 s, which outlasts an election. */
+  private static final int ATTEMPTS_MAX = 13;
 
   private final Routing routing;
   private final CatalogApi catalog;

@@ -1,0 +1,116 @@
+package dev.funes.broker.queue.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterPolicy.Action;
+import dev.funes.proto.v1.QueueSettings;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+class QueueRulesTest {
+  @Test
+  void everySettingOutOfRangeIsRejectedByName() {
+    rejects(
+        "lease_millis",
+        "must be 100 to 43200000 (12 hours), was 99",
+        settings().setLeaseMillis(99));
+    rejects("lease_millis", "was 43200001", settings().setLeaseMillis(43_200_001));
+    rejects(
+        "deliveries_max",
+        "must be 1 or more, or -1 for no limit, was 0",
+        settings().setDeliveriesMax(0));
+    rejects("ttl_millis", "was -2", settings().setTtlMillis(-2));
+    rejects("ttl_millis", "100 years", settings().setTtlMillis(Long.MAX_VALUE));
+    rejects("length_max", "was -2", settings().setLengthMax(-2));
+    rejects("filter", "filter ", settings().setFilter("key =="));
+    rejects(
+        "dead_letters.action",
+        "99 is unknown",
+        settings().setDeadLetters(DeadLetterPolicy.newBuilder().setActionValue(99)));
+    rejects(
+        "dead_letters.target",
+        "must be empty unless",
+        settings().setDeadLetters(policy(Action.KEEP, "dead")));
+    rejects(
+        "dead_letters.target",
+        "queue name must not be empty",
+        settings().setDeadLetters(policy(Action.TO_QUEUE, "")));
+    rejects(
+        "dead_letters.target",
+        "at most 1024 bytes",
+        settings().setDeadLetters(policy(Action.TO_EXCHANGE, "é".repeat(513))));
+    rejects(
+        "dead_letters.routing_key",
+        "must be absent",
+        settings().setDeadLetters(policy(Action.TO_QUEUE, "dead").setRoutingKey("")));
+    rejects(
+        "dead_letters.routing_key",
+        "at most 255 bytes",
+        settings().setDeadLetters(policy(Action.TO_EXCHANGE, "").setRoutingKey("k".repeat(256))));
+  }
+
+  @Test
+  void theRestOfARequestIsCheckedToo() {
+    rejects("name", "queue name must consist of", request().setName("a b"));
+    rejects("topic", "topic name must not be", request().setTopic(".."));
+    rejects("partition_count", "was -1", request().setPartitionCount(-1));
+    rejects("attributes", "at most 16384 bytes", request().putAttributes("a", "v".repeat(16_384)));
+    rejects("start_offsets", "0 or more", request().addStartOffsets(-1));
+    rejects("start_offsets", "start_at_end", request().addStartOffsets(1).setStartAtEnd(true));
+  }
+
+  @Test
+  void presentSettingsReplaceOldOnesAndAPolicyIsReplacedWhole() {
+    QueueSettings first =
+        settings()
+            .setTtlMillis(0)
+            .setLengthMax(0)
+            .setDeliveriesMax(-1)
+            .setFilter("offset > 1")
+            .setDeadLetters(policy(Action.TO_EXCHANGE, "dlx").setRoutingKey("k"))
+            .build();
+    QueueSettings second =
+        settings().setFilter("").setDeadLetters(DeadLetterPolicy.getDefaultInstance()).build();
+
+    assertThat(QueueRules.override(QueueRules.override(QueueRules.DEFAULTS, first), second))
+        .isEqualTo(
+            QueueRules.DEFAULTS.toBuilder()
+                .setTtlMillis(0)
+                .setLengthMax(0)
+                .setDeliveriesMax(-1)
+                .build());
+    assertThat(QueueRules.DEFAULTS.getAllFields())
+        .hasSameSizeAs(QueueSettings.getDescriptor().getFields());
+  }
+
+  private static QueueSettings.Builder settings() {
+    return QueueSettings.newBuilder();
+  }
+
+  private static CreateQueueRequest.Builder request() {
+    return CreateQueueRequest.newBuilder().setName("jobs");
+  }
+
+  private static DeadLetterPolicy.Builder policy(Action action, String target) {
+    return DeadLetterPolicy.newBuilder().setAction(action).setTarget(target);
+  }
+
+  private static void rejects(String field, String message, QueueSettings.Builder given) {
+    rejects(field, message, () -> QueueRules.override(QueueRules.DEFAULTS, given.build()));
+  }
+
+  private static void rejects(String field, String message, CreateQueueRequest.Builder given) {
+    rejects(field, message, () -> QueueRules.requireValid(given.build()));
+  }
+
+  private static void rejects(String field, String message, ThrowingCallable check) {
+    assertThatThrownBy(check)
+        .isInstanceOfSatisfying(
+            BrokerException.class, e -> assertThat(e.error().field()).isEqualTo(field))
+        .hasMessageContaining(message);
+  }
+}
