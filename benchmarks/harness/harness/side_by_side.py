@@ -43,18 +43,24 @@ class FunesNodes(Funes):
         return self._kafka_load()
 
 
-def parser_for(name: str, description: str | None) -> argparse.ArgumentParser:
+def funes_parser_for(name: str, description: str | None) -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         description=description, formatter_class=argparse.ArgumentDefaultsHelpFormatter
     )
     add = parser.add_argument
     add("--heap", default="512m", help="heap of each node")
-    add("--one-system", choices=SYSTEMS, help="measure only this system")
     add("--funes", type=Path, help="the funes command, instead of the release build")
     add("--work", type=Path, default=ROOT / "target" / name, help="for data and logs")
-    add("--cache", type=Path, default=CACHE, help="for Kafka's jars and the compiled client")
     add("--port-base", type=int, default=19_300, help="the next 40 ports must be free")
     add("--force", action="store_true", help="run even if the machine is busy")
+    return parser
+
+
+def parser_for(name: str, description: str | None) -> argparse.ArgumentParser:
+    parser = funes_parser_for(name, description)
+    add = parser.add_argument
+    add("--one-system", choices=SYSTEMS, help="measure only this system")
+    add("--cache", type=Path, default=CACHE, help="for Kafka's jars and the compiled client")
     return parser
 
 
@@ -75,8 +81,8 @@ def systems_of(options: argparse.Namespace) -> Sequence[str]:
     return (options.one_system,) if options.one_system else SYSTEMS
 
 
-def prepare(options: argparse.Namespace) -> Places:
-    """Finds the JDK and Funes, checks that the machine is idle, and installs Kafka."""
+def prepare_funes(options: argparse.Namespace) -> Places:
+    """Finds the JDK and Funes, and checks that the machine is idle."""
     found = subprocess.run([ROOT / "deploy" / "find-jdk"], capture_output=True, text=True)
     if found.returncode != 0:
         raise Failed(found.stderr.strip())
@@ -85,12 +91,17 @@ def prepare(options: argparse.Namespace) -> Places:
     funes = options.funes or next((cache.parents[1] / "bin" / "funes" for cache in caches), None)
     if funes is None or not os.access(funes, os.X_OK):
         raise Failed("no funes command: run mvn -Prelease -DskipTests package, or use --funes")
-    work, cache = options.work.resolve(), options.cache.resolve()
+    work = options.work.resolve()
     work.mkdir(parents=True, exist_ok=True)
     objections = machine.objections(work)
     if objections and not options.force:
         raise Failed("; ".join(objections) + "; use --force to run anyway")
-    places = Places(ROOT, work, cache, funes.resolve(), jdk, jdk, None, options.port_base)
+    return Places(ROOT, work, CACHE, funes.resolve(), jdk, jdk, None, options.port_base)
+
+
+def prepare(options: argparse.Namespace) -> Places:
+    """Like prepare_funes, and also installs Kafka."""
+    places = replace(prepare_funes(options), cache=options.cache.resolve())
     kafka.install(places)
     return places
 
