@@ -1,0 +1,45 @@
+package dev.funes.client;
+
+import java.time.Duration;
+
+/** The examples of docs/queues.md, compiled. */
+@SuppressWarnings("FutureReturnValueIgnored") // an unconfirmed record is delivered again
+abstract class QueueExamples {
+  volatile boolean running;
+
+  abstract void process(byte[] value);
+
+  void work(ClientConfig config) {
+    try (QueueConsumer jobs = QueueConsumer.open(config, "jobs")) {
+      while (running) {
+        for (QueueRecord job : jobs.poll(Duration.ofSeconds(1))) {
+          process(job.value());
+          job.ack();
+        }
+      }
+    }
+  }
+
+  void workSlowly(ClientConfig config) {
+    QueueOptions options = QueueOptions.DEFAULTS.withPrefetch(1).withAutoExtend(true);
+    try (QueueConsumer jobs = QueueConsumer.open(config, "jobs", options)) {
+      while (running) {
+        for (QueueRecord job : jobs.poll(1, Duration.ofSeconds(1))) {
+          try {
+            process(job.value());
+            job.ack();
+          } catch (RuntimeException e) {
+            job.nack(Duration.ofSeconds(10L * job.deliveryCount()));
+          }
+        }
+      }
+    }
+  }
+
+  void sendLater(Producer producer, byte[] value) {
+    producer.send(
+        ProducerRecord.of("jobs", null, value)
+            .withDelay(Duration.ofMinutes(10))
+            .withTimeToLive(Duration.ofHours(1)));
+  }
+}
