@@ -81,6 +81,19 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aQueueStandsForItsGroupAndItsTopic() {
+    assertThat(admin("acl add worker --consumer --queue jobs").succeeded().lines()).hasSize(3);
+    admin("acl test worker read --group jobs").succeeded();
+    admin("acl test worker read --topic jobs").succeeded();
+    assertThat(admin("acl add sender --producer --queue jobs -f json").succeeded().lines())
+        .singleElement()
+        .asString()
+        .contains("write", "topic");
+    admin("acl remove worker --consumer --queue jobs").succeeded();
+    admin("acl remove sender --producer --queue jobs").succeeded();
+  }
+
+  @Test
   void rolesBecomeRulesAndTestNamesTheOneThatDecides() {
     String consumer = "cy --consumer --topic-prefix pay. --group billing";
     assertThat(admin("acl add " + consumer).succeeded().text())

@@ -63,6 +63,22 @@ class InterruptionTest {
   }
 
   @Test
+  void queueConsumeEndsItsCommandAndGivesTheRecordBack() throws Exception {
+    cli().run("queue", "create", "work").succeeded();
+    cli().run("produce", "work", "job").succeeded();
+    Process consume =
+        start("queue", "consume", "work", "--exec", "trap 'exit 0' TERM; echo started; sleep 300");
+    await().atMost(WAIT_MAX).until(() -> Files.readString(out()).contains("started"));
+    List<ProcessHandle> commands = consume.descendants().toList();
+
+    end(consume);
+
+    await().atMost(WAIT_MAX).until(() -> !commands.getFirst().isAlive());
+    assertThat(cli().run("queue", "consume", "work", "-e", "-f", "json").succeeded().text())
+        .contains("\"value\":\"job\"");
+  }
+
+  @Test
   void produceTellsHowFarItCameAndHowToGoOn() throws Exception {
     cli().run("topic", "create", "written").succeeded();
     Process produce = start("produce", "written");

@@ -124,6 +124,7 @@ class UsageTest {
             "top",
             "explain",
             "explain group",
+            "explain queue",
             "explain topic",
             "explain node",
             "doctor",

@@ -37,6 +37,15 @@ public final class DiagnosticsAdmin {
   }
 
   /**
+   * Explains why the records of a queue wait.
+   *
+   * @throws FunesException with {@link ErrorCode#UNKNOWN_QUEUE} if the queue does not exist
+   */
+  public Explanation explainQueue(String queue) {
+    return explain(ExplainRequest.newBuilder().setQueue(queue));
+  }
+
+  /**
    * Explains the state of a node, which need not be running.
    *
    * @throws FunesException with {@link ErrorCode#INVALID_ARGUMENT} if it is not in the cluster

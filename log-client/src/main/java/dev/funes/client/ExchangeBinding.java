@@ -2,6 +2,7 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.Binding;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,11 @@ public final class ExchangeBinding {
    */
   public String resource() {
     return message.getResource();
+  }
+
+  /** Returns the headers that a headers exchange matches with any value. */
+  public List<String> presentHeaders() {
+    return List.copyOf(message.getPresentHeadersList());
   }
 
   @Override

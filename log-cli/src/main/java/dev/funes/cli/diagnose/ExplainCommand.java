@@ -4,6 +4,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.Groups;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.Queues;
 import dev.funes.cli.console.Subcommands;
 import dev.funes.cli.console.Topics;
 import dev.funes.client.Admin;
@@ -20,9 +21,10 @@ import picocli.CommandLine.Spec;
 /** {@code funes explain}. */
 @Command(
     name = "explain",
-    description = "Explain why a group, topic or node lags or is unavailable.",
+    description = "Explain why a group, queue, topic or node lags or is unavailable.",
     subcommands = {
       ExplainCommand.OfGroup.class,
+      ExplainCommand.OfQueue.class,
       ExplainCommand.OfTopic.class,
       ExplainCommand.OfNode.class
     },
@@ -30,6 +32,7 @@ import picocli.CommandLine.Spec;
       "%nThe exit code is 10 if there is a problem, and 0 if there are only warnings.",
       "%nExamples:",
       "  funes explain group shipping",
+      "  funes explain queue jobs",
       "  funes explain topic orders",
       "  funes explain node 2"
     })
@@ -77,6 +80,25 @@ public final class ExplainCommand extends Subcommands {
         return admin.diagnostics().explainGroup(group);
       } catch (FunesException e) {
         throw Groups.explain(admin, group, e);
+      }
+    }
+  }
+
+  @Command(
+      name = "queue",
+      description = "Explain why the records of a queue wait.",
+      footer = {"%nExamples:", "  funes explain queue jobs"})
+  @SuppressWarnings("NullAway.Init") // picocli sets the field before call()
+  static final class OfQueue extends OfSubject {
+    @Parameters(paramLabel = "QUEUE", description = "The queue.")
+    private String queue;
+
+    @Override
+    Explanation explain(Admin admin) {
+      try {
+        return admin.diagnostics().explainQueue(queue);
+      } catch (FunesException e) {
+        throw Queues.explain(admin, queue, e);
       }
     }
   }

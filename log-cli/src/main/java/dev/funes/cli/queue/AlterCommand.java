@@ -41,8 +41,8 @@ final class AlterCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "nothing to change: give a setting, such as --lease");
     }
-    QueueInfo queue = Queues.call(connection, name, queues -> queues.alter(name, changes));
-    Queues.print(
+    QueueInfo queue = QueueActions.call(connection, name, queues -> queues.alter(name, changes));
+    QueueActions.print(
         spec,
         format,
         "altered queue %s: %s".formatted(name, SettingOptions.describe(queue.settings())),

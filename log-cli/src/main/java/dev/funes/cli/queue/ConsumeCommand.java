@@ -6,6 +6,7 @@ import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Interruption;
+import dev.funes.cli.console.Queues;
 import dev.funes.cli.console.StandardStreams;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.JsonRecordFormat;

@@ -91,7 +91,7 @@ final class CreateCommand implements Callable<Integer> {
     String text =
         (created ? "created queue %s on topic %s: %s" : "queue %s already exists on topic %s: %s")
             .formatted(name, queue.topic(), SettingOptions.describe(queue.settings()));
-    Queues.print(
+    QueueActions.print(
         spec,
         format,
         text,

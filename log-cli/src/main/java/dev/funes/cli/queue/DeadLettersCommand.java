@@ -56,7 +56,7 @@ final class DeadLettersCommand implements Callable<Integer> {
     if (count != null && count < 1) {
       throw new ParameterException(spec.commandLine(), "-n must be at least 1, was " + count);
     }
-    boolean more = Queues.call(connection, name, this::print);
+    boolean more = QueueActions.call(connection, name, this::print);
     if (more && count == null) {
       spec.commandLine()
           .getErr()

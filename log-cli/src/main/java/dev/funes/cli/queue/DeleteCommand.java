@@ -45,8 +45,8 @@ final class DeleteCommand implements Callable<Integer> {
           name,
           "This deletes queue '%s', and its topic if that was created for it.".formatted(name));
     }
-    boolean topicDeleted = Queues.call(connection, name, queues -> queues.delete(name));
-    Queues.print(
+    boolean topicDeleted = QueueActions.call(connection, name, queues -> queues.delete(name));
+    QueueActions.print(
         spec,
         format,
         "deleted queue " + name + (topicDeleted ? " and its topic" : ""),

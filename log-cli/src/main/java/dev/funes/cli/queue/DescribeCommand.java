@@ -3,6 +3,7 @@ package dev.funes.cli.queue;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.Queues;
 import dev.funes.cli.console.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;

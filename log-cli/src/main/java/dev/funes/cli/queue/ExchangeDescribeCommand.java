@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -94,6 +95,11 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
       json.writeStringField("resource", binding.resource());
       json.writeStringField("routingKey", binding.routingKey());
       QueueJson.writeMap("arguments", binding.arguments(), json);
+      json.writeArrayFieldStart("presentHeaders");
+      for (String header : binding.presentHeaders()) {
+        json.writeString(header);
+      }
+      json.writeEndArray();
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -108,8 +114,10 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
     Table table = new Table("DESTINATION", "TYPE", "ROUTING KEY", "ARGUMENTS");
     for (ExchangeBinding binding : exchange.bindings()) {
       String arguments =
-          binding.arguments().entrySet().stream()
-              .map(each -> each.getKey() + "=" + each.getValue())
+          Stream.concat(
+                  binding.arguments().entrySet().stream()
+                      .map(each -> each.getKey() + "=" + each.getValue()),
+                  binding.presentHeaders().stream())
               .collect(Collectors.joining(", "));
       table.row(
           ExchangeCommand.cell(binding.destination()),

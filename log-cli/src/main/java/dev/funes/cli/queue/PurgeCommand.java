@@ -38,17 +38,17 @@ final class PurgeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (!yes) {
-      Queues.confirm(
+      QueueActions.confirm(
           spec,
           "purging a queue",
           name,
           "This skips all waiting records of queue '%s'.".formatted(name));
     }
-    long count = Queues.call(connection, name, queues -> queues.purge(name));
-    Queues.print(
+    long count = QueueActions.call(connection, name, queues -> queues.purge(name));
+    QueueActions.print(
         spec,
         format,
-        "purged %s from queue %s".formatted(Queues.count(count, "record"), name),
+        "purged %s from queue %s".formatted(QueueActions.count(count, "record"), name),
         json -> {
           json.writeStringField("name", name);
           json.writeNumberField("purged", count);

@@ -61,7 +61,7 @@ final class RedriveCommand implements Callable<Integer> {
     List<QueuePosition> chosen =
         positions.stream().map(RedriveCommand::position).distinct().toList();
     if (discard && !yes) {
-      Queues.confirm(
+      QueueActions.confirm(
           spec,
           "discarding dead letters",
           name,
@@ -69,10 +69,10 @@ final class RedriveCommand implements Callable<Integer> {
               .formatted(
                   chosen.isEmpty()
                       ? "all dead letters"
-                      : Queues.count(chosen.size(), "dead letter"),
+                      : QueueActions.count(chosen.size(), "dead letter"),
                   name));
     }
-    long count = Queues.call(connection, name, queues -> redrive(queues, chosen));
+    long count = QueueActions.call(connection, name, queues -> redrive(queues, chosen));
     if (count == 0 && !chosen.isEmpty()) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
@@ -80,11 +80,12 @@ final class RedriveCommand implements Callable<Integer> {
           "funes queue dead-letters " + name,
           null);
     }
-    Queues.print(
+    QueueActions.print(
         spec,
         format,
         "%s %s of queue %s"
-            .formatted(discard ? "discarded" : "redrove", Queues.count(count, "dead letter"), name),
+            .formatted(
+                discard ? "discarded" : "redrove", QueueActions.count(count, "dead letter"), name),
         json -> {
           json.writeStringField("name", name);
           json.writeNumberField(discard ? "discarded" : "redriven", count);

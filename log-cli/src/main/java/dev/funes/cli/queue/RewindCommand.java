@@ -82,13 +82,13 @@ final class RewindCommand implements Callable<Integer> {
                   "--to: use start, a time or an offset; 'funes queue purge' skips to the end");
         };
     if (!yes) {
-      Queues.confirm(
+      QueueActions.confirm(
           spec,
           "rewinding a queue",
           name,
           "This delivers records of queue '%s' again.".formatted(name));
     }
-    print(Queues.call(connection, name, rewind));
+    print(QueueActions.call(connection, name, rewind));
     return ExitCode.OK;
   }
 
@@ -107,7 +107,7 @@ final class RewindCommand implements Callable<Integer> {
             : positions.stream()
                 .map(each -> each.partition() + ":" + each.offset())
                 .collect(Collectors.joining(" ", "rewound queue " + name + " to ", ""));
-    Queues.print(
+    QueueActions.print(
         spec,
         format,
         text,

@@ -5,24 +5,21 @@ import dev.funes.cli.console.Confirmation;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
-import dev.funes.cli.console.Hints;
 import dev.funes.cli.console.JsonOut;
-import dev.funes.cli.console.Suggestions;
+import dev.funes.cli.console.Queues;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.format.Sizes;
 import dev.funes.client.Admin;
-import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.QueueAdmin;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** What the queue commands share. */
-final class Queues {
-  private Queues() {}
+final class QueueActions {
+  private QueueActions() {}
 
   /** Makes calls about one queue, and suggests a name if it does not exist. */
   static <T> T call(Connection connection, String name, Function<QueueAdmin, T> calls) {
@@ -30,29 +27,9 @@ final class Queues {
       try {
         return calls.apply(admin.queues());
       } catch (FunesException e) {
-        throw explain(admin, name, e);
+        throw Queues.explain(admin, name, e);
       }
     }
-  }
-
-  /** Returns the exception to throw for a failed request about the queue. */
-  static RuntimeException explain(Admin admin, String name, FunesException failure) {
-    if (failure.code() != ErrorCode.UNKNOWN_QUEUE) {
-      return failure;
-    }
-    List<String> names = admin.queues().list().stream().map(each -> each.info().name()).toList();
-    if (names.contains(name)) {
-      return failure; // It was replaced, or the error is about its dead-letter target.
-    }
-    String closest = Suggestions.closest(name, names);
-    return new CommandFailure(
-        ExitCode.NOT_FOUND,
-        "queue '%s' does not exist%s"
-            .formatted(name, closest == null ? "" : "; did you mean '" + closest + "'?"),
-        closest == null
-            ? "create it with: funes queue create " + Hints.quoted(name)
-            : "funes queue list",
-        failure);
   }
 
   static void confirm(CommandSpec spec, String action, String name, String consequence)

@@ -1,0 +1,223 @@
+package dev.funes.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.StandardStreams;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.QueueConsumer;
+import dev.funes.client.QueueRecord;
+import dev.funes.client.SettleOutcome;
+import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code funes queue}, {@code funes exchange} and {@link QueueConsumer} against a node. */
+class QueueCommandsTest {
+  private static final Duration WAIT = Duration.ofSeconds(60);
+
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
+
+  private final Cli cli = new Cli(CLUSTER.addresses());
+  private String name = "";
+  @TempDir Path directory;
+
+  @BeforeEach
+  void createQueue(TestInfo test) {
+    name = test.getTestMethod().orElseThrow().getName();
+    queue("create").succeeded();
+  }
+
+  private Cli.Result queue(String command, String... options) {
+    return cli.run(
+        Stream.concat(Stream.of("queue", command, name), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private void produce(String... words) {
+    cli.run(Stream.concat(Stream.of("produce", name), Stream.of(words)).toArray(String[]::new))
+        .succeeded();
+  }
+
+  private void awaitDescription(String... parts) {
+    await()
+        .atMost(WAIT)
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(() -> assertThat(queue("describe", "-f", "json").text()).contains(parts));
+  }
+
+  @Test
+  void createsAltersListsAndDeletes() {
+    queue("create").failedWith(ExitCode.CONFLICT, name);
+    assertThat(queue("create", "--if-not-exists", "-f", "json").succeeded().text())
+        .contains("\"leaseMillis\":30000", "\"created\":false");
+    assertThat(
+            queue("alter", "--lease", "2m", "--max-deliveries", "unlimited", "--ttl", "1d")
+                .succeeded()
+                .text())
+        .contains("lease 2m, max-deliveries unlimited, dead-letters keep, ttl 1d");
+    produce("a", "b");
+    awaitDescription("\"ready\":2", "\"deliveriesMax\":-1");
+    assertThat(cli.run("queue", "list", "--topic", name).succeeded().lines()).hasSize(2);
+    assertThat(queue("describe").succeeded().text()).contains("2 ready, 0 leased");
+    assertThat(cli.run("explain", "queue", name, "-f", "json").text()).contains("no-consumers");
+    cli.run("queue", "consume", name + "x")
+        .failedWith(ExitCode.NOT_FOUND, "did you mean '" + name + "'?");
+    cli.run("exchange", "describe", "nowhere")
+        .failedWith(ExitCode.NOT_FOUND, "exchange 'nowhere' does not exist");
+
+    assertThat(queue("delete", "--yes").succeeded().text()).endsWith(" and its topic\n");
+    queue("describe").failedWith(ExitCode.NOT_FOUND, "does not exist");
+  }
+
+  @Test
+  void consumesPurgesAndRewinds() {
+    produce("a", "b", "c", "d");
+
+    assertThat(queue("consume", "-n", "1", "--prefetch", "10").succeeded().lines())
+        .containsExactly("a");
+    Cli.Result second = queue("consume", "-n", "1", "-f", "json").succeeded();
+    assertThat(second.text()).contains("\"value\":\"b\"", "\"deliveryCount\":1");
+    assertThat(queue("purge", "--yes").succeeded().text()).startsWith("purged 2 records");
+    assertThat(queue("consume", "-e").succeeded().lines()).isEmpty();
+
+    cli.runWithInput(second.out(), "produce", name, "-f", "json").succeeded();
+    queue("rewind", "--to", "2", "--yes").succeeded();
+    assertThat(queue("consume", "-e").succeeded().lines()).containsExactly("c", "d", "b");
+  }
+
+  @Test
+  void delayedAndExpiredRecordsAreNotDelivered() {
+    produce("--delay", "1h", "later");
+    produce("--ttl", "1ms", "stale");
+    produce("--ttl", "1h", "fresh");
+
+    assertThat(queue("consume", "-e").succeeded().lines()).containsExactly("fresh");
+    awaitDescription("\"delayed\":1", "\"dead\":1");
+    assertThat(queue("dead-letters").succeeded().text()).contains("expired", "stale");
+  }
+
+  @Test
+  void exitCodesSettleRecordsAndDeadLettersCanBeRedriven() {
+    queue("alter", "--max-deliveries", "2").succeeded();
+    produce("0", "1", "65");
+
+    Cli.Result run =
+        queue(
+                "consume",
+                "-e",
+                "--retry-delay",
+                "0s",
+                "--reject-on",
+                "65",
+                "--exec",
+                "code=$(cat); echo $code:$FUNES_DELIVERY_COUNT; exit $code")
+            .succeeded();
+
+    assertThat(run.lines()).containsExactlyInAnyOrder("0:1", "1:1", "1:2", "65:1");
+    assertThat(run.err()).contains("record 0:1, delivery 2: the command exited with code 1");
+    awaitDescription("\"dead\":2");
+    assertThat(queue("dead-letters", "-f", "json").succeeded().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("\"value\":\"1\"", "\"reason\":\"delivery-limit\""),
+            line -> assertThat(line).contains("\"reason\":\"rejected\"", "exited with code 65"));
+    queue("redrive", "0:0").failedWith(ExitCode.NOT_FOUND, "no dead letter");
+    assertThat(queue("redrive", "0:2").succeeded().text()).startsWith("redrove 1 dead letter ");
+    assertThat(queue("redrive", "--discard", "--yes", "-f", "json").succeeded().text())
+        .contains("\"discarded\":1");
+    assertThat(queue("consume", "-e").succeeded().lines()).containsExactly("65");
+  }
+
+  @Test
+  void recordDataStaysData() {
+    String text = "$(echo x) `echo y` '\"; %s \\n \u001b[2J";
+    produce("-k", text, "-H", "trace-id=" + text, text);
+    produce("-k", "k".repeat(200_000), "-H", "trace-id=" + "h".repeat(200_000), "large");
+
+    Cli.Result run =
+        queue(
+                "consume",
+                "-n",
+                "2",
+                "--reject-on",
+                "3",
+                "--exec",
+                "printf '%s\\n' \"$FUNES_KEY\" \"$FUNES_HEADER_TRACE_ID\" \"$(cat)\"; exit 3")
+            .succeeded();
+
+    assertThat(run.lines()).containsExactly(text, text, text, "", "", "large");
+    assertThat(queue("dead-letters").succeeded().text()).contains("?[2J").doesNotContain("\u001b");
+  }
+
+  @Test
+  void commandsRunConcurrently() {
+    produce("a", "b", "c");
+    String meet =
+        "cd '%s'; touch $FUNES_OFFSET; n=0; until [ -e 0 -a -e 1 -a -e 2 ]; do [ $((n += 1)) -lt 1200 ] || exit 1; sleep 0.05; done; cat"
+            .formatted(directory);
+
+    assertThat(
+            queue("consume", "-n", "3", "--concurrency", "3", "--exec", meet)
+                .succeeded()
+                .text()
+                .chars())
+        .containsExactlyInAnyOrder((int) 'a', (int) 'b', (int) 'c');
+  }
+
+  @Test
+  void aRecordThatCannotBeWrittenIsNotAcknowledged() {
+    produce("a");
+    OutputStream full =
+        new OutputStream() {
+          @Override
+          public void write(int b) throws IOException {
+            throw new IOException("no space");
+          }
+        };
+
+    for (String option : List.of("--format=json", "--exec=cat")) {
+      String[] args = {"queue", "consume", name, option, "--server", CLUSTER.addresses()};
+      assertThat(
+              FunesCommandLine.create(
+                      args, new StandardStreams(InputStream.nullInputStream(), full))
+                  .setErr(new PrintWriter(new StringWriter()))
+                  .execute(args))
+          .isEqualTo(ExitCode.FAILED);
+    }
+
+    assertThat(queue("consume", "-e", "-f", "json").succeeded().text())
+        .contains("\"value\":\"a\"", "\"deliveryCount\":1");
+  }
+
+  @Test
+  void aConsumerLearnsThatItsLeaseWasLost() {
+    produce("a");
+    ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+    try (QueueConsumer slow = QueueConsumer.open(config, name)) {
+      QueueRecord stale = slow.receive(WAIT).orElseThrow();
+      assertThat(stale.extend(Duration.ofMillis(100)))
+          .succeedsWithin(WAIT)
+          .isEqualTo(SettleOutcome.CONFIRMED);
+      QueueRecord again = slow.receive(WAIT).orElseThrow();
+      queue("consume", "--exclusive").failedWith(ExitCode.CONFLICT, name);
+
+      assertThat(again.deliveryCount()).isEqualTo(2);
+      assertThat(again.leaseId()).isGreaterThan(stale.leaseId());
+      assertThat(stale.ack()).succeedsWithin(WAIT).isEqualTo(SettleOutcome.LEASE_LOST);
+      assertThat(again.ack()).succeedsWithin(WAIT).isEqualTo(SettleOutcome.CONFIRMED);
+    }
+  }
+}
