@@ -1,0 +1,180 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Frame;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the commands of one channel in order, and closes it. */
+final class AmqpChannel {
+  private final Channels owner;
+  private final Session session;
+  private final Responder responder;
+  private final Assembler assembler;
+  private final ChannelMethods methods;
+  private final Queue<Command> backlog = new ArrayDeque<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  /** The command that holds back the next one; null if none does. */
+  private @Nullable Command current;
+
+  private int ticksWaited;
+
+  /** True once the channel takes no more commands. It is released after those that it has. */
+  private boolean ending;
+
+  private boolean releasing;
+  private boolean clientClosed;
+
+  /** The {@code channel.close} that reports an error; null if there was none. */
+  private @Nullable WireWriter errorClose;
+
+  private long countedBytes;
+
+  AmqpChannel(Channels owner, Session session, int number) {
+    this.owner = owner;
+    this.session = session;
+    this.responder = new Responder(session, number);
+    this.assembler = new Assembler(session.limits().recordBytesMax());
+    this.methods = new ChannelMethods(responder, this::fail);
+  }
+
+  void accept(Frame frame) {
+    if (ending) {
+      acceptWhileEnding(frame);
+      return;
+    }
+    Command command = assembler.add(frame);
+    if (command != null && command.method() == Method.CHANNEL_CLOSE) {
+      clientClosed = true;
+      ending = true;
+    } else if (command != null && command.method() != Method.CHANNEL_CLOSE_OK) {
+      backlog.add(command);
+      owner.countBacklog(command.heapBytes());
+    }
+    run();
+  }
+
+  /** Completes when the channel has run the commands that it has, and holds no message. */
+  CompletableFuture<Void> end() {
+    ending = true;
+    run();
+    return released;
+  }
+
+  /** Drops the commands that have not started. */
+  void abort() {
+    ending = true;
+    methods.abort();
+    backlog.forEach(command -> owner.countBacklog(-command.heapBytes()));
+    backlog.clear();
+  }
+
+  /** Continues after the client has read earlier frames. */
+  void resume() {
+    run();
+    methods.consumers().onReady();
+  }
+
+  /** Returns true if a publish has waited since the previous call. */
+  boolean tick() {
+    methods.consumers().tick();
+    countMemory();
+    return current != null && current.method() == Method.BASIC_PUBLISH && ++ticksWaited > 1;
+  }
+
+  private void run() {
+    while (current == null && !backlog.isEmpty() && session.output().acceptsResponses()) {
+      Command command = backlog.remove();
+      owner.countBacklog(-command.heapBytes());
+      start(command);
+    }
+    if (ending && current == null && backlog.isEmpty() && !releasing) {
+      releasing = true;
+      assembler.clear();
+      var _ = methods.release().whenCompleteAsync((_, _) -> finish(), session.loop());
+    }
+    countMemory();
+  }
+
+  private void start(Command command) {
+    CompletableFuture<Void> result;
+    try {
+      result = methods.execute(command);
+    } catch (RuntimeException e) {
+      result = CompletableFuture.failedFuture(e);
+    }
+    if (result.state() != Future.State.SUCCESS) {
+      current = command;
+      ticksWaited = 0;
+      var _ = result.whenCompleteAsync((_, failure) -> completed(command, failure), session.loop());
+    }
+  }
+
+  private void completed(Command command, @Nullable Throwable failure) {
+    current = null;
+    if (failure != null) {
+      fail(Failures.of(failure), command.method());
+    }
+    run();
+  }
+
+  private void fail(AmqpException error, Method method) {
+    if (errorClose != null) {
+      return;
+    }
+    if (error.code().closesConnection()) {
+      owner.failConnection(error, method);
+      return;
+    }
+    session.meters().countError(error.code());
+    errorClose = WireWriter.close(Method.CHANNEL_CLOSE, error, method.id());
+    abort();
+    run();
+  }
+
+  /** The client learns that the channel is closed only after its messages are available again. */
+  private void finish() {
+    if (errorClose != null) {
+      responder.send(errorClose);
+    }
+    released.complete(null);
+    countMemory();
+    if (clientClosed) {
+      confirmClose();
+    }
+  }
+
+  private void acceptWhileEnding(Frame frame) {
+    Method method =
+        frame.type() == Frame.METHOD ? Method.read(new WireReader(frame.payload())) : null;
+    if (method == Method.CHANNEL_CLOSE) {
+      clientClosed = true;
+      if (released.isDone()) {
+        confirmClose();
+      }
+    } else if (method == Method.CHANNEL_CLOSE_OK && released.isDone()) {
+      owner.remove(responder.channel());
+    } else if (method == Method.CHANNEL_OPEN) {
+      throw ReplyCode.CHANNEL_ERROR.error("second 'channel.open' seen");
+    }
+  }
+
+  private void confirmClose() {
+    responder.send(WireWriter.of(Method.CHANNEL_CLOSE_OK));
+    owner.remove(responder.channel());
+  }
+
+  private void countMemory() {
+    long bytes = released.isDone() ? 0 : assembler.heapBytes() + methods.heapBytes();
+    owner.countHeld(bytes - countedBytes);
+    countedBytes = bytes;
+  }
+}

@@ -1,0 +1,268 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Taken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the methods of one channel, one at a time. A method throws, or fails its future, to
+ * close the channel or the connection.
+ */
+final class ChannelMethods {
+  private final Session session;
+  private final Responder responder;
+  private final Declarations declarations;
+  private final Publishes publishes;
+  private final Unacked unacked = new Unacked();
+  private final Settlements settlements;
+  private final Consumers consumers;
+  private @Nullable Transaction transaction;
+  private boolean failed;
+
+  /**
+   * Creates the state of a new channel.
+   *
+   * @param failChannel receives the errors that occur after their method has completed
+   */
+  ChannelMethods(Responder responder, BiConsumer<AmqpException, Method> failChannel) {
+    this.session = responder.session();
+    this.responder = responder;
+    this.declarations = new Declarations(responder);
+    this.publishes = new Publishes(responder, e -> failChannel.accept(e, Method.BASIC_PUBLISH));
+    this.settlements = new Settlements(session);
+    this.consumers =
+        new Consumers(
+            responder, unacked, settlements, e -> failChannel.accept(e, Method.BASIC_CONSUME));
+  }
+
+  /** Returns a future that completes when the next method may start. */
+  CompletableFuture<Void> execute(Command command) {
+    WireReader in = command.fields();
+    return switch (command.method()) {
+      case BASIC_PUBLISH -> publish(Publish.of(command, session, consumers.replyAddress()));
+      case BASIC_ACK, BASIC_NACK, BASIC_REJECT -> acknowledge(command.method(), in);
+      default -> whenIdle(() -> executeSynchronous(command.method(), in));
+    };
+  }
+
+  /** Runs a step once the earlier publishes and acknowledgements have taken effect. */
+  private CompletableFuture<Void> whenIdle(Supplier<CompletableFuture<Void>> step) {
+    return after(CompletableFuture.allOf(publishes.idle(), settlements.idle()), step);
+  }
+
+  private CompletableFuture<Void> executeSynchronous(Method method, WireReader in) {
+    return switch (method) {
+      case CHANNEL_FLOW -> flow(in.bits().has(0));
+      case ACCESS_REQUEST -> respond(WireWriter.of(Method.ACCESS_REQUEST_OK).uint16(1));
+      case EXCHANGE_DECLARE -> declarations.declareExchange(in);
+      case EXCHANGE_DELETE -> declarations.deleteExchange(in);
+      case EXCHANGE_BIND -> declarations.changeExchangeBinding(in, true);
+      case EXCHANGE_UNBIND -> declarations.changeExchangeBinding(in, false);
+      case QUEUE_DECLARE -> declarations.declareQueue(in);
+      case QUEUE_BIND -> declarations.changeQueueBinding(in, true);
+      case QUEUE_UNBIND -> declarations.changeQueueBinding(in, false);
+      case QUEUE_PURGE -> declarations.purgeQueue(in);
+      case QUEUE_DELETE -> declarations.deleteQueue(in);
+      case BASIC_QOS -> consumers.qos(in);
+      case BASIC_CONSUME -> consumers.consume(declarations.readQueue(in), in);
+      case BASIC_CANCEL -> consumers.cancel(in);
+      case BASIC_CANCEL_OK -> Session.DONE; // Some clients respond to a cancel notification.
+      case BASIC_GET -> get(declarations.readQueue(in), in.bits().has(0));
+      case BASIC_RECOVER -> responder.ok(recover(in), false, Method.BASIC_RECOVER_OK);
+      case BASIC_RECOVER_ASYNC -> recover(in);
+      case CONFIRM_SELECT -> selectConfirms(in.bits().has(0));
+      case TX_SELECT -> selectTransactions();
+      case TX_COMMIT -> commit(transaction());
+      case TX_ROLLBACK -> rollBack(transaction());
+      case CHANNEL_OPEN -> throw ReplyCode.CHANNEL_ERROR.error("second 'channel.open' seen");
+      default -> throw ReplyCode.COMMAND_INVALID.error("unexpected method '" + method + "'");
+    };
+  }
+
+  /** Keeps a method that is waiting from taking further steps. */
+  void abort() {
+    failed = true;
+  }
+
+  /** Ends the consumers, and requeues what is unacknowledged. Never fails. */
+  CompletableFuture<Void> release() {
+    return CompletableFuture.allOf(consumers.cancelAll(), publishes.idle())
+        .thenComposeAsync(
+            _ -> {
+              if (transaction != null) {
+                discard(transaction);
+              }
+              settle(unacked.removeAll(), Disposition.REQUEUE);
+              return settlements.idle();
+            },
+            session.loop());
+  }
+
+  Consumers consumers() {
+    return consumers;
+  }
+
+  long heapBytes() {
+    long buffered = transaction == null ? 0 : transaction.heapBytes();
+    return buffered + publishes.heapBytes() + unacked.heapBytes() + consumers.heapBytes();
+  }
+
+  private CompletableFuture<Void> publish(Publish publish) {
+    if (transaction == null) {
+      return publishes.send(publish);
+    }
+    transaction.add(publish);
+    return Session.DONE;
+  }
+
+  private CompletableFuture<Void> acknowledge(Method method, WireReader in) {
+    long tag = in.int64();
+    WireReader.Bits flags = in.bits();
+    boolean multiple = method != Method.BASIC_REJECT && flags.has(0);
+    boolean requeue = flags.has(method == Method.BASIC_REJECT ? 0 : 1);
+    Disposition negative = requeue ? Disposition.REQUEUE : Disposition.REJECT;
+    Disposition disposition = method == Method.BASIC_ACK ? Disposition.ACK : negative;
+    List<Unacked.Entry> entries = unacked.remove(tag, multiple);
+    if (transaction == null) {
+      settle(entries, disposition);
+    } else {
+      transaction.add(entries, disposition);
+    }
+    return Session.DONE;
+  }
+
+  private void settle(List<Unacked.Entry> entries, Disposition disposition) {
+    // The settlement is passed on before the new credit, so a requeued message is the next one.
+    entries.forEach(entry -> settlements.add(entry.message(), disposition));
+    entries.forEach(consumers::settled);
+  }
+
+  private CompletableFuture<Void> get(String queue, boolean noAck) {
+    if (!noAck && unacked.size() >= Unacked.COUNT_MAX) {
+      throw ReplyCode.PRECONDITION_FAILED.error(
+          "a channel must have at most " + Unacked.COUNT_MAX + " unacknowledged messages");
+    }
+    return session.then(
+        session.gateway().get(queue),
+        result ->
+            result.ifPresentOrElse(
+                taken -> sendTaken(taken, noAck),
+                () -> responder.send(WireWriter.of(Method.BASIC_GET_EMPTY).string(""))));
+  }
+
+  private void sendTaken(Taken taken, boolean noAck) {
+    if (!session.output().isOpen()) {
+      settlements.add(taken.received(), Disposition.RETURN);
+      return;
+    }
+    Outgoing message = Outgoing.of(taken.received(), session);
+    long tag = unacked.nextTag();
+    WireWriter method =
+        message.describe(WireWriter.of(Method.BASIC_GET_OK), tag).uint32(taken.remaining());
+    session.output().send(responder.channel(), method, message.header(), message.body());
+    session.meters().count(AmqpMeters.Event.DELIVERED, 1);
+    if (noAck) {
+      settlements.add(taken.received(), Disposition.ACK);
+    } else {
+      unacked.add(new Unacked.Entry(tag, taken.received(), null));
+    }
+  }
+
+  private CompletableFuture<Void> recover(WireReader in) {
+    if (!in.bits().has(0)) {
+      throw ReplyCode.NOT_IMPLEMENTED.error("requeue=false");
+    }
+    settle(unacked.removeAll(), Disposition.REQUEUE);
+    return settlements.idle();
+  }
+
+  private CompletableFuture<Void> flow(boolean active) {
+    if (!active) {
+      throw ReplyCode.NOT_IMPLEMENTED.error("active=false");
+    }
+    return respond(WireWriter.of(Method.CHANNEL_FLOW_OK).bit(true));
+  }
+
+  private CompletableFuture<Void> selectConfirms(boolean noWait) {
+    if (transaction != null) {
+      throw ReplyCode.PRECONDITION_FAILED.error("cannot switch from tx to confirm mode");
+    }
+    publishes.selectConfirms();
+    return noWait ? Session.DONE : responder.ok(Method.CONFIRM_SELECT_OK);
+  }
+
+  private CompletableFuture<Void> selectTransactions() {
+    if (publishes.usesConfirms()) {
+      throw ReplyCode.PRECONDITION_FAILED.error("cannot switch from confirm to tx mode");
+    }
+    if (transaction == null) {
+      transaction = new Transaction(session.limits().connectionBytesMax());
+    }
+    return responder.ok(Method.TX_SELECT_OK);
+  }
+
+  private Transaction transaction() {
+    if (transaction == null) {
+      throw ReplyCode.PRECONDITION_FAILED.error("channel is not transactional");
+    }
+    return transaction;
+  }
+
+  /**
+   * Acknowledges only after the publishes are committed, so a crash repeats work but loses none.
+   */
+  private CompletableFuture<Void> commit(Transaction open) {
+    while (!open.publishes.isEmpty()) {
+      CompletableFuture<Void> capacity = publishes.send(open.publishes.remove());
+      if (!capacity.isDone()) {
+        return after(capacity, () -> commit(open));
+      }
+    }
+    return whenIdle(
+        () -> {
+          List<CompletableFuture<Void>> settled = new ArrayList<>();
+          open.acknowledged.forEach(
+              (disposition, entries) -> {
+                List<Received> messages = entries.stream().map(Unacked.Entry::message).toList();
+                settled.add(settlements.settle(messages, disposition));
+                entries.forEach(consumers::settled);
+              });
+          open.clear();
+          var all = CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
+          return responder.ok(all, false, Method.TX_COMMIT_OK);
+        });
+  }
+
+  private CompletableFuture<Void> rollBack(Transaction open) {
+    discard(open);
+    return responder.ok(Method.TX_ROLLBACK_OK);
+  }
+
+  private void discard(Transaction open) {
+    open.acknowledged.values().forEach(entries -> entries.forEach(unacked::add));
+    open.clear();
+  }
+
+  private CompletableFuture<Void> respond(WireWriter method) {
+    responder.send(method);
+    return Session.DONE;
+  }
+
+  private CompletableFuture<Void> after(
+      CompletableFuture<Void> wait, Supplier<CompletableFuture<Void>> step) {
+    return wait.isDone()
+        ? step.get()
+        : wait.thenComposeAsync(_ -> failed ? Session.DONE : step.get(), session.loop());
+  }
+}

@@ -1,0 +1,132 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Frame;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/** The channels of one connection. Only its event loop calls it. */
+public final class Channels {
+  /** The connection stops reading while this many bytes of commands wait. */
+  private static final int BACKLOG_BYTES_MAX = 256 << 10;
+
+  private static final int CHANNEL_HEAP_BYTES = 1_024;
+
+  private final Session session;
+  private final int channelMax;
+  private final BiConsumer<AmqpException, Method> failConnection;
+  private final Map<Integer, AmqpChannel> open = new HashMap<>();
+  private long backlogBytes;
+  private long heldBytes;
+  private boolean blocked;
+
+  public Channels(
+      Session session, int channelMax, BiConsumer<AmqpException, Method> failConnection) {
+    this.session = session;
+    this.channelMax = channelMax;
+    this.failConnection = failConnection;
+  }
+
+  /**
+   * Takes a frame of any channel but 0. Throws an {@link AmqpException} to close the connection.
+   */
+  public void accept(Frame frame) {
+    int number = frame.channel();
+    AmqpChannel channel = open.get(number);
+    if (channel != null) {
+      channel.accept(frame);
+      return;
+    }
+    Method method =
+        frame.type() == Frame.METHOD ? Method.read(new WireReader(frame.payload())) : null;
+    if (method == Method.CHANNEL_CLOSE_OK) {
+      return; // Both sides closed the channel at the same time.
+    }
+    if (method != Method.CHANNEL_OPEN) {
+      throw ReplyCode.CHANNEL_ERROR.error("expected 'channel.open'");
+    }
+    if (number > channelMax) {
+      throw ReplyCode.NOT_ALLOWED.error(
+          "channel %d is above the negotiated channel_max (%d)".formatted(number, channelMax));
+    }
+    open.put(number, new AmqpChannel(this, session, number));
+    session.meters().channels.incrementAndGet();
+    session.output().send(number, WireWriter.of(Method.CHANNEL_OPEN_OK).uint32(0));
+  }
+
+  public boolean acceptsFrames() {
+    return backlogBytes < BACKLOG_BYTES_MAX;
+  }
+
+  /** An estimate of the memory that the channels hold. */
+  public long heapBytes() {
+    return backlogBytes + heldBytes + (long) open.size() * CHANNEL_HEAP_BYTES;
+  }
+
+  /** Continues what has waited for the client to read. */
+  public void resume() {
+    List.copyOf(open.values()).forEach(AmqpChannel::resume);
+  }
+
+  /** Call this once a second. */
+  public void tick() {
+    boolean waits = false;
+    for (AmqpChannel channel : open.values()) {
+      waits |= channel.tick();
+    }
+    if (waits != blocked && session.traits().acceptsBlocked() && session.output().isOpen()) {
+      blocked = waits;
+      WireWriter notice =
+          waits
+              ? WireWriter.of(Method.CONNECTION_BLOCKED).string("over quota, or the node is busy")
+              : WireWriter.of(Method.CONNECTION_UNBLOCKED);
+      session.output().send(0, notice);
+    }
+  }
+
+  /** Drops the commands that have not started. */
+  public void abort() {
+    open.values().forEach(AmqpChannel::abort);
+  }
+
+  /** Completes when every channel has run its commands and released its messages. Never fails. */
+  public CompletableFuture<Void> end() {
+    return CompletableFuture.allOf(
+        List.copyOf(open.values()).stream()
+            .map(AmqpChannel::end)
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Ends the connection's use of the gateway. Never fails. */
+  public CompletableFuture<Void> close() {
+    abort();
+    session.meters().channels.addAndGet(-open.size());
+    open.clear();
+    return session.gateway().close();
+  }
+
+  void remove(int number) {
+    if (open.remove(number) != null) {
+      session.meters().channels.decrementAndGet();
+    }
+  }
+
+  void failConnection(AmqpException error, Method method) {
+    failConnection.accept(error, method);
+  }
+
+  void countBacklog(long bytes) {
+    backlogBytes += bytes;
+  }
+
+  void countHeld(long bytes) {
+    heldBytes += bytes;
+  }
+}

@@ -1,0 +1,266 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Subscription;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumers of one channel, and their prefetch limits.
+ *
+ * <p>Each consumer gets credit for all the room that the channel has, since any queue may be empty.
+ * Messages that then exceed the channel's limit wait here in the order of their arrival. Those that
+ * wait for more than a second return to their queues, so that other channels can have them.
+ */
+final class Consumers {
+  static final String REPLY_QUEUE = "amq.rabbitmq.reply-to";
+
+  private static final int CONSUMERS_MAX = 1_000;
+  private static final int CONSUMER_HEAP_BYTES = 2_048;
+
+  private record Waiting(QueueConsumer consumer, Outgoing message, long tick) {}
+
+  private final Session session;
+  private final Responder responder;
+  private final Unacked unacked;
+  private final Settlements settlements;
+  private final Consumer<AmqpException> failChannel;
+  private final Map<String, QueueConsumer> byTag = new LinkedHashMap<>();
+  private final Queue<Waiting> waiting = new ArrayDeque<>();
+  private @Nullable QueueConsumer replies;
+  private int consumerPrefetch;
+  private int channelRoom = Unacked.COUNT_MAX;
+  private int channelPrefetch = Unacked.COUNT_MAX;
+  private boolean refillScheduled;
+  private long tick;
+
+  Consumers(
+      Responder responder,
+      Unacked unacked,
+      Settlements settlements,
+      Consumer<AmqpException> failChannel) {
+    this.session = responder.session();
+    this.responder = responder;
+    this.unacked = unacked;
+    this.settlements = settlements;
+    this.failChannel = failChannel;
+  }
+
+  CompletableFuture<Void> qos(WireReader in) {
+    long bytes = in.uint32();
+    int count = in.uint16();
+    boolean global = in.bits().has(0);
+    if (bytes != 0) {
+      throw ReplyCode.NOT_IMPLEMENTED.error("prefetch_size!=0 (" + bytes + ")");
+    }
+    if (global || session.traits().channelPrefetch()) {
+      int limit = count == 0 ? Unacked.COUNT_MAX : count;
+      channelRoom += limit - channelPrefetch;
+      channelPrefetch = limit;
+      scheduleRefill();
+    } else {
+      consumerPrefetch = count;
+    }
+    return responder.ok(Method.BASIC_QOS_OK);
+  }
+
+  CompletableFuture<Void> consume(String queue, WireReader in) {
+    String given = in.string();
+    WireReader.Bits flags = in.bits(); // no-local, no-ack, exclusive, no-wait
+    String subject = GatewayException.subject("queue", session.virtualHost(), queue);
+    new Arguments(in.table(), "a consumer of " + subject).checkConsumer();
+    if (flags.has(0)) {
+      throw ReplyCode.NOT_IMPLEMENTED.error("no_local=true");
+    }
+    String tag = given.isEmpty() ? "amq.ctag-" + UUID.randomUUID() : given;
+    QueueConsumer consumer = new QueueConsumer(this, session, tag, flags.has(1), consumerPrefetch);
+    add(consumer, queue.equals(REPLY_QUEUE));
+    var subscribed =
+        consumer.equals(replies)
+            ? session.gateway().subscribeToReplies(consumer)
+            : session.gateway().subscribe(queue, flags.has(2), consumer);
+    return responder.after(
+        subscribed.exceptionally(failure -> rejectSubscription(failure, subject)),
+        flags.has(3),
+        subscription -> {
+          consumer.start(subscription);
+          scheduleRefill();
+          return WireWriter.of(Method.BASIC_CONSUME_OK).string(tag);
+        });
+  }
+
+  CompletableFuture<Void> cancel(WireReader in) {
+    String tag = in.string();
+    boolean noWait = in.bits().has(0);
+    QueueConsumer consumer = byTag.get(tag);
+    var cancelled = consumer == null ? Session.DONE : remove(consumer);
+    return responder.after(
+        cancelled.thenComposeAsync(_ -> settlements.idle(), session.loop()),
+        noWait,
+        _ -> WireWriter.of(Method.BASIC_CANCEL_OK).string(tag));
+  }
+
+  /** Never fails. Messages that were on their way have arrived when it completes. */
+  CompletableFuture<Void> cancelAll() {
+    return CompletableFuture.allOf(
+        List.copyOf(byTag.values()).stream().map(this::remove).toArray(CompletableFuture[]::new));
+  }
+
+  /** The address of direct replies to this channel; null if it does not consume them. */
+  @Nullable String replyAddress() {
+    Subscription subscription = replies == null ? null : replies.subscription();
+    return subscription == null ? null : subscription.queue();
+  }
+
+  /** A delivery no longer counts against the prefetch limits. */
+  void settled(Unacked.Entry entry) {
+    if (entry.consumer() != null) {
+      entry.consumer().countUnacked(-1);
+      channelRoom++;
+      scheduleRefill();
+    }
+  }
+
+  /** The client has read earlier deliveries. */
+  void onReady() {
+    byTag.values().stream()
+        .map(QueueConsumer::subscription)
+        .filter(Objects::nonNull)
+        .forEach(Subscription::onReady);
+  }
+
+  void tick() {
+    tick++;
+    while (!waiting.isEmpty() && waiting.element().tick() < tick - 1) {
+      giveBack(waiting.remove());
+    }
+  }
+
+  long heapBytes() {
+    return (long) byTag.size() * CONSUMER_HEAP_BYTES;
+  }
+
+  void arrived(QueueConsumer consumer, List<Outgoing> messages) {
+    for (Outgoing message : messages) {
+      Waiting next = new Waiting(consumer, message, tick);
+      if (!isActive(consumer)) {
+        giveBack(next);
+      } else if (consumer.noAck && session.output().isOpen()) {
+        send(next);
+      } else {
+        waiting.add(next);
+      }
+    }
+    refill();
+  }
+
+  /** The gateway has ended a subscription. A deleted queue ends only its consumer. */
+  void ended(QueueConsumer consumer, GatewayException cause) {
+    if (!isActive(consumer)) {
+      return;
+    }
+    if (cause.kind() != GatewayException.Kind.NOT_FOUND || consumer.subscription() == null) {
+      failChannel.accept(Failures.of(cause));
+      return;
+    }
+    var _ = remove(consumer);
+    if (session.traits().acceptsCancel()) {
+      responder.send(WireWriter.of(Method.BASIC_CANCEL).string(consumer.tag).bit(true));
+    }
+  }
+
+  private void add(QueueConsumer consumer, boolean forReplies) {
+    if (byTag.containsKey(consumer.tag)) {
+      throw ReplyCode.NOT_ALLOWED.error("attempt to reuse consumer tag '" + consumer.tag + "'");
+    }
+    if (byTag.size() >= CONSUMERS_MAX) {
+      throw ReplyCode.PRECONDITION_FAILED.error(
+          "a channel must have at most " + CONSUMERS_MAX + " consumers");
+    }
+    if (forReplies && (replies != null || !consumer.noAck)) {
+      throw ReplyCode.PRECONDITION_FAILED.error(
+          replies != null ? "reply consumer already set" : "reply consumer cannot acknowledge");
+    }
+    replies = forReplies ? consumer : replies;
+    byTag.put(consumer.tag, consumer);
+    session.meters().consumers.incrementAndGet();
+  }
+
+  private CompletableFuture<Void> remove(QueueConsumer consumer) {
+    byTag.remove(consumer.tag);
+    session.meters().consumers.decrementAndGet();
+    replies = consumer.equals(replies) ? null : replies;
+    waiting.stream().filter(each -> each.consumer().equals(consumer)).forEach(this::giveBack);
+    waiting.removeIf(each -> each.consumer().equals(consumer));
+    Subscription subscription = consumer.subscription();
+    return subscription == null ? Session.DONE : subscription.cancel();
+  }
+
+  private boolean isActive(QueueConsumer consumer) {
+    return consumer.equals(byTag.get(consumer.tag));
+  }
+
+  private void scheduleRefill() {
+    if (!refillScheduled) {
+      refillScheduled = true;
+      session.loop().execute(this::refill);
+    }
+  }
+
+  private void refill() {
+    refillScheduled = false;
+    if (!session.output().isOpen()) {
+      return;
+    }
+    while (channelRoom > 0 && !waiting.isEmpty()) {
+      send(waiting.remove());
+    }
+    byTag.values().forEach(consumer -> consumer.refill(channelRoom));
+  }
+
+  private void send(Waiting next) {
+    QueueConsumer consumer = next.consumer();
+    Outgoing message = next.message();
+    long tag = unacked.nextTag();
+    WireWriter method =
+        message.describe(WireWriter.of(Method.BASIC_DELIVER).string(consumer.tag), tag);
+    session.output().deliver(responder.channel(), method, message.header(), message.body());
+    session.output().expect(-message.bytes());
+    session.meters().count(AmqpMeters.Event.DELIVERED, 1);
+    consumer.creditUsed();
+    if (consumer.noAck) {
+      settlements.add(message.received(), Disposition.ACK);
+    } else {
+      unacked.add(new Unacked.Entry(tag, message.received(), consumer));
+      consumer.countUnacked(1);
+      channelRoom--;
+    }
+  }
+
+  private void giveBack(Waiting unsent) {
+    session.output().expect(-unsent.message().bytes());
+    unsent.consumer().creditUsed();
+    settlements.add(unsent.message().received(), Disposition.RETURN);
+  }
+
+  private static Subscription rejectSubscription(Throwable failure, String subject) {
+    GatewayException cause = GatewayException.from(failure);
+    throw cause.kind() == GatewayException.Kind.IN_USE
+        ? ReplyCode.ACCESS_REFUSED.error(subject + " in exclusive use")
+        : cause;
+  }
+}

@@ -1,0 +1,83 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One {@code basic.consume}. The gateway calls the sink's methods on its own threads; the counters
+ * belong to the event loop.
+ */
+final class QueueConsumer implements MessageSink {
+  /** Bounds what is leased at once for a consumer with a large prefetch count, or with none. */
+  private static final int CREDIT_MAX = 1_000;
+
+  final String tag;
+  final boolean noAck;
+
+  private final Consumers owner;
+  private final Session session;
+  private final int prefetch;
+  private @Nullable Subscription subscription;
+
+  /** Credit that has not led to a delivery to the client yet. */
+  private int expected;
+
+  private int unacked;
+
+  QueueConsumer(Consumers owner, Session session, String tag, boolean noAck, int prefetch) {
+    this.owner = owner;
+    this.session = session;
+    this.tag = tag;
+    this.noAck = noAck;
+    this.prefetch = prefetch == 0 ? Unacked.COUNT_MAX : prefetch;
+  }
+
+  @Override
+  public boolean isReady() {
+    return session.output().acceptsDeliveries();
+  }
+
+  @Override
+  public void deliver(List<Received> messages) {
+    List<Outgoing> encoded = messages.stream().map(each -> Outgoing.of(each, session)).toList();
+    session.output().expect(encoded.stream().mapToLong(Outgoing::bytes).sum());
+    session.loop().execute(() -> owner.arrived(this, encoded));
+  }
+
+  @Override
+  public void fail(GatewayException cause) {
+    session.loop().execute(() -> owner.ended(this, cause));
+  }
+
+  void start(Subscription started) {
+    subscription = started;
+  }
+
+  /** Null until the gateway has accepted the consumer. */
+  @Nullable Subscription subscription() {
+    return subscription;
+  }
+
+  /** Grants the credit that its own prefetch count and that of the channel allow. */
+  void refill(int channelRoom) {
+    int room = noAck ? CREDIT_MAX : Math.min(prefetch - unacked, channelRoom);
+    int more = Math.min(room, CREDIT_MAX) - expected;
+    if (more > 0 && subscription != null) {
+      expected += more;
+      subscription.grant(more);
+    }
+  }
+
+  /** A message that had arrived was sent to the client or returned to its queue. */
+  void creditUsed() {
+    expected--;
+  }
+
+  void countUnacked(int change) {
+    unacked += change;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.funes.amqp.channel;
+
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.Received;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Passes the settlements of one channel to the gateway, once for each turn of the event loop. */
+final class Settlements {
+  private final Session session;
+  private final Map<Disposition, List<Received>> collected = new EnumMap<>(Disposition.class);
+  private CompletableFuture<Void> idle = Session.DONE;
+  private int callsInFlight;
+
+  Settlements(Session session) {
+    this.session = session;
+  }
+
+  void add(Received message, Disposition disposition) {
+    if (collected.isEmpty()) {
+      session.loop().execute(this::flush);
+    }
+    collected.computeIfAbsent(disposition, _ -> new ArrayList<>()).add(message);
+  }
+
+  /**
+   * Completes when every settlement so far has a result. Never fails: AMQP has no response to an
+   * acknowledgement, and a message whose settlement is lost is delivered again.
+   */
+  CompletableFuture<Void> idle() {
+    flush();
+    return idle;
+  }
+
+  /** Settles messages at once, for a caller that needs the result. */
+  CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+    switch (disposition) {
+      case ACK -> session.meters().count(AmqpMeters.Event.ACKED, messages.size());
+      case REQUEUE -> session.meters().count(AmqpMeters.Event.REQUEUED, messages.size());
+      case REJECT -> session.meters().count(AmqpMeters.Event.REJECTED, messages.size());
+      case RETURN -> {}
+    }
+    return session.gateway().settle(messages, disposition);
+  }
+
+  private void flush() {
+    collected.forEach(
+        (disposition, messages) -> {
+          if (callsInFlight++ == 0) {
+            idle = new CompletableFuture<>();
+          }
+          var _ = settle(messages, disposition).whenCompleteAsync((_, _) -> done(), session.loop());
+        });
+    collected.clear();
+  }
+
+  private void done() {
+    if (--callsInFlight == 0) {
+      idle.complete(null);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.funes.amqp.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Field;
+import dev.funes.amqp.wire.Property;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message from an AMQP client, in the form that the gateway stores.
+ *
+ * @param moreRoutingKeys the keys in the headers {@code CC} and {@code BCC}
+ */
+public record Published(Message message, List<String> moreRoutingKeys) {
+  private static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
+  private static final long EXPIRATION_MILLIS_MAX = Duration.ofDays(3650).toMillis();
+  private static final int ROUTING_KEYS_MAX = 100;
+
+  /** Throws an {@link AmqpException} if a property or header is invalid. */
+  public static Published of(
+      String exchange, String routingKey, Map<Property, Field> properties, byte[] body, long now) {
+    List<Header> headers = new ArrayList<>();
+    Notes.Builder notes = new Notes.Builder();
+    properties.forEach((property, field) -> addProperty(property, field, headers, notes));
+    Map<String, Field> table = properties.getOrDefault(Property.HEADERS, Field.VOID).asTable();
+    byte[] key = null;
+    for (Map.Entry<String, Field> entry : table.entrySet()) {
+      String name = entry.getKey();
+      if (name.equals(HeaderNames.BCC)) {
+        continue;
+      }
+      Field field = entry.getValue();
+      byte[] plain = FieldText.plain(field);
+      if (name.equals(HeaderNames.KEY)) {
+        key = plain;
+      } else if (name.startsWith(HeaderNames.RESERVED_PREFIX)) {
+        throw invalid("the header '" + name + "' has the reserved prefix 'funes-'");
+      } else {
+        headers.add(new Header(name, plain));
+      }
+      // The hint also tells a header named content-type from the property.
+      if (field.type() != 'S' || name.equals(MessageHeaders.CONTENT_TYPE)) {
+        notes.hint(name, FieldText.hint(field, plain));
+      }
+    }
+    addTimes(table.get(HeaderNames.DELAY), properties.get(Property.EXPIRATION), now, headers);
+    if (!notes.isEmpty()) {
+      headers.add(new Header(Notes.HEADER, notes.toBytes()));
+    }
+    return new Published(new Message(exchange, routingKey, key, body, headers), routingKeys(table));
+  }
+
+  private static void addProperty(
+      Property property, Field field, List<Header> headers, Notes.Builder notes) {
+    String header = HeaderNames.OF_PROPERTIES.get(property);
+    if (header != null) {
+      headers.add(new Header(header, field.value()));
+    } else if (property != Property.HEADERS) {
+      notes.property(property.label(), Objects.requireNonNull(FieldText.plain(field)));
+    } else if (field.value().length == 0) {
+      notes.property(property.label(), field.value());
+    }
+  }
+
+  /** The time to live starts when the delay ends. */
+  private static void addTimes(
+      @Nullable Field delay, @Nullable Field expiration, long now, List<Header> headers) {
+    long due = now;
+    if (delay != null) {
+      due += Math.max(0, millis(HeaderNames.DELAY, delay, Long.MIN_VALUE, DELAY_MILLIS_MAX));
+    }
+    if (due > now) {
+      headers.add(time(MessageHeaders.DELIVER_AT, due));
+    }
+    if (expiration != null) {
+      long ttl = millis("expiration", expiration, 0, EXPIRATION_MILLIS_MAX);
+      headers.add(time(MessageHeaders.EXPIRES_AT, due + ttl));
+    }
+  }
+
+  private static long millis(String name, Field field, long min, long max) {
+    String text = FieldText.text(field);
+    try {
+      long millis = Long.parseLong(text);
+      if (millis >= min && millis <= max) {
+        return millis;
+      }
+    } catch (NumberFormatException e) {
+      // Reported below.
+    }
+    throw invalid(
+        "invalid %s '%s': expected 0 to %d milliseconds"
+            .formatted(name, GatewayException.shown(text), max));
+  }
+
+  private static Header time(String name, long millis) {
+    return new Header(name, Long.toString(millis).getBytes(UTF_8));
+  }
+
+  private static List<String> routingKeys(Map<String, Field> table) {
+    List<String> keys = new ArrayList<>();
+    for (String name : List.of(HeaderNames.CC, HeaderNames.BCC)) {
+      Field field = table.get(name);
+      if (field == null) {
+        continue;
+      }
+      if (field.type() != 'A') {
+        throw invalid("invalid message: the header '" + name + "' must be an array of strings");
+      }
+      field.asArray().stream().filter(Field::isString).map(Field::asString).forEach(keys::add);
+    }
+    if (keys.size() > ROUTING_KEYS_MAX
+        || keys.stream().anyMatch(key -> key.length() > WireWriter.SHORT_BYTES_MAX)) {
+      throw invalid(
+          "CC and BCC must have at most %d routing keys of at most %d characters"
+              .formatted(ROUTING_KEYS_MAX, WireWriter.SHORT_BYTES_MAX));
+    }
+    return keys;
+  }
+
+  private static AmqpException invalid(String detail) {
+    return ReplyCode.PRECONDITION_FAILED.error(detail);
+  }
+}

@@ -1,0 +1,209 @@
+package dev.funes.amqp.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.amqp.channel.ClientTraits;
+import dev.funes.amqp.channel.Failures;
+import dev.funes.amqp.channel.Session;
+import dev.funes.amqp.wire.AmqpException;
+import dev.funes.amqp.wire.Field;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.Output;
+import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.amqp.wire.WireReader;
+import dev.funes.amqp.wire.WireWriter;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.RequestContext;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.listener.Client;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a connection from its protocol header to {@code connection.open-ok}. */
+final class Handshake {
+  /** The limit until the client has logged in and chosen its own. */
+  static final int FIRST_FRAME_BYTES_MAX = 16 << 10;
+
+  private static final byte[] PROTOCOL_HEADER = {'A', 'M', 'Q', 'P', 0, 0, 9, 1};
+  private static final int FRAME_BYTES_MIN = 4_096;
+  private static final int FRAME_BYTES_MAX = 128 << 10;
+  private static final int CHANNEL_MAX = 2_047;
+  private static final int HEARTBEAT_SECONDS = 60;
+
+  private static final List<String> CAPABILITIES =
+      List.of(
+          "authentication_failure_close",
+          "basic.nack",
+          "connection.blocked",
+          "consumer_cancel_notify",
+          "direct_reply_to",
+          "exchange_exchange_bindings",
+          "per_consumer_qos",
+          "publisher_confirms");
+
+  private final Transport transport;
+  private final Client client;
+  private final Output output;
+  private final Heartbeats heartbeats;
+  private final Executor loop;
+  private final Logins logins;
+  private Method expected = Method.CONNECTION_START_OK;
+  private ClientTraits traits = ClientTraits.of(Map.of());
+  private Logins.@Nullable Login login;
+  private int channelMax;
+
+  Handshake(
+      Transport transport, Client client, Output output, Heartbeats heartbeats, Executor loop) {
+    this.transport = transport;
+    this.client = client;
+    this.output = output;
+    this.heartbeats = heartbeats;
+    this.loop = loop;
+    this.logins = new Logins(transport.broker(), client);
+  }
+
+  static ByteBuf protocolHeader() {
+    return Unpooled.wrappedBuffer(PROTOCOL_HEADER);
+  }
+
+  void sendStart() {
+    Map<String, Field> capabilities = new LinkedHashMap<>();
+    CAPABILITIES.forEach(name -> capabilities.put(name, Field.of(true)));
+    String version = Handshake.class.getPackage().getImplementationVersion();
+    Map<String, Field> properties =
+        Map.of(
+            "product", Field.of("Funes"),
+            "version", Field.of(Objects.requireNonNullElse(version, "0.0.0")),
+            "platform", Field.of("Java"),
+            "capabilities", Field.table(capabilities));
+    output.send(
+        0,
+        WireWriter.of(Method.CONNECTION_START)
+            .uint8(0)
+            .uint8(9)
+            .table(properties)
+            .longBytes(String.join(" ", logins.mechanisms()).getBytes(UTF_8))
+            .longBytes("en_US".getBytes(UTF_8)));
+  }
+
+  /**
+   * Takes the next method of the client. The caller waits for the result, which is present after
+   * the last step. The caller then owns the session, and sends {@code connection.open-ok}.
+   */
+  CompletableFuture<Optional<Session>> accept(Method method, WireReader in) {
+    if (method != expected) {
+      throw ReplyCode.COMMAND_INVALID.error("expected '%s', got '%s'".formatted(expected, method));
+    }
+    return switch (method) {
+      case CONNECTION_START_OK -> logIn(in).thenApply(_ -> Optional.empty());
+      case CONNECTION_TUNE_OK -> {
+        tune(in);
+        yield completedFuture(Optional.empty());
+      }
+      default -> open(in.string()).thenApply(Optional::of);
+    };
+  }
+
+  int channelMax() {
+    return channelMax;
+  }
+
+  boolean isRevoked() {
+    return login != null
+        && client.tls() != null
+        && transport.broker().authenticator().isRevoked(login.principal());
+  }
+
+  private CompletableFuture<Void> logIn(WireReader in) {
+    traits = ClientTraits.of(in.table());
+    String mechanism = in.string();
+    byte[] response = in.longBytes();
+    return completedFuture(mechanism)
+        .thenCompose(_ -> logins.verify(mechanism, response))
+        .exceptionally(failure -> rejectLogin(mechanism, failure))
+        .thenAcceptAsync(
+            verified -> {
+              login = verified;
+              expected = Method.CONNECTION_TUNE_OK;
+              output.send(
+                  0,
+                  WireWriter.of(Method.CONNECTION_TUNE)
+                      .uint16(CHANNEL_MAX)
+                      .uint32(FRAME_BYTES_MAX)
+                      .uint16(HEARTBEAT_SECONDS));
+            },
+            loop);
+  }
+
+  private static Logins.Login rejectLogin(String mechanism, Throwable failure) {
+    AmqpException error = Failures.of(failure);
+    if (error.code() != ReplyCode.CONNECTION_FORCED) {
+      throw error;
+    }
+    throw ReplyCode.ACCESS_REFUSED.error(
+        "Login was refused using authentication mechanism %s: %s"
+            .formatted(mechanism, GatewayException.from(failure).getMessage()));
+  }
+
+  /** A client that sets no limit gets the server's. */
+  private void tune(WireReader in) {
+    int channels = in.uint16();
+    long frameBytes = in.uint32();
+    if (channels > CHANNEL_MAX) {
+      throw ReplyCode.NOT_ALLOWED.error(
+          "negotiated channel_max = %d is higher than the maximum allowed value (%d)"
+              .formatted(channels, CHANNEL_MAX));
+    }
+    if (frameBytes != 0 && (frameBytes < FRAME_BYTES_MIN || frameBytes > FRAME_BYTES_MAX)) {
+      throw ReplyCode.NOT_ALLOWED.error(
+          "negotiated frame_max = %d must be from %d to %d"
+              .formatted(frameBytes, FRAME_BYTES_MIN, FRAME_BYTES_MAX));
+    }
+    channelMax = channels == 0 ? CHANNEL_MAX : channels;
+    output.limitFrames(frameBytes == 0 ? FRAME_BYTES_MAX : (int) frameBytes);
+    heartbeats.start(in.uint16());
+    expected = Method.CONNECTION_OPEN;
+  }
+
+  private CompletableFuture<Session> open(String requested) {
+    Logins.Login user = Objects.requireNonNull(login);
+    BrokerError limit = client.admit(user.principal());
+    if (limit != null) {
+      throw ReplyCode.NOT_ALLOWED.error(limit.message());
+    }
+    String virtualHost = requested.isEmpty() ? "/" : requested;
+    return transport
+        .gateway()
+        .connect(RequestContext.ofClient(user.principal(), client.connection()), virtualHost)
+        .exceptionally(Handshake::rejectVirtualHost)
+        .thenApply(
+            gateway ->
+                new Session(
+                    gateway,
+                    output,
+                    loop,
+                    user.user(),
+                    virtualHost,
+                    traits,
+                    transport.broker().limits(),
+                    transport.meters(),
+                    transport.clock()));
+  }
+
+  private static GatewayClient rejectVirtualHost(Throwable failure) {
+    AmqpException error = Failures.of(failure);
+    throw error.code().closesConnection()
+        ? error
+        : ReplyCode.NOT_ALLOWED.error(GatewayException.from(failure).getMessage());
+  }
+}

@@ -1,0 +1,38 @@
+package dev.funes.amqp.transport;
+
+import dev.funes.amqp.wire.Output;
+import java.util.concurrent.TimeUnit;
+
+/** Sends heartbeats, and notices when those of the client stop. Only the event loop calls it. */
+final class Heartbeats {
+  private final Output output;
+  private long intervalNanos;
+  private long readNanos = System.nanoTime();
+
+  Heartbeats(Output output) {
+    this.output = output;
+  }
+
+  /** Starts with the negotiated interval; 0 turns heartbeats off. */
+  void start(int seconds) {
+    intervalNanos = TimeUnit.SECONDS.toNanos(seconds);
+  }
+
+  /** The client has sent something, or cannot because the connection is not reading. */
+  void noteActivity() {
+    readNanos = System.nanoTime();
+  }
+
+  /** Sends a heartbeat if one is due. Returns false if the client has missed two. */
+  boolean check() {
+    if (intervalNanos == 0) {
+      return true;
+    }
+    long now = System.nanoTime();
+    long nextCheckNanos = now + TimeUnit.MILLISECONDS.toNanos(AmqpConnection.TICK_MILLIS);
+    if (nextCheckNanos - output.writtenNanos() > intervalNanos / 2 && output.acceptsResponses()) {
+      output.heartbeat();
+    }
+    return now - readNanos <= 2 * intervalNanos;
+  }
+}

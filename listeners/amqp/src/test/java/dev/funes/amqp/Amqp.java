@@ -1,0 +1,124 @@
+package dev.funes.amqp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.GetResponse;
+import com.rabbitmq.client.ShutdownSignalException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** Shortcuts for RabbitMQ's Java client. */
+final class Amqp {
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private Amqp() {}
+
+  static ConditionFactory eventually() {
+    return Awaitility.await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .pollInSameThread();
+  }
+
+  static ConnectionFactory factory(String address) {
+    ConnectionFactory factory = new ConnectionFactory();
+    factory.setHost(address.substring(0, address.indexOf(':')));
+    factory.setPort(Integer.parseInt(address.substring(address.indexOf(':') + 1)));
+    factory.setAutomaticRecoveryEnabled(false);
+    factory.setChannelRpcTimeout((int) PATIENCE.toMillis());
+    factory.setHandshakeTimeout((int) PATIENCE.toMillis());
+    return factory;
+  }
+
+  static String name() {
+    return "t" + UUID.randomUUID().toString().substring(0, 13);
+  }
+
+  static String queue(Channel channel) throws IOException {
+    return queue(channel, null);
+  }
+
+  static String queue(Channel channel, Map<String, Object> arguments) throws IOException {
+    return channel.queueDeclare(name(), true, false, false, arguments).getQueue();
+  }
+
+  static String exchange(Channel channel, String type) throws IOException {
+    String name = name();
+    channel.exchangeDeclare(name, type);
+    return name;
+  }
+
+  /** Declares an exclusive queue, and binds it with each key. */
+  static String bound(Channel channel, String exchange, String... keys) throws IOException {
+    String queue = channel.queueDeclare().getQueue();
+    for (String key : keys) {
+      channel.queueBind(queue, exchange, key);
+    }
+    return queue;
+  }
+
+  /** Publishes to a queue, and waits for the confirms. */
+  static void send(Channel channel, String queue, String... bodies) throws Exception {
+    channel.confirmSelect();
+    for (String body : bodies) {
+      channel.basicPublish("", queue, null, body.getBytes(UTF_8));
+    }
+    channel.waitForConfirmsOrDie(PATIENCE.toMillis());
+  }
+
+  /** Publishes each routing key as its own body, and waits for the confirms. */
+  static void route(Channel channel, String exchange, String... keys) throws Exception {
+    channel.confirmSelect();
+    for (String key : keys) {
+      channel.basicPublish(exchange, key, null, key.getBytes(UTF_8));
+    }
+    channel.waitForConfirmsOrDie(PATIENCE.toMillis());
+  }
+
+  static BasicProperties headers(Map<String, Object> headers) {
+    return new BasicProperties.Builder().headers(headers).build();
+  }
+
+  static int ready(Channel channel, String queue) throws IOException {
+    return channel.queueDeclarePassive(queue).getMessageCount();
+  }
+
+  /** Waits for a message, and takes it without acknowledging it. */
+  static GetResponse get(Channel channel, String queue) {
+    return eventually().until(() -> channel.basicGet(queue, false), Objects::nonNull);
+  }
+
+  static String text(byte[] body) {
+    return new String(body, UTF_8);
+  }
+
+  /** Runs the action, and returns the error that closes the channel or its connection. */
+  static String error(Channel channel, ThrowingCallable action) {
+    var _ = catchThrowable(action);
+    eventually().until(() -> !channel.isOpen());
+    return describe(channel.getCloseReason());
+  }
+
+  /** Returns text such as {@code channel 404 NOT_FOUND - no queue}. */
+  static String describe(ShutdownSignalException signal) {
+    return switch (signal.getReason()) {
+      case AMQP.Channel.Close close ->
+          "channel " + close.getReplyCode() + " " + close.getReplyText();
+      case AMQP.Connection.Close close ->
+          "connection " + close.getReplyCode() + " " + close.getReplyText();
+      case null, default -> signal.toString();
+    };
+  }
+}

@@ -1,0 +1,88 @@
+package dev.funes.amqp;
+
+import static dev.funes.amqp.Amqp.bound;
+import static dev.funes.amqp.Amqp.error;
+import static dev.funes.amqp.Amqp.eventually;
+import static dev.funes.amqp.Amqp.exchange;
+import static dev.funes.amqp.Amqp.factory;
+import static dev.funes.amqp.Amqp.get;
+import static dev.funes.amqp.Amqp.queue;
+import static dev.funes.amqp.Amqp.route;
+import static dev.funes.amqp.Amqp.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.Delivery;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.server.testing.FunesCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Clients of different nodes, while the leader of their queue stops. */
+class AmqpFailoverTest {
+  @RegisterExtension
+  static final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("amqp");
+
+  private static final int MESSAGES = 200;
+
+  private final List<Connection> connections = new ArrayList<>();
+
+  @AfterEach
+  void disconnect() {
+    connections.forEach(Connection::abort);
+  }
+
+  @Test
+  void clientsOfOtherNodesContinueWhenTheLeaderStops() throws Exception {
+    String queue = queue(channel(1));
+    int leader = leaderOf(queue);
+    Channel onLeader = channel(leader);
+    Channel producer = channel(leader % 3 + 1);
+    Channel consumer = channel((leader + 1) % 3 + 1);
+    String events = exchange(producer, "fanout");
+    producer.queueBind(queue, events, "");
+    Inbox subscriber = new Inbox(consumer, bound(consumer, events, ""), true);
+    route(producer, events, "held by the leader's client", "held by a survivor");
+    assertThat(text(get(onLeader, queue).getBody())).isEqualTo("held by the leader's client");
+    Inbox worker = new Inbox(consumer, queue, false);
+    Delivery held = worker.next();
+
+    List<String> sent = IntStream.range(0, MESSAGES).mapToObj(i -> "m" + i).toList();
+    for (String body : sent.subList(0, MESSAGES / 2)) {
+      producer.basicPublish(events, "", null, body.getBytes(UTF_8));
+    }
+    assertThat(error(onLeader, () -> cluster.stop(leader)))
+        .isEqualTo("connection 320 CONNECTION_FORCED - the node is shutting down");
+    route(producer, events, sent.subList(MESSAGES / 2, MESSAGES).toArray(String[]::new));
+
+    assertThat(subscriber.bodies(2 + MESSAGES)).endsWith(sent.toArray(String[]::new));
+    List<String> received = worker.bodies(1 + MESSAGES);
+    assertThat(received.remove("held by the leader's client")).isTrue();
+    assertThat(received).containsExactlyInAnyOrderElementsOf(sent);
+    worker.ack(held);
+    consumer.basicAck(0, true);
+    consumer.close();
+    assertThat(producer.basicGet(queue, true)).isNull();
+  }
+
+  private static int leaderOf(String queue) {
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
+      return eventually()
+          .until(
+              () -> admin.queues().describe(queue).partitions().getFirst().leaderNodeId(),
+              id -> id > 0);
+    }
+  }
+
+  private Channel channel(int node) throws Exception {
+    connections.add(factory(cluster.address("amqp", node)).newConnection());
+    return connections.getLast().createChannel();
+  }
+}

@@ -1,0 +1,173 @@
+package dev.funes.amqp;
+
+import static dev.funes.amqp.Amqp.PATIENCE;
+import static dev.funes.amqp.Amqp.error;
+import static dev.funes.amqp.Amqp.eventually;
+import static dev.funes.amqp.Amqp.exchange;
+import static dev.funes.amqp.Amqp.factory;
+import static dev.funes.amqp.Amqp.get;
+import static dev.funes.amqp.Amqp.queue;
+import static dev.funes.amqp.Amqp.ready;
+import static dev.funes.amqp.Amqp.route;
+import static dev.funes.amqp.Amqp.send;
+import static dev.funes.amqp.Amqp.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.rabbitmq.client.AuthenticationFailureException;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DefaultSaslConfig;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.QuotaLimits;
+import dev.funes.server.testing.FunesCluster;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** TLS, logins, access rules and quotas. */
+class AmqpSecurityTest {
+  @RegisterExtension
+  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("amqp");
+
+  private static final String PASSWORD = "a long enough password";
+  private static Admin admin;
+
+  private final List<Connection> connections = new ArrayList<>();
+
+  @BeforeAll
+  static void openAdmin() {
+    admin =
+        Admin.open(
+            ClientConfig.builder()
+                .servers(cluster.addresses())
+                .tls(cluster.caFile())
+                .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
+                .requestTimeout(PATIENCE)
+                .build());
+  }
+
+  @AfterAll
+  static void closeAdmin() {
+    admin.close();
+  }
+
+  @AfterEach
+  void disconnect() {
+    connections.forEach(Connection::abort);
+  }
+
+  @Test
+  void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
+    admin.security().createUser("paula", PASSWORD);
+    ConnectionFactory factory = tls(SslContextBuilder.forClient());
+    factory.setUsername("paula");
+    factory.setPassword("wrong");
+    assertThatThrownBy(factory::newConnection)
+        .isInstanceOf(AuthenticationFailureException.class)
+        .hasMessageStartingWith("ACCESS_REFUSED - Login was refused");
+    assertThatThrownBy(factory(cluster.address("amqp", 1))::newConnection)
+        .isInstanceOf(IOException.class);
+
+    factory.setPassword(PASSWORD);
+    Channel channel = open(factory);
+
+    assertThat(error(channel, () -> admin.security().deleteUser("paula")))
+        .isEqualTo("connection 320 CONNECTION_FORCED - the credential has expired or was revoked");
+  }
+
+  @Test
+  void accessRulesApplyToEachOperation() throws Exception {
+    Channel root = channel("admin");
+    String queue = queue(root);
+    String exchange = exchange(root, "fanout");
+    Channel first = channel("carl");
+    String hidden = error(first, () -> ready(first, queue));
+    Channel second = channel("carl");
+    assertThat(hidden).startsWith("channel 403");
+    assertThat(error(second, () -> ready(second, "none"))).isEqualTo(hidden.replace(queue, "none"));
+
+    allow("carl", Operation.WRITE, ResourceType.TOPIC, queue);
+    Channel writer = channel("carl");
+    send(writer, queue, "a");
+    assertThat(error(writer, () -> route(writer, exchange, "b"))).startsWith("channel 403");
+    Channel reader = channel("carl");
+    assertThat(error(reader, () -> new Inbox(reader, queue, true))).startsWith("channel 403");
+
+    allow("carl", Operation.READ, ResourceType.TOPIC, queue);
+    allow("carl", Operation.READ, ResourceType.GROUP, queue);
+    Channel allowed = channel("carl");
+    assertThat(new Inbox(allowed, queue, false).bodies(1)).containsExactly("a");
+    var rules = List.of(AccessRuleFilter.ALL.withPrincipal("carl"));
+    assertThat(error(allowed, () -> admin.security().removeRules(rules, false)))
+        .startsWith("channel 403");
+    assertThat(text(get(root, queue).getBody())).isEqualTo("a");
+  }
+
+  @Test
+  void quotasLimitConnectionsAndBlockAFastPublisher() throws Exception {
+    String queue = queue(channel("admin"));
+    allow("quinn", Operation.WRITE, ResourceType.TOPIC, queue);
+    admin
+        .security()
+        .alterQuota("quinn", QuotaLimits.NONE.withConnections(1).withProduceBytesPerSecond(1024));
+    Channel channel = channel("quinn");
+    assertThatThrownBy(() -> channel("quinn")).rootCause().hasMessageContaining("NOT_ALLOWED");
+    List<String> notices = new CopyOnWriteArrayList<>();
+    channel.getConnection().addBlockedListener(notices::add, () -> notices.add("unblocked"));
+    channel.confirmSelect();
+
+    for (int i = 0; i < 3; i++) {
+      channel.basicPublish("", queue, null, new byte[500_000 >> (4 * i)]);
+    }
+    eventually().until(() -> notices.size() == 1);
+    assertThat(ready(channel("admin"), queue)).isOne();
+    admin.security().alterQuota("quinn", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
+
+    channel.waitForConfirmsOrDie(PATIENCE.toMillis());
+    eventually().until(() -> notices.contains("unblocked"));
+  }
+
+  private static void allow(String user, Operation operation, ResourceType type, String name) {
+    admin.security().addRules(List.of(AccessRule.allow(user, operation, type, name)));
+  }
+
+  /** Logs in with the user's certificate. */
+  private Channel channel(String user) throws Exception {
+    ConnectionFactory factory =
+        tls(
+            SslContextBuilder.forClient()
+                .keyManager(
+                    cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
+    factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
+    return open(factory);
+  }
+
+  private Channel open(ConnectionFactory factory) throws Exception {
+    connections.add(factory.newConnection());
+    return connections.getLast().createChannel();
+  }
+
+  private static ConnectionFactory tls(SslContextBuilder builder) throws IOException {
+    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
+    ConnectionFactory factory = factory(cluster.address("amqp", 1));
+    factory.useSslProtocol(((JdkSslContext) builder.build()).context());
+    factory.enableHostnameVerification();
+    return factory;
+  }
+}

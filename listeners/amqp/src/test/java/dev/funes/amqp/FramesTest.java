@@ -1,0 +1,141 @@
+package dev.funes.amqp;
+
+import static dev.funes.amqp.Amqp.get;
+import static dev.funes.amqp.Amqp.name;
+import static dev.funes.amqp.Amqp.queue;
+import static dev.funes.amqp.Amqp.ready;
+import static dev.funes.amqp.Amqp.send;
+import static dev.funes.amqp.Amqp.text;
+import static dev.funes.amqp.TestBroker.onlyFunes;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import dev.funes.amqp.wire.ContentHeader;
+import dev.funes.amqp.wire.Frame;
+import dev.funes.amqp.wire.Method;
+import dev.funes.amqp.wire.WireWriter;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The handshake, heartbeats and malformed input. */
+class FramesTest {
+  @RegisterExtension static final TestBroker broker = new TestBroker();
+
+  private interface Input {
+    void send(RawClient client) throws IOException;
+  }
+
+  @BeforeEach
+  void skipPeer() {
+    onlyFunes();
+  }
+
+  @Test
+  void anotherProtocolGetsTheSupportedHeader() throws Exception {
+    for (String greeting : List.of("AMQP\0\1\0\0", "AMQP\3\1\0\0", "GET / HTTP/1.1\r\n\r\n")) {
+      try (RawClient client = new RawClient(broker.address())) {
+        client.write(greeting.getBytes(UTF_8));
+        assertThat(client.in.readAllBytes()).isEqualTo(RawClient.PROTOCOL_HEADER);
+      }
+    }
+  }
+
+  @Test
+  void aMalformedFrameClosesOnlyItsConnection() throws Exception {
+    Channel bystander = broker.channel();
+    ContentHeader oneByte = new ContentHeader(1, Map.of());
+
+    assertThat(reason(c -> c.send(9, 0, new byte[0]))).endsWith("unknown frame type 9");
+    assertThat(reason(c -> c.write(new byte[] {8, 0, 0, 0, 0, 0, 0, 0}))).contains("501", "0xce");
+    assertThat(reason(c -> c.write(new byte[] {1, 0, 1, -1, -1, -1, -1})))
+        .contains("501", "frame_max (4096)");
+    assertThat(reason(c -> c.send(1, WireWriter.of(Method.QUEUE_DECLARE)))).startsWith("501");
+    assertThat(reason(c -> c.send(1, new WireWriter().uint32(7)))).startsWith("540");
+    assertThat(reason(c -> c.send(1, WireWriter.of(Method.BASIC_DELIVER)))).startsWith("503");
+    assertThat(reason(c -> c.send(2, WireWriter.of(Method.TX_SELECT)))).startsWith("504");
+    assertThat(reason(c -> c.send(1, WireWriter.of(Method.CHANNEL_OPEN)))).startsWith("504");
+    assertThat(reason(c -> c.send(11, WireWriter.of(Method.CHANNEL_OPEN)))).contains("channel_max");
+    assertThat(reason(c -> c.send(Frame.BODY, 1, new byte[1]))).startsWith("505");
+    assertThat(reason(c -> c.send(Frame.HEARTBEAT, 1, new byte[0]))).startsWith("505");
+    assertThat(reason(c -> c.startPublish(1, "q", new ContentHeader(-1, Map.of()))))
+        .startsWith("501");
+    Input longBody =
+        c -> {
+          c.startPublish(1, "q", oneByte);
+          c.send(Frame.BODY, 1, new byte[2]);
+        };
+    assertThat(reason(longBody)).contains("501", "larger than its header declares");
+    Input noBody =
+        c -> {
+          c.startPublish(1, "q", oneByte);
+          c.startPublish(1, "q", oneByte);
+        };
+    assertThat(reason(noBody)).contains("505", "expected a content body");
+
+    String queue = queue(bystander);
+    send(bystander, queue, "a");
+    assertThat(ready(bystander, queue)).isOne();
+  }
+
+  @Test
+  void theHandshakeRejectsMethodsOutOfOrderAndLimitsThatAreTooHigh() throws Exception {
+    try (RawClient client = new RawClient(broker.address())) {
+      client.write(RawClient.PROTOCOL_HEADER);
+      client.expect(Method.CONNECTION_START);
+      client.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/"));
+      assertThat(client.closeReason()).contains("503", "expected 'connection.start-ok'");
+      client.send(0, WireWriter.of(Method.CONNECTION_CLOSE_OK));
+      assertThat(client.in.read()).isEqualTo(-1);
+    }
+    try (RawClient client = new RawClient(broker.address())) {
+      client.logIn(Map.of());
+      client.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(1).uint32(1 << 30).uint16(0));
+      assertThat(client.closeReason()).contains("530", "frame_max");
+    }
+  }
+
+  @Test
+  void messagesOfTwoChannelsMayInterleaveAndOutliveTheirSocket() throws Exception {
+    Channel channel = broker.channel();
+    String queue = name();
+    try (RawClient client = RawClient.open(broker.address())) {
+      client.openChannel(2);
+      channel.queueDeclare(queue, true, false, false, null);
+      client.startPublish(1, queue, new ContentHeader(3, Map.of()));
+      client.startPublish(2, queue, new ContentHeader(3, Map.of()));
+      for (String part : List.of("a", "b", "c")) {
+        client.send(Frame.BODY, 1, part.getBytes(UTF_8));
+        client.send(Frame.BODY, 2, part.toUpperCase(Locale.ROOT).getBytes(UTF_8));
+      }
+    }
+
+    assertThat(new Inbox(channel, queue, true).bodies(2)).containsExactly("abc", "ABC");
+  }
+
+  @Test
+  void aSilentClientGetsHeartbeatsAndThenLosesItsMessages() throws Exception {
+    Channel channel = broker.channel();
+    String queue = queue(channel);
+    send(channel, queue, "a");
+    try (RawClient silent = RawClient.open(broker.address(), Map.of(), 1)) {
+      silent.consume(queue);
+
+      assertThat(silent.in.readAllBytes()).endsWith(8, 0, 0, 0, 0, 0, 0, 0xce);
+
+      assertThat(text(get(channel, queue).getBody())).isEqualTo("a");
+    }
+  }
+
+  private static String reason(Input input) throws IOException {
+    try (RawClient client = RawClient.open(broker.address())) {
+      input.send(client);
+      return client.closeReason();
+    }
+  }
+}
