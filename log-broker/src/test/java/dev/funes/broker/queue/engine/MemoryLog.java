@@ -1,0 +1,85 @@
+package dev.funes.broker.queue.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** A partition in memory. */
+final class MemoryLog implements PartLog {
+  final NavigableMap<Long, LogRecord> records = new TreeMap<>();
+  long start;
+  long end;
+  long generation;
+  long corruptOffset = -1;
+  long reads;
+  boolean follows;
+
+  /** The headers are pairs of a name and a value. */
+  LogRecord append(long timestampMillis, String key, Object... headers) {
+    List<Header> list = new ArrayList<>();
+    for (int i = 0; i < headers.length; i += 2) {
+      list.add(new Header((String) headers[i], headers[i + 1].toString().getBytes(UTF_8)));
+    }
+    LogRecord record =
+        new LogRecord(
+            end, timestampMillis, key == null ? null : key.getBytes(UTF_8), new byte[8], list);
+    records.put(end++, record);
+    return record;
+  }
+
+  void trim(long offset) {
+    start = Math.clamp(offset, start, end);
+    records.headMap(start).clear();
+  }
+
+  void compact(long offset) {
+    records.remove(offset);
+    generation++;
+  }
+
+  @Override
+  public long start() {
+    return start;
+  }
+
+  @Override
+  public long end() {
+    return end;
+  }
+
+  @Override
+  public long generation() {
+    return generation;
+  }
+
+  @Override
+  public long count(long from, long to) {
+    return records.subMap(from, to).size();
+  }
+
+  @Override
+  public void follow(boolean follow) {
+    follows = follow;
+  }
+
+  @Override
+  public Found read(long offset, Cursor cursor) {
+    assertThat(offset).isLessThan(end);
+    reads++;
+    if (offset < start) {
+      return new Found(start, null);
+    }
+    Map.Entry<Long, LogRecord> found = records.ceilingEntry(offset);
+    if (found != null && found.getKey() == corruptOffset) {
+      throw new UnreadableException("corrupt at " + corruptOffset);
+    }
+    return found == null ? new Found(end, null) : new Found(found.getKey(), found.getValue());
+  }
+}

@@ -1,0 +1,81 @@
+package dev.funes.broker.queue.engine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.proto.v1.DeadLetterReason;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+/** Pins the bytes of the rows, which every later release must be able to read. */
+final class RowFormatTest {
+  private static final HexFormat HEX = HexFormat.of();
+
+  @Test
+  void keysHaveTheirStoredBytes() {
+    assertBytes(RowKeys.of(258, RowKeys.HEAD), "00000102 68");
+    assertBytes(RowKeys.of(1, RowKeys.RUN, 2), "00000001 72 0000000000000002");
+    assertBytes(RowKeys.of(1, RowKeys.WAITING, 2), "00000001 77 0000000000000002");
+    assertBytes(RowKeys.of(1, RowKeys.DEAD, 2), "00000001 64 0000000000000002");
+    assertBytes(RowKeys.due(1, 2, 3), "00000001 74 0000000000000002 0000000000000003");
+    assertBytes(RowKeys.soleConsumer(), "00000000 63");
+  }
+
+  @Test
+  void valuesHaveTheirStoredBytesAndAreReadBack() {
+    Head head = new Head(1, 2, 3, 4, 5, 6, 7, 8, 9, Head.Clearing.FROM_NEXT);
+    assertBytes(
+        RowValues.of(head),
+        "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 0000000000000005"
+            + " 0000000000000006 0000000000000007 0000000000000008 0000000000000009 01");
+    assertThat(RowValues.head(RowValues.of(head))).isEqualTo(head);
+
+    Run run = new Run(7, 10, Run.State.LEASED, 2, 4, 5, "é", 6, true);
+    assertBytes(
+        RowValues.of(run),
+        "01 00000003 01 00000002 0000000000000004 0000000000000005 0000000000000006 01 c3a9");
+    assertThat(RowValues.run(row(10, RowValues.of(run)))).isEqualTo(run);
+
+    Waiting waiting = new Waiting(10, 1, 2, 3, true);
+    assertBytes(RowValues.of(waiting), "01 0000000000000001 00000002 0000000000000003 01");
+    assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
+
+    Dead dead = new Dead(10, DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "x", 1, 2, 4);
+    assertBytes(RowValues.of(dead), "01 03 00000001 0000000000000002 0000000000000004 78");
+    assertThat(RowValues.dead(row(10, RowValues.of(dead)))).isEqualTo(dead);
+
+    Subscriber subscriber = new Subscriber("a", 2, true);
+    assertBytes(RowValues.of(subscriber), "01 0000000000000002 01 61");
+    assertThat(RowValues.subscriber(RowValues.of(subscriber))).isEqualTo(subscriber);
+  }
+
+  @Test
+  void constantsKeepTheirCodes() {
+    assertThat(Run.State.values())
+        .containsExactly(Run.State.READY, Run.State.LEASED, Run.State.DELAYED);
+    assertThat(Head.Clearing.values())
+        .containsExactly(Head.Clearing.NONE, Head.Clearing.FROM_NEXT, Head.Clearing.ALL_UNSETTLED);
+  }
+
+  @Test
+  void keysAreHashedWithFnv1a() {
+    assertThat(KeyOrder.hash(null)).isZero();
+    assertThat(KeyOrder.hash(new byte[0])).isEqualTo(0xcbf29ce484222325L);
+    assertThat(KeyOrder.hash("a".getBytes(UTF_8))).isEqualTo(0xaf63dc4c8601ec8cL);
+  }
+
+  @Test
+  void anUnknownLayoutIsNotMisread() {
+    assertThatThrownBy(() -> RowValues.head(new byte[] {2}))
+        .hasMessage("a row of a queue has the unknown layout 2");
+  }
+
+  private static StoredRows.Entry row(long offset, byte[] value) {
+    return new StoredRows.Entry(RowKeys.of(0, RowKeys.RUN, offset), value);
+  }
+
+  private static void assertBytes(byte[] actual, String hex) {
+    assertThat(HEX.formatHex(actual)).isEqualTo(hex.replace(" ", ""));
+  }
+}

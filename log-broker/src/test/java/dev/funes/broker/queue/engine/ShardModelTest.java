@@ -1,0 +1,429 @@
+package dev.funes.broker.queue.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs random requests, lost steps, failovers and changes to the log against a shard, and checks
+ * every delivery and the stored rows after every step.
+ */
+final class ShardModelTest {
+  private static final int RUNS = Integer.getInteger("funes.runs", 20);
+  private static final int OPERATIONS = 400;
+  private static final int PARTITIONS = 2;
+  private static final List<String> HOLDERS = List.of("", "a", "b");
+  private static final List<Settlement.Action> ACTIONS =
+      List.of(
+          Settlement.Action.ACK,
+          Settlement.Action.ACK,
+          Settlement.Action.ACK,
+          Settlement.Action.NACK,
+          Settlement.Action.NACK,
+          Settlement.Action.REJECT,
+          Settlement.Action.EXTEND,
+          Settlement.Action.RETURN);
+
+  private final List<ModelRecord> records = new ArrayList<>();
+  private final List<Delivery> received = new ArrayList<>();
+  private final List<CompletableFuture<?>> results = new ArrayList<>();
+  private final List<Runnable> checks = new ArrayList<>();
+  private final List<Predicate<ModelRecord>> releasing = new ArrayList<>();
+  private final Map<QueuePosition, ModelRecord> byPosition = new HashMap<>();
+  private Random random;
+  private TestShard test;
+  private long epoch;
+
+  @Test
+  void noRecordIsLostOrLeasedTwiceAndNoConfirmedAckComesBack() {
+    long seed = Long.getLong("funes.seed", System.nanoTime());
+    System.out.println("ShardModelTest: -Dfunes.seed=" + seed);
+    for (int run = 0; run < RUNS; run++) {
+      try {
+        new ShardModelTest().run(seed + run);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("-Dfunes.seed=" + (seed + run), e);
+      }
+    }
+  }
+
+  private void run(long seed) {
+    random = new Random(new Random(seed).nextLong());
+    test =
+        new TestShard(
+            PARTITIONS,
+            settings ->
+                settings
+                    .setOrderedByKey(random.nextBoolean())
+                    .setDeliveriesMax(chance(2) ? 3 : -1)
+                    .setTtlMillis(chance(4) ? 8_000 : -1)
+                    .setLengthMax(chance(4) ? 10 : -1)
+                    .setFilter(chance(15) ? "key != 'k0'" : ""));
+    AtomicLong nanos = new AtomicLong();
+    test.nanos = () -> nanos.addAndGet(chance(20) ? 1_000_000_000 : 0); // Ends a budget anywhere.
+    test.windowRoom = chance(3) ? 0 : test.windowRoom;
+    for (int i = 0; i < OPERATIONS; i++) {
+      operate();
+      if (chance(2)) {
+        step();
+      }
+    }
+    drain();
+  }
+
+  private void operate() {
+    int partition = random.nextInt(PARTITIONS);
+    MemoryLog log = test.logs.get(partition);
+    String holder = HOLDERS.get(random.nextInt(HOLDERS.size()));
+    int pick = random.nextInt(100);
+    if (pick < 25) {
+      IntStream.range(0, 1 + random.nextInt(4)).forEach(_ -> append(partition));
+    } else if (pick < 48) {
+      lease(holder, random.nextInt(8), chance(2) ? 0 : 700);
+    } else if (pick < 75 && !received.isEmpty()) {
+      int from = Math.max(0, received.size() - 1 - random.nextInt(chance(5) ? received.size() : 8));
+      List<Delivery> chosen =
+          received.subList(from, Math.min(received.size(), from + 1 + random.nextInt(6)));
+      settle(chosen, ACTIONS.get(random.nextInt(ACTIONS.size())));
+    } else if (pick < 88) {
+      test.now += random.nextInt(chance(8) ? 12_000 : 600);
+    } else if (pick < 91 && !holder.isEmpty()) {
+      HolderRenewal.Kind kind = chance(2) ? HolderRenewal.Kind.ATTACH : HolderRenewal.Kind.LEAVE;
+      whileInFlight(
+          new RenewCall(List.of(TestShard.renewal(holder, ++epoch, kind).build())),
+          each -> each.holder.equals(holder));
+      epoch++;
+    } else if (pick < 94) {
+      records.forEach(each -> each.maybeRedriven |= each.wasDead);
+      var _ = send(new RedriveCall(RedrivePartsRequest.getDefaultInstance()), _ -> {});
+    } else if (pick < 96) {
+      log.corruptOffset = chance(2) ? random.nextLong(log.end + 1) : -1;
+    } else if (chance(3)) {
+      disturb(partition, log);
+    }
+  }
+
+  private void disturb(int partition, MemoryLog log) {
+    long offset = random.nextLong(log.end + 1);
+    switch (random.nextInt(4)) {
+      case 0 -> log.trim(offset / 2);
+      case 1 -> log.compact(offset);
+      case 2 -> {
+        records.forEach(each -> each.maybeDone = true);
+        var _ = send(new PurgeCall(), _ -> {});
+        finishCalls();
+      }
+      default -> {
+        finishCalls();
+
+        List<ModelRecord> again =
+            records.stream()
+                .filter(each -> each.partition == partition && each.offset() >= offset)
+                .toList();
+        again.forEach(each -> each.rewinds++);
+        CompletableFuture<?> result = send(TestShard.rewindCall(partition, offset, false), _ -> {});
+        finishCalls();
+        for (ModelRecord each : again) {
+          each.rewinds--;
+          each.heldUntilMillis = 0;
+          each.ackConfirmed = false;
+          each.countUnknown = true;
+          each.maybeDone &= result.isCompletedExceptionally();
+        }
+      }
+    }
+  }
+
+  private void append(int partition) {
+    MemoryLog log = test.logs.get(partition);
+    log.end += chance(10) ? 2 : 0; // As after an aborted transaction.
+    long deliverAt = chance(6) ? test.now + random.nextInt(4_000) : 0;
+    long expiresAt = chance(8) ? test.now + random.nextInt(4_000) : Long.MAX_VALUE;
+    String key = chance(5) ? null : "k" + random.nextInt(6);
+    ModelRecord model =
+        new ModelRecord(
+            partition,
+            log.append(
+                test.now,
+                key,
+                MessageHeaders.DELIVER_AT,
+                deliverAt,
+                MessageHeaders.EXPIRES_AT,
+                expiresAt));
+    QueueSettings settings = test.queue.getSettings();
+    model.selected =
+        settings.getFilter().isEmpty()
+            || new RecordRules(test.queue).selects(partition, model.record);
+    model.notBeforeMillis = deliverAt;
+    model.expiresMillis =
+        settings.getTtlMillis() < 0
+            ? expiresAt
+            : Math.min(expiresAt, Math.max(test.now, deliverAt) + settings.getTtlMillis());
+    records.add(model);
+    byPosition.put(position(partition, model.offset()), model);
+  }
+
+  private void lease(String holder, int count, long waitMillis) {
+    long sentMillis = test.now;
+    var _ =
+        send(
+            TestShard.leaseCall(holder, epoch, count, waitMillis),
+            response -> {
+              assertThat(response.getDeliveriesCount()).isLessThanOrEqualTo(count);
+              response
+                  .getDeliveriesList()
+                  .forEach(delivery -> delivered(holder, sentMillis, delivery));
+            });
+  }
+
+  private void delivered(String holder, long sentMillis, Delivery delivery) {
+    ModelRecord model = model(delivery.getReceipt());
+    assertThat(model.selected).as("%s matches the filter", model).isTrue();
+    assertThat(model.ackConfirmed && model.rewinds == 0).as("%s was acked", model).isFalse();
+    assertThat(model.isHeld(test.now)).as("%s is leased", model).isFalse();
+    if (!model.maybeRedriven) {
+      assertThat(test.now)
+          .isGreaterThanOrEqualTo(model.notBeforeMillis)
+          .isLessThan(model.expiresMillis);
+    }
+    if (model.delivery != null) {
+      assertThat(delivery.getReceipt().getLeaseId())
+          .isGreaterThan(model.delivery.getReceipt().getLeaseId());
+    }
+    if (!model.countUnknown && !model.maybeRedriven && model.rewinds == 0) {
+      assertThat(delivery.getDeliveryCount())
+          .isEqualTo(model.delivery == null ? 1 : model.delivery.getDeliveryCount() + 1);
+    }
+    if (test.queue.getSettings().getDeliveriesMax() > 0) {
+      assertThat(delivery.getDeliveryCount())
+          .isBetween(1, test.queue.getSettings().getDeliveriesMax());
+    }
+    if (test.queue.getSettings().getOrderedByKey() && model.key != null) {
+      records.stream()
+          .filter(other -> other.partition == model.partition && model.key.equals(other.key))
+          .forEach(other -> checkOrder(model, other));
+    }
+    model.delivery = delivery;
+    model.holder = holder;
+    model.countUnknown = false;
+
+    model.heldUntilMillis =
+        holder.isEmpty()
+            ? delivery.getDeadlineMillis()
+            : Math.min(delivery.getDeadlineMillis(), sentMillis + Holders.TIMEOUT_MILLIS);
+    releasing.forEach(released -> mayRelease(model, released));
+    received.add(delivery);
+  }
+
+  private void checkOrder(ModelRecord model, ModelRecord other) {
+    assertThat(other.isHeld(test.now)).as("%s has the key of %s", other, model).isFalse();
+    if (other.offset() < model.offset() && other.rewinds == 0) {
+      assertThat(isExcused(other) || other.wasDead).as("%s precedes %s", other, model).isTrue();
+    }
+  }
+
+  private void settle(List<Delivery> deliveries, Settlement.Action action) {
+    long millis = chance(2) ? 0 : 1 + random.nextInt(3_000);
+    List<Settlement> settlements =
+        deliveries.stream()
+            .map(each -> TestShard.settlement(each, action).setMillis(millis).build())
+            .toList();
+    for (Settlement each : settlements) {
+      ModelRecord model = model(each.getReceipt());
+      if (model.hasLease(each.getReceipt())) {
+        model.heldUntilMillis =
+            action == Settlement.Action.EXTEND && millis == 0 ? model.heldUntilMillis : 0;
+        model.maybeDone |= action == Settlement.Action.ACK;
+        model.countUnknown |= action == Settlement.Action.RETURN;
+      }
+    }
+    var _ =
+        send(
+            new SettleCall(settlements),
+            response -> {
+              for (int i = 0; i < settlements.size(); i++) {
+                ModelRecord model = model(settlements.get(i).getReceipt());
+                model.ackConfirmed |=
+                    action == Settlement.Action.ACK
+                        && response.getResults(i) == SettleResponse.Result.SETTLED;
+              }
+            });
+  }
+
+  /**
+   * Sends a request that can end the matching leases, also those that start while it is in flight.
+   */
+  private void whileInFlight(Call<?> call, Predicate<ModelRecord> released) {
+    releasing.add(released);
+    records.forEach(each -> mayRelease(each, released));
+    var _ = send(call, _ -> {}).whenComplete((_, _) -> releasing.remove(released));
+  }
+
+  private static void mayRelease(ModelRecord model, Predicate<ModelRecord> released) {
+    if (released.test(model)) {
+      model.heldUntilMillis = 0;
+      model.countUnknown = true;
+    }
+  }
+
+  private <T> CompletableFuture<T> send(Call<T> call, Consumer<T> check) {
+
+    results.add(call.result());
+    var _ = test.submit(call).thenAccept(response -> checks.add(() -> check.accept(response)));
+    return call.result();
+  }
+
+  private void step() {
+    if (chance(25)) {
+      var _ = test.propose();
+      failOver();
+      return;
+    }
+    test.step();
+    noteDeadLetters();
+    checks.forEach(Runnable::run);
+    checks.clear();
+    checkRows();
+    if (chance(25)) {
+      failOver();
+    }
+  }
+
+  private void failOver() {
+    results.forEach(each -> each.completeExceptionally(new IllegalStateException("failover")));
+    results.clear();
+    test.reload();
+  }
+
+  private void finishCalls() {
+    for (int steps = 0;
+        test.shard.queuedCalls() > 0
+            || test.shard.parts().stream().anyMatch(part -> part.rewind().isClearing());
+        steps++) {
+      assertThat(steps).isLessThan(10_000);
+      step();
+    }
+  }
+
+  /** A new leader loads what this one has in memory, and each record is in one place. */
+  private void checkRows() {
+    Shard loaded = test.load();
+    for (Part part : test.shard.parts()) {
+      Part copy = loaded.part(part.partition());
+      assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(part.window().from(0)));
+      assertThat(copy.figures().head().withNext(0)).isEqualTo(part.figures().head().withNext(0));
+      assertThat(copy.figures().heldOffset()).isEqualTo(part.figures().heldOffset());
+      List<Long> offsets = new ArrayList<>();
+      part.window()
+          .from(0)
+          .forEach(run -> LongStream.range(run.from(), run.to()).forEach(offsets::add));
+      assertThat(offsets).hasSize(part.window().size());
+      assertThat(test.windowRoom > 0 || offsets.size() <= 16).isTrue();
+      stored(part, RowKeys.WAITING).forEach(offsets::add);
+      stored(part, RowKeys.DEAD).forEach(offsets::add);
+      assertThat(stored(part, RowKeys.DUE).count()).isEqualTo(part.waiting().count());
+      assertThat((long) Set.copyOf(offsets).size())
+          .isEqualTo(offsets.size())
+          .isEqualTo(part.window().size() + part.waiting().count() + part.dead().count());
+      assertThat(
+              part.rewind().isClearing()
+                  || offsets.stream().allMatch(offset -> offset < copy.next()))
+          .isTrue();
+    }
+  }
+
+  private LongStream stored(Part part, byte kind) {
+    return test
+        .rows
+        .subMap(RowKeys.of(part.partition(), kind), RowKeys.end(part.partition(), kind))
+        .keySet()
+        .stream()
+        .mapToLong(RowKeys::offset);
+  }
+
+  private void noteDeadLetters() {
+    boolean redriving = test.shard.unanswered().stream().anyMatch(RedriveCall.class::isInstance);
+    for (Part part : test.shard.parts()) {
+      stored(part, RowKeys.DEAD)
+          .forEach(offset -> byPosition.get(position(part.partition(), offset)).wasDead = true);
+      // A record can die and be redriven in one step.
+      for (Waiting each : part.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
+        byPosition.get(position(part.partition(), each.offset())).wasDead |= each.redriven();
+        byPosition.get(position(part.partition(), each.offset())).maybeRedriven |= each.redriven();
+      }
+    }
+    records.forEach(each -> each.maybeRedriven |= redriving && each.wasDead);
+  }
+
+  /**
+   * Acks everything. Each record must then be accounted for, and only heads and dead letters
+   * remain.
+   */
+  private void drain() {
+    test.logs.forEach(log -> log.corruptOffset = -1);
+    for (int round = 0; !test.shard.parts().stream().allMatch(ShardModelTest::isEmpty); round++) {
+      assertThat(round).as("rounds to drain the queue").isLessThan(5_000);
+      int known = received.size();
+      test.now += 100;
+      lease("", 100, 0);
+      finishCalls();
+      settle(received.subList(known, received.size()), Settlement.Action.ACK);
+      finishCalls();
+    }
+    for (ModelRecord each : records) {
+      assertThat(isExcused(each) || test.shard.part(each.partition).dead().contains(each.offset()))
+          .as("%s is accounted for", each)
+          .isTrue();
+    }
+    assertThat(test.rows.size())
+        .isLessThanOrEqualTo(
+            PARTITIONS
+                + (int) test.shard.parts().stream().mapToLong(part -> part.dead().count()).sum());
+  }
+
+  private static boolean isEmpty(Part part) {
+    return part.window().size() == 0
+        && part.waiting().count() == 0
+        && part.next() == part.log().end()
+        && !part.rewind().isClearing();
+  }
+
+  private boolean isExcused(ModelRecord model) {
+    return model.maybeDone
+        || !model.selected
+        || !test.logs.get(model.partition).records.containsKey(model.offset());
+  }
+
+  private ModelRecord model(Receipt receipt) {
+    return byPosition.get(position(receipt.getPartition(), receipt.getOffset()));
+  }
+
+  private static QueuePosition position(int partition, long offset) {
+    return QueuePosition.newBuilder().setPartition(partition).setOffset(offset).build();
+  }
+
+  private boolean chance(int oneIn) {
+    return random.nextInt(oneIn) == 0;
+  }
+}
