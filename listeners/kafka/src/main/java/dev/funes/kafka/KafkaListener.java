@@ -11,6 +11,7 @@ import dev.funes.kafka.consumer.ConsumerApis;
 import dev.funes.kafka.group.GroupApis;
 import dev.funes.kafka.log.LogApis;
 import dev.funes.kafka.security.SecurityApis;
+import dev.funes.kafka.share.ShareApis;
 import dev.funes.kafka.topic.TopicApis;
 import dev.funes.kafka.transaction.TransactionApis;
 import dev.funes.kafka.transport.KafkaServer;
@@ -40,13 +41,15 @@ public final class KafkaListener implements Listener {
   }
 
   private static List<KafkaApi> apis(ListenerContext node) {
+    ShareApis share = ShareApis.of(node);
     return Stream.of(
             ClusterApis.of(node),
             LogApis.of(node),
-            TopicApis.of(node),
-            GroupApis.of(node),
-            ClassicApis.of(node),
-            ConsumerApis.of(node),
+            TopicApis.of(node, share.admin()),
+            GroupApis.of(node, share.admin()),
+            ClassicApis.of(node, share.admin()),
+            ConsumerApis.of(node, share.admin()),
+            share.apis(),
             TransactionApis.of(node),
             SecurityApis.of(node))
         .flatMap(List::stream)

@@ -3,6 +3,7 @@ package dev.funes.kafka.classic;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ListenerContext;
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.share.ShareAdmin;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -15,9 +16,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class ClassicApis {
   private ClassicApis() {}
 
-  public static List<KafkaApi> of(ListenerContext node) {
+  public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     ClassicGroupApi groups = node.broker().classicGroups();
-    Rebalances rebalances = new Rebalances(groups, node.clock());
+    Rebalances rebalances = new Rebalances(groups, node.clock(), shares);
     Sessions sessions = new Sessions(groups);
     return List.of(
         KafkaApi.of(ApiKeys.JOIN_GROUP, 0, 9, JoinGroupRequestData.class, rebalances::join),

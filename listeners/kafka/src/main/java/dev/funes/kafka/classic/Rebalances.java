@@ -15,6 +15,7 @@ import dev.funes.group.ClassicMember.Protocol;
 import dev.funes.group.OpaqueBytes;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.GroupCalls;
+import dev.funes.kafka.share.ShareAdmin;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +41,21 @@ final class Rebalances {
   private final ClassicGroupApi groups;
   private final InstantSource clock;
   private final AtomicLong warnedMillis = new AtomicLong();
+  private final ShareAdmin shares;
 
-  Rebalances(ClassicGroupApi groups, InstantSource clock) {
+  Rebalances(ClassicGroupApi groups, InstantSource clock, ShareAdmin shares) {
     this.groups = groups;
     this.clock = clock;
+    this.shares = shares;
   }
 
   CompletableFuture<JoinGroupResponseData> join(KafkaRequest request, JoinGroupRequestData data) {
+    if (shares.isShareGroup(request.context(), data.groupId())) {
+      return CompletableFuture.completedFuture(
+          new JoinGroupResponseData()
+              .setErrorCode(Errors.INCONSISTENT_GROUP_PROTOCOL.code())
+              .setMemberId(data.memberId()));
+    }
     Join join =
         new Join(
             ClassicFields.identity(data.memberId(), data.groupInstanceId()),

@@ -2,6 +2,7 @@ package dev.funes.kafka.consumer;
 
 import dev.funes.broker.ListenerContext;
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.share.ShareAdmin;
 import java.util.List;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
@@ -11,8 +12,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class ConsumerApis {
   private ConsumerApis() {}
 
-  public static List<KafkaApi> of(ListenerContext node) {
-    Heartbeats heartbeats = new Heartbeats(node.broker());
+  public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
+    Heartbeats heartbeats = new Heartbeats(node.broker(), shares);
     Descriptions descriptions = new Descriptions(node.broker());
     return List.of(
         KafkaApi.of(

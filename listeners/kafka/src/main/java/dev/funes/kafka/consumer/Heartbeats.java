@@ -12,6 +12,7 @@ import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
 import dev.funes.kafka.group.GroupCalls;
+import dev.funes.kafka.share.ShareAdmin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,9 +33,11 @@ final class Heartbeats {
   private static final int UNCHANGED = -1;
 
   private final Broker broker;
+  private final ShareAdmin shares;
 
-  Heartbeats(Broker broker) {
+  Heartbeats(Broker broker, ShareAdmin shares) {
     this.broker = broker;
+    this.shares = shares;
   }
 
   CompletableFuture<ConsumerGroupHeartbeatResponseData> heartbeat(
@@ -42,6 +45,13 @@ final class Heartbeats {
     String problem = problem(data, request.version());
     if (problem != null) {
       return CompletableFuture.completedFuture(error(Errors.INVALID_REQUEST, problem));
+    }
+    if (data.memberEpoch() == Heartbeat.JOIN
+        && shares.isShareGroup(request.context(), data.groupId())) {
+      return CompletableFuture.completedFuture(
+          error(
+              Errors.GROUP_ID_NOT_FOUND,
+              data.groupId() + " is a share group, not a consumer group; use another group.id"));
     }
     Assignor assignor = Assignments.assignor(data.serverAssignor());
     if (assignor == null && data.serverAssignor() != null) {

@@ -7,6 +7,7 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.share.ShareAdmin;
 import dev.funes.proto.v1.DeleteGroupRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +28,12 @@ import org.jspecify.annotations.Nullable;
 final class Deletions {
   private final GroupApi groups;
   private final OffsetApi offsets;
+  private final ShareAdmin shares;
 
-  Deletions(GroupApi groups, OffsetApi offsets) {
+  Deletions(GroupApi groups, OffsetApi offsets, ShareAdmin shares) {
     this.groups = groups;
     this.offsets = offsets;
+    this.shares = shares;
   }
 
   CompletableFuture<DeleteGroupsResponseData> deleteGroups(
@@ -62,6 +65,11 @@ final class Deletions {
 
   private CompletableFuture<DeletableGroupResult> deleteGroup(KafkaRequest request, String group) {
     DeletableGroupResult result = new DeletableGroupResult().setGroupId(group);
+    if (shares.isShareGroup(request.context(), group)) {
+      return shares
+          .delete(request.context(), group)
+          .thenApply(error -> result.setErrorCode(error.code()));
+    }
     DeleteGroupRequest delete = DeleteGroupRequest.newBuilder().setGroup(group).build();
     return GroupCalls.call(
         request,

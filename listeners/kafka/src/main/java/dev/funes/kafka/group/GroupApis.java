@@ -2,6 +2,7 @@ package dev.funes.kafka.group;
 
 import dev.funes.broker.ListenerContext;
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.share.ShareAdmin;
 import java.util.List;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -15,11 +16,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class GroupApis {
   private GroupApis() {}
 
-  public static List<KafkaApi> of(ListenerContext node) {
+  public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     OffsetCommits commits = new OffsetCommits(node.broker().offsets());
     OffsetFetches fetches = new OffsetFetches(node.broker().offsets(), node.broker().authorizer());
-    GroupListings listings = new GroupListings(node.broker().groups());
-    Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets());
+    GroupListings listings = new GroupListings(node.broker().groups(), shares);
+    Deletions deletions = new Deletions(node.broker().groups(), node.broker().offsets(), shares);
     return List.of(
         KafkaApi.of(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class, commits::commit),
         KafkaApi.of(

@@ -3,6 +3,7 @@ package dev.funes.kafka.group;
 import dev.funes.broker.GroupApi;
 import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.share.ShareAdmin;
 import dev.funes.proto.v1.GroupSummary;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.message.ListGroupsRequestData;
@@ -19,26 +21,32 @@ import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 /** Handles ListGroups. Clients ask every node, and each lists the groups that it coordinates. */
 final class GroupListings {
   private final GroupApi groups;
+  private final ShareAdmin shares;
 
-  GroupListings(GroupApi groups) {
+  GroupListings(GroupApi groups, ShareAdmin shares) {
     this.groups = groups;
+    this.shares = shares;
   }
 
   CompletableFuture<ListGroupsResponseData> list(KafkaRequest request, ListGroupsRequestData data) {
     return GroupCalls.call(
         request,
-        context -> groups.listCoordinated(context).thenApply(found -> response(data, found)),
+        context ->
+            groups
+                .listCoordinated(context)
+                .thenCompose(
+                    found ->
+                        shares.list(context).thenApply(shared -> response(data, found, shared))),
         error -> new ListGroupsResponseData().setErrorCode(KafkaErrors.ofGroup(error).code()));
   }
 
   private static ListGroupsResponseData response(
-      ListGroupsRequestData data, List<GroupSummary> found) {
+      ListGroupsRequestData data, List<GroupSummary> found, List<ListedGroup> shared) {
     Predicate<String> states = filter(data.statesFilter());
     Predicate<String> types = filter(data.typesFilter());
     return new ListGroupsResponseData()
         .setGroups(
-            found.stream()
-                .map(GroupListings::listed)
+            Stream.concat(found.stream().map(GroupListings::listed), shared.stream())
                 .filter(group -> states.test(group.groupState()) && types.test(group.groupType()))
                 .toList());
   }

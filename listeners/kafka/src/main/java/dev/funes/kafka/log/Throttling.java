@@ -1,10 +1,10 @@
 package dev.funes.kafka.log;
 
 import dev.funes.broker.quota.Throttle;
+import dev.funes.kafka.api.FetchQuota;
 import dev.funes.kafka.api.KafkaApi.Handler;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -19,12 +19,6 @@ import org.jspecify.annotations.Nullable;
  * throttle_time_ms}, as in KIP-219. The connection itself delays the next Produce request.
  */
 final class Throttling {
-  /** Short, so that a consumer soon notices a higher quota. It gets no records until it is due. */
-  private static final int FETCH_THROTTLE_MILLIS_MAX = 1_000;
-
-  /** The longest that an early Fetch holds back the requests behind it, such as heartbeats. */
-  private static final int FETCH_PAUSE_MILLIS_MAX = 500;
-
   private Throttling() {}
 
   static Handler<ProduceRequestData> produce(Handler<ProduceRequestData> handler) {
@@ -58,14 +52,8 @@ final class Throttling {
     if (!throttle.isLimited()) {
       return handler.handle(request, data);
     }
-    int delay = throttle.delayMillis();
-    if (delay > 0) {
-      int pause = Math.min(delay, FETCH_PAUSE_MILLIS_MAX);
-      // Clients accept a response without partitions only if it has a throttle time.
-      int rest = Math.clamp(delay - pause, 1, FETCH_THROTTLE_MILLIS_MAX);
-      return new CompletableFuture<FetchResponseData>()
-          .completeOnTimeout(
-              new FetchResponseData().setThrottleTimeMs(rest), pause, TimeUnit.MILLISECONDS);
+    if (throttle.delayMillis() > 0) {
+      return FetchQuota.pause(throttle).thenApply(new FetchResponseData()::setThrottleTimeMs);
     }
     data.setMaxBytes(throttle.responseBytesMax(data.maxBytes()));
     return handler
@@ -79,10 +67,7 @@ final class Throttling {
             .flatMap(topic -> topic.partitions().stream())
             .mapToLong(FetchResponse::recordsSize)
             .sum();
-    if (bytes > 0) {
-      throttle.charge(bytes);
-    }
-    return response.setThrottleTimeMs(Math.min(throttle.delayMillis(), FETCH_THROTTLE_MILLIS_MAX));
+    return response.setThrottleTimeMs(FetchQuota.charge(throttle, bytes));
   }
 
   private static long sizeBytes(@Nullable BaseRecords records) {

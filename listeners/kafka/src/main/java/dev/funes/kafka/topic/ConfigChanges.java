@@ -2,6 +2,7 @@ package dev.funes.kafka.topic;
 
 import dev.funes.broker.TopicApi;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.share.ShareAdmin;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.ConfigChange;
 import java.util.List;
@@ -21,9 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Handles AlterConfigs and IncrementalAlterConfigs. */
 final class ConfigChanges {
   private final TopicApi topics;
+  private final ShareAdmin shares;
 
-  ConfigChanges(TopicApi topics) {
+  ConfigChanges(TopicApi topics, ShareAdmin shares) {
     this.topics = topics;
+    this.shares = shares;
   }
 
   CompletableFuture<AlterConfigsResponseData> replace(
@@ -49,8 +52,7 @@ final class ConfigChanges {
               for (AlterableConfig config : resource.configs()) {
                 change.addChanges(change(config.name(), OpType.SET.id(), config.value()));
               }
-              return topics
-                  .alterConfigs(request.context(), change.build())
+              return apply(request, resource.resourceType(), change.build())
                   .thenApply(_ -> result.apply(resource, ApiError.NONE));
             },
             result)
@@ -79,8 +81,7 @@ final class ConfigChanges {
               for (var config : resource.configs()) {
                 change.addChanges(change(config.name(), config.configOperation(), config.value()));
               }
-              return topics
-                  .alterConfigs(request.context(), change.build())
+              return apply(request, resource.resourceType(), change.build())
                   .thenApply(_ -> result.apply(resource, ApiError.NONE));
             },
             result)
@@ -90,15 +91,22 @@ final class ConfigChanges {
   static String requireValue(String name, @Nullable String value) {
     if (value == null) {
       throw Errors.INVALID_CONFIG.exception(
-          "a topic config must not be null: " + name.substring(0, Math.min(name.length(), 60)));
+          "a config must not be null: " + name.substring(0, Math.min(name.length(), 60)));
     }
     return value;
   }
 
+  private CompletableFuture<?> apply(
+      KafkaRequest request, byte type, AlterTopicConfigsRequest change) {
+    return type == ConfigResource.Type.GROUP.id()
+        ? shares.alterConfigs(request.context(), change)
+        : topics.alterConfigs(request.context(), change);
+  }
+
   private static AlterTopicConfigsRequest.Builder start(byte type, String name, boolean dryRun) {
-    if (type != ConfigResource.Type.TOPIC.id()) {
+    if (type != ConfigResource.Type.TOPIC.id() && type != ConfigResource.Type.GROUP.id()) {
       throw Errors.INVALID_REQUEST.exception(
-          "only topic configs can be changed; a node's settings come from its configuration file");
+          "only topic and group configs can be changed; a node's settings come from its configuration file");
     }
     return AlterTopicConfigsRequest.newBuilder().setName(name).setDryRun(dryRun);
   }

@@ -7,6 +7,7 @@ import dev.funes.broker.Topology;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.share.ShareAdmin;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
@@ -24,10 +25,12 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 final class ConfigDescriptions {
   private final Broker broker;
   private final TopicAutoCreation autoCreation;
+  private final ShareAdmin shares;
 
-  ConfigDescriptions(Broker broker, TopicAutoCreation autoCreation) {
+  ConfigDescriptions(Broker broker, TopicAutoCreation autoCreation, ShareAdmin shares) {
     this.broker = broker;
     this.autoCreation = autoCreation;
+    this.shares = shares;
   }
 
   CompletableFuture<DescribeConfigsResponseData> describe(
@@ -43,12 +46,9 @@ final class ConfigDescriptions {
             data.resources().stream().distinct().toList(),
             resource -> resource,
             resource ->
-                authorize(request, resource)
-                    .thenCompose(_ -> topology)
+                configs(request, resource, topology)
                     .thenApply(
-                        known ->
-                            result(resource)
-                                .setConfigs(entries(configs(known, resource), resource, data))),
+                        configs -> result(resource).setConfigs(entries(configs, resource, data))),
             (resource, error) ->
                 result(resource)
                     .setErrorCode(error.error().code())
@@ -56,11 +56,22 @@ final class ConfigDescriptions {
         .thenApply(results -> new DescribeConfigsResponseData().setResults(results));
   }
 
-  private CompletableFuture<Void> authorize(
-      KafkaRequest request, DescribeConfigsResource resource) {
+  private CompletableFuture<List<ReportedConfig>> configs(
+      KafkaRequest request,
+      DescribeConfigsResource resource,
+      CompletableFuture<Topology> topology) {
+    if (isGroup(resource)) {
+      return shares
+          .configs(request.context(), resource.resourceName())
+          .thenApply(ReportedConfig::ofGroup);
+    }
     Resource target =
         isTopic(resource) ? Resource.topic(resource.resourceName()) : Resource.CLUSTER;
-    return broker.authorizer().require(request.context(), Operation.DESCRIBE_CONFIGS, target);
+    return broker
+        .authorizer()
+        .require(request.context(), Operation.DESCRIBE_CONFIGS, target)
+        .thenCompose(_ -> topology)
+        .thenApply(known -> configs(known, resource));
   }
 
   private List<ReportedConfig> configs(Topology topology, DescribeConfigsResource resource) {
@@ -69,7 +80,7 @@ final class ConfigDescriptions {
       return ReportedConfig.ofTopic(topic(topology, name).explicitConfigs(), broker.limits());
     }
     if (resource.resourceType() != ConfigResource.Type.BROKER.id()) {
-      throw Errors.INVALID_REQUEST.exception("only topics and brokers have configs");
+      throw Errors.INVALID_REQUEST.exception("only topics, groups and brokers have configs");
     }
     int self = topology.self().value();
     if (name.isEmpty()) {
@@ -108,7 +119,7 @@ final class ConfigDescriptions {
                 new DescribeConfigsResourceResult()
                     .setName(config.name())
                     .setValue(config.value())
-                    .setReadOnly(!isTopic(resource))
+                    .setReadOnly(!isTopic(resource) && !isGroup(resource))
                     .setConfigSource(config.source())
                     .setConfigType(ConfigType.valueOf(config.type().name()).id())
                     .setSynonyms(data.includeSynonyms() ? config.synonyms() : List.of())
@@ -120,6 +131,10 @@ final class ConfigDescriptions {
     return new DescribeConfigsResult()
         .setResourceType(resource.resourceType())
         .setResourceName(resource.resourceName());
+  }
+
+  private static boolean isGroup(DescribeConfigsResource resource) {
+    return resource.resourceType() == ConfigResource.Type.GROUP.id();
   }
 
   private static boolean isTopic(DescribeConfigsResource resource) {

@@ -5,6 +5,7 @@ import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.TopicConfig;
+import dev.funes.kafka.share.GroupConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,20 @@ record ReportedConfig(
       if (!values.isEmpty()) {
         all.add(new ReportedConfig(config.key(), config.type(), config.description(), values));
       }
+    }
+    return all;
+  }
+
+  static List<ReportedConfig> ofGroup(Map<String, String> explicit) {
+    List<ReportedConfig> all = new ArrayList<>();
+    for (GroupConfig config : GroupConfig.values()) {
+      List<DescribeConfigsSynonym> values = new ArrayList<>();
+      String value = explicit.get(config.key());
+      if (value != null) {
+        values.add(synonym(config.key(), value, ConfigSource.GROUP_CONFIG));
+      }
+      values.add(synonym(config.key(), config.defaultValue(), ConfigSource.DEFAULT_CONFIG));
+      all.add(new ReportedConfig(config.key(), config.type(), config.description(), values));
     }
     return all;
   }

@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.share.ShareAdmin;
 import java.util.List;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -18,12 +19,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class TopicApis {
   private TopicApis() {}
 
-  public static List<KafkaApi> of(ListenerContext node) {
+  public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     Broker broker = node.broker();
     TopicAutoCreation autoCreation = node.component(TopicAutoCreation.class);
     Creations creations = new Creations(broker, autoCreation.partitions());
     Deletions deletions = new Deletions(broker);
-    ConfigChanges changes = new ConfigChanges(broker.topics());
+    ConfigChanges changes = new ConfigChanges(broker.topics(), shares);
     return List.of(
         KafkaApi.of(
             ApiKeys.CREATE_TOPICS, 2, 7, CreateTopicsRequestData.class, creations::createTopics),
@@ -42,7 +43,7 @@ public final class TopicApis {
             1,
             4,
             DescribeConfigsRequestData.class,
-            new ConfigDescriptions(broker, autoCreation)::describe),
+            new ConfigDescriptions(broker, autoCreation, shares)::describe),
         KafkaApi.of(ApiKeys.ALTER_CONFIGS, 0, 2, AlterConfigsRequestData.class, changes::replace),
         KafkaApi.of(
             ApiKeys.INCREMENTAL_ALTER_CONFIGS,

@@ -27,6 +27,9 @@ final class ApiTable {
   /** The protocol of KIP-890, in which every transaction has its own epoch. */
   private static final short TRANSACTION_VERSION = 2;
 
+  private static final String SHARE_FEATURE = "share.version";
+  private static final short SHARE_VERSION = 1;
+
   private final IntSupplier featureLevel;
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
@@ -54,12 +57,12 @@ final class ApiTable {
 
   @Nullable KafkaApi find(short key, short version) {
     KafkaApi api = byKey.get(key);
-    return api != null && api.supports(version) ? api : null;
+    return api != null && api.supports(version) && isEnabled(api) ? api : null;
   }
 
   ApiVersionsResponseData versions(Errors error) {
     ApiVersionsResponseData response = new ApiVersionsResponseData().setErrorCode(error.code());
-    for (KafkaApi api : byKey.values()) {
+    for (KafkaApi api : byKey.values().stream().filter(this::isEnabled).toList()) {
       // librdkafka disables compression unless Produce is advertised from version 0.
       int min = api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion();
       response
@@ -81,24 +84,31 @@ final class ApiTable {
     ApiVersionsResponseData response = versions(Errors.NONE);
     int level = featureLevel.getAsInt();
     if (level >= FeatureLevel.TRANSACTIONS) {
-      response
-          .supportedFeatures()
-          .add(
-              new SupportedFeatureKey()
-                  .setName(TRANSACTION_FEATURE)
-                  .setMinVersion(TRANSACTION_VERSION)
-                  .setMaxVersion(TRANSACTION_VERSION));
       // Clients keep the features with the greatest epoch, and the level never falls.
-      response
-          .setFinalizedFeaturesEpoch(level)
-          .finalizedFeatures()
-          .add(
-              new FinalizedFeatureKey()
-                  .setName(TRANSACTION_FEATURE)
-                  .setMinVersionLevel(TRANSACTION_VERSION)
-                  .setMaxVersionLevel(TRANSACTION_VERSION));
+      response.setFinalizedFeaturesEpoch(level);
+      addFeature(response, TRANSACTION_FEATURE, TRANSACTION_VERSION);
+    }
+    if (level >= FeatureLevel.QUEUES) {
+      addFeature(response, SHARE_FEATURE, SHARE_VERSION);
     }
     return CompletableFuture.completedFuture(response);
+  }
+
+  private static void addFeature(ApiVersionsResponseData response, String name, short version) {
+    response
+        .supportedFeatures()
+        .add(new SupportedFeatureKey().setName(name).setMinVersion(version).setMaxVersion(version));
+    response
+        .finalizedFeatures()
+        .add(
+            new FinalizedFeatureKey()
+                .setName(name)
+                .setMinVersionLevel(version)
+                .setMaxVersionLevel(version));
+  }
+
+  private boolean isEnabled(KafkaApi api) {
+    return api.featureLevel() <= featureLevel.getAsInt();
   }
 
   private static Login login(KafkaRequest request) {

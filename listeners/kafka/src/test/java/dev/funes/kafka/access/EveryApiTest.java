@@ -23,6 +23,9 @@ import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -34,6 +37,8 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
@@ -42,6 +47,9 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -61,6 +69,10 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -211,7 +223,11 @@ final class EveryApiTest {
 
   private static List<Declared> declared(String topic, String group) {
     return Stream.of(
-            topicApis(topic), groupApis(topic, group), transactionApis(topic, group), clusterApis())
+            topicApis(topic),
+            groupApis(topic, group),
+            shareApis(topic, group),
+            transactionApis(topic, group),
+            clusterApis())
         .flatMap(List::stream)
         .toList();
   }
@@ -339,6 +355,48 @@ final class EveryApiTest {
         api(new DeleteGroupsRequestData().setGroupsNames(List.of(group)), "DELETE GROUP " + group),
         api(new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group)), describe),
         api(heartbeat, read, "DESCRIBE TOPIC " + topic));
+  }
+
+  /** ShareProtocolTest covers the topics of a share session, which requests name by id. */
+  private static List<Declared> shareApis(String topic, String consumerGroup) {
+    String group = consumerGroup + "-share";
+    var heartbeat =
+        new ShareGroupHeartbeatRequestData()
+            .setGroupId(group)
+            .setMemberId("m")
+            .setSubscribedTopicNames(List.of(topic));
+    var offsets =
+        new DescribeShareGroupOffsetsRequestGroup()
+            .setGroupId(group)
+            .setTopics(
+                List.of(
+                    new DescribeShareGroupOffsetsRequestTopic()
+                        .setTopicName(topic)
+                        .setPartitions(List.of(0))));
+    var alter = new AlterShareGroupOffsetsRequestData().setGroupId(group);
+    alter
+        .topics()
+        .add(
+            new AlterShareGroupOffsetsRequestTopic()
+                .setTopicName(topic)
+                .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition())));
+    var delete =
+        new DeleteShareGroupOffsetsRequestData()
+            .setGroupId(group)
+            .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName(topic)));
+    String read = "READ GROUP " + group;
+    String describe = "DESCRIBE GROUP " + group;
+    return List.of(
+        api(alter, read, "READ TOPIC " + topic),
+        api(delete, "DELETE GROUP " + group, "READ TOPIC " + topic),
+        api(heartbeat, read, "DESCRIBE TOPIC " + topic),
+        api(new ShareGroupDescribeRequestData().setGroupIds(List.of(group)), describe),
+        api(new ShareFetchRequestData().setGroupId(group), read),
+        api(new ShareAcknowledgeRequestData().setGroupId(group), read),
+        api(
+            new DescribeShareGroupOffsetsRequestData().setGroups(List.of(offsets)),
+            describe,
+            "DESCRIBE TOPIC " + topic));
   }
 
   /** The transactional id has the name of the group. */

@@ -26,20 +26,20 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 
 /** Connects Kafka clients to a secure cluster as any user, and changes its access rules. */
-final class SecureKafka implements AutoCloseable {
+public final class SecureKafka implements AutoCloseable {
   private final FunesCluster cluster;
   private final Admin admin;
 
-  SecureKafka(FunesCluster cluster) {
+  public SecureKafka(FunesCluster cluster) {
     this.cluster = cluster;
     this.admin = Admin.create(config("admin"));
   }
 
-  Admin admin() {
+  public Admin admin() {
     return admin;
   }
 
-  Map<String, Object> config(String user) {
+  public Map<String, Object> config(String user) {
     try {
       return new HashMap<>(
           Map.of(
@@ -55,7 +55,7 @@ final class SecureKafka implements AutoCloseable {
     }
   }
 
-  KafkaSocket socket(String user) throws IOException {
+  public KafkaSocket socket(String user) throws IOException {
     try (var engines = new DefaultSslEngineFactory()) {
       engines.configure(new ConfigDef().withClientSslSupport().parse(config(user)));
       return new KafkaSocket(
@@ -63,7 +63,7 @@ final class SecureKafka implements AutoCloseable {
     }
   }
 
-  void createTopics(String... names) throws Exception {
+  public void createTopics(String... names) throws Exception {
     admin
         .createTopics(Stream.of(names).map(name -> new NewTopic(name, 1, (short) 1)).toList())
         .all()
@@ -71,7 +71,7 @@ final class SecureKafka implements AutoCloseable {
   }
 
   /** Adds rules such as {@code "READ TOPIC orders"} or {@code "DENY ALL CLUSTER kafka-cluster"}. */
-  void grant(String user, String... rules) throws Exception {
+  public void grant(String user, String... rules) throws Exception {
     List<AclBinding> bindings = new ArrayList<>();
     for (String rule : rules) {
       String[] words = rule.replace("DENY ", "").split(" ", -1);
@@ -87,7 +87,7 @@ final class SecureKafka implements AutoCloseable {
     admin.createAcls(bindings).all().get();
   }
 
-  void revokeAll(String user) throws Exception {
+  public void revokeAll(String user) throws Exception {
     var entries =
         new AccessControlEntryFilter("User:" + user, null, AclOperation.ANY, AclPermissionType.ANY);
     admin.deleteAcls(List.of(new AclBindingFilter(ResourcePatternFilter.ANY, entries))).all().get();

@@ -28,6 +28,7 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -206,8 +207,9 @@ class DiscoveryProtocolTest {
           .hasStackTraceContaining("requires feature level 3");
       var versions =
           new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
-      assertThat(socket.call(versions, 3, new ApiVersionsResponseData()).finalizedFeatures())
-          .isEmpty();
+      var response = socket.call(versions, 3, new ApiVersionsResponseData());
+      assertThat(response.finalizedFeatures()).isEmpty();
+      assertThat(response.apiKeys().find(ApiKeys.SHARE_FETCH.id)).isNull();
     }
   }
 

@@ -61,6 +61,7 @@ final class TransactionProtocolTest {
     var versions = RawProducer.introduce(socket);
 
     assertThat(versions.finalizedFeaturesEpoch()).isNotNegative();
+    assertThat(versions.finalizedFeatures().find("share.version").maxVersionLevel()).isOne();
     assertThat(versions.finalizedFeatures().find("transaction.version").maxVersionLevel())
         .isEqualTo((short) 2);
   }

@@ -1,0 +1,192 @@
+package dev.funes.kafka.share;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.CreateQueueResponse;
+import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds and creates the queues of share groups: one for each group and topic. A group owns the
+ * queues that it has created, and otherwise joins an existing one. Thread-safe.
+ */
+final class GroupQueues {
+  /** The attribute that names the group which owns a queue. */
+  private static final String OWNER = "kafka.share-group";
+
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final Broker broker;
+  private final InstantSource clock;
+  private final ShareGroups groups;
+
+  GroupQueues(Broker broker, InstantSource clock, ShareGroups groups) {
+    this.broker = broker;
+    this.clock = clock;
+    this.groups = groups;
+  }
+
+  /**
+   * The context for a queue operation that this listener has authorized, and will audit and charge.
+   * The broker would check the queue's name, but Kafka's rules name the group.
+   */
+  static RequestContext authorized(RequestContext client) {
+    return new RequestContext(client.principal(), client.connection(), false, true);
+  }
+
+  static boolean owns(String group, Queue queue) {
+    return group.equals(queue.getAttributesMap().get(OWNER));
+  }
+
+  /** Also requires the operation on a queue that the group does not own. */
+  CompletableFuture<Optional<Queue>> find(
+      RequestContext context, Operation operation, String group, Topic topic) {
+    Queue queue = select(group, topic);
+    if (queue == null || owns(group, queue)) {
+      return CompletableFuture.completedFuture(Optional.ofNullable(queue));
+    }
+    return broker
+        .authorizer()
+        .require(context, operation, Resource.group(queue.getName()))
+        .thenApply(_ -> Optional.of(queue));
+  }
+
+  /** Returns the group's queues, without authorization. */
+  List<Queue> all(String group) {
+    String prefix = QueueNames.prefix(group);
+    return broker.queueLookup().all().subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
+        .map(Queue::getTopicId)
+        .distinct()
+        .map(topicId -> broker.view().topic(topicId))
+        .map(topic -> topic == null ? null : select(group, topic))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** The principal must have READ on the group and the topic. */
+  CompletableFuture<Queue> findOrCreate(RequestContext context, String group, Topic topic) {
+    return findOrCreate(context, group, topic, 1);
+  }
+
+  CompletableFuture<?> delete(RequestContext context, Queue queue) {
+    return broker
+        .queues()
+        .delete(
+            authorized(context),
+            DeleteQueueRequest.newBuilder()
+                .setName(queue.getName())
+                .setQueueId(queue.getQueueId())
+                .build());
+  }
+
+  private CompletableFuture<Queue> findOrCreate(
+      RequestContext context, String group, Topic topic, int attempt) {
+    return find(context, Operation.READ, group, topic)
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedFuture(found.orElseThrow())
+                    : groups.current(group).thenCompose(current -> create(context, current, topic)))
+        .exceptionallyCompose(
+            failure ->
+                ShareErrors.is(failure, ErrorCode.QUEUE_EXISTS) && attempt < ATTEMPTS_MAX
+                    ? broker
+                        .queueLookup()
+                        .sync()
+                        .thenCompose(_ -> findOrCreate(context, group, topic, attempt + 1))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletableFuture<Queue> create(RequestContext context, ShareGroup group, Topic topic) {
+    String name =
+        QueueNames.of(group.id(), topic).stream()
+            .filter(each -> broker.queueLookup().byName(each) == null)
+            .findFirst()
+            .orElse(null);
+    // Checked after the name is chosen, so that concurrent members cannot create two queues.
+    if (name == null || select(group.id(), topic) != null) {
+      throw new BrokerException(
+          Errors.of(ErrorCode.QUEUE_EXISTS, "other queues have the names that the group can use"));
+    }
+    String reset = group.value(GroupConfig.OFFSET_RESET);
+    CreateQueueRequest.Builder request =
+        CreateQueueRequest.newBuilder()
+            .setName(name)
+            .setTopic(topic.name())
+            .setSettings(group.queueSettings())
+            .setStartAtEnd(reset.equals("latest"))
+            .putAttributes(OWNER, group.id());
+    return startOffsets(context, topic, reset)
+        .thenCompose(
+            offsets -> {
+              request.addAllStartOffsets(offsets);
+              CompletableFuture<CreateQueueResponse> created =
+                  broker.queues().create(authorized(context), request.build());
+              return groups.audited(context, "CreateQueue", group.id(), "queue " + name, created);
+            })
+        .thenCompose(created -> requireSameTopic(context, created.getQueue(), topic));
+  }
+
+  /** If the topic was deleted meanwhile, the broker has created another for the queue. */
+  private CompletableFuture<Queue> requireSameTopic(
+      RequestContext context, Queue queue, Topic topic) {
+    if (queue.getTopicId() == topic.topicId()) {
+      return CompletableFuture.completedFuture(queue);
+    }
+    return delete(context, queue)
+        .thenApply(
+            _ -> {
+              throw new BrokerException(Errors.unknownTopic(topic.name()));
+            });
+  }
+
+  private CompletableFuture<List<Long>> startOffsets(
+      RequestContext context, Topic topic, String reset) {
+    if (!reset.startsWith(GroupConfig.BY_DURATION)) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    long since = Math.max(0, clock.millis() - GroupConfig.ageMillis(reset));
+    return broker
+        .log()
+        .listOffsets(
+            context,
+            topic
+                .partitions()
+                .map(each -> OffsetQuery.atTime(topic.name(), each.partition(), since))
+                .toList())
+        .thenApply(results -> results.stream().map(OffsetResult::offset).toList());
+  }
+
+  /** The group's own queue goes first. A queue that another group owns is never joined. */
+  private @Nullable Queue select(String group, Topic topic) {
+    Queue joined = null;
+    for (String name : QueueNames.of(group, topic)) {
+      Queue queue = broker.queueLookup().byName(name);
+      if (queue == null || queue.getTopicId() != topic.topicId()) {
+        continue;
+      }
+      if (owns(group, queue)) {
+        return queue;
+      }
+      if (joined == null && !queue.containsAttributes(OWNER) && !queue.getInternal()) {
+        joined = queue;
+      }
+    }
+    return joined;
+  }
+}

@@ -1,0 +1,158 @@
+package dev.funes.kafka.share;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogResult;
+import dev.funes.proto.v1.DescribeGroupRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** The share groups in the catalog, and their coordinators. Thread-safe. */
+final class ShareGroups {
+  static final int GROUPS_MAX = 10_000;
+  private static final int ATTEMPTS_MAX = 5;
+
+  private final Broker broker;
+
+  ShareGroups(Broker broker) {
+    this.broker = broker;
+  }
+
+  /** Authorizes a request, and fails it unless this node coordinates the group. */
+  CompletableFuture<Void> coordinate(RequestContext context, Operation operation, String id) {
+    return broker
+        .authorizer()
+        .require(context, operation, Resource.group(id))
+        .thenRun(() -> GroupName.require(id))
+        .thenCompose(_ -> broker.topology().describe(context))
+        .thenAccept(
+            topology -> {
+              if (!topology.self().equals(topology.coordinatorOf(id))) {
+                throw Errors.NOT_COORDINATOR.exception();
+              }
+            });
+  }
+
+  /** Reads this node's copy of the catalog. */
+  ShareGroup cached(String id) {
+    return decode(id, broker.catalog().current().get(CatalogKind.SHARE_GROUP, id));
+  }
+
+  List<String> ids() {
+    return broker.catalog().current().scan(CatalogKind.SHARE_GROUP, "").stream()
+        .filter(entry -> decode(entry.name(), entry).exists())
+        .map(CatalogEntry::name)
+        .toList();
+  }
+
+  CompletableFuture<ShareGroup> current(String id) {
+    return broker.catalog().sync().thenApply(_ -> cached(id));
+  }
+
+  /** Fails with GROUP_ID_NOT_FOUND unless the group exists. */
+  CompletableFuture<Void> require(String id) {
+    return current(id)
+        .thenAccept(
+            group -> {
+              if (!group.exists()) {
+                throw Errors.GROUP_ID_NOT_FOUND.exception("share group " + id + " does not exist");
+              }
+            });
+  }
+
+  /** Creates the group unless it exists. Fails if a consumer group has its name. */
+  CompletableFuture<Void> create(RequestContext context, String id) {
+    if (cached(id).exists()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return broker
+        .groups()
+        .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
+        .handle(
+            (_, failure) -> {
+              if (failure == null) {
+                throw Errors.GROUP_ID_NOT_FOUND.exception(
+                    id + " is a consumer group, not a share group; use another group.id");
+              }
+              if (!ShareErrors.is(failure, ErrorCode.UNKNOWN_GROUP)) {
+                throw new CompletionException(failure);
+              }
+              return null;
+            })
+        .thenCompose(_ -> update(id, group -> group.withExists(true)));
+  }
+
+  /** Changes a group atomically. The function may run more than once. */
+  CompletableFuture<Void> update(String id, UnaryOperator<ShareGroup> change) {
+    return update(id, change, 1);
+  }
+
+  private CompletableFuture<Void> update(String id, UnaryOperator<ShareGroup> change, int attempt) {
+    return broker
+        .catalog()
+        .sync()
+        .thenCompose(_ -> broker.catalog().change(step(broker.catalog().current(), id, change)))
+        .thenCompose(
+            result -> {
+              if (result instanceof CatalogResult.Changed) {
+                return CompletableFuture.completedFuture(null);
+              }
+              if (attempt == ATTEMPTS_MAX) {
+                throw new BrokerException(
+                    dev.funes.broker.Errors.unavailable("other requests are changing the group"));
+              }
+              return update(id, change, attempt + 1);
+            });
+  }
+
+  private static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
+    CatalogKey key = CatalogKind.SHARE_GROUP.key(id);
+    long version = catalog.versionOf(key);
+    ShareGroup changed = change.apply(decode(id, catalog.get(key)));
+    if (changed.equals(ShareGroup.absent(id))) {
+      return CatalogChange.NONE.delete(key, version);
+    }
+    if (version == CatalogChange.ABSENT
+        && catalog.scan(CatalogKind.SHARE_GROUP, "").size() >= GROUPS_MAX) {
+      throw Errors.POLICY_VIOLATION.exception(
+          "a cluster has at most " + GROUPS_MAX + " share groups");
+    }
+    return CatalogChange.NONE.put(key, version, changed.encode().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ShareGroup decode(String id, @Nullable CatalogEntry entry) {
+    return entry == null
+        ? ShareGroup.absent(id)
+        : ShareGroup.decode(id, new String(entry.value(), StandardCharsets.UTF_8));
+  }
+
+  /** Records an authorized change of a group in the audit log. */
+  <T> CompletableFuture<T> audited(
+      RequestContext context, String call, String id, String detail, CompletableFuture<T> change) {
+    return change.whenComplete(
+        (_, failure) ->
+            broker
+                .audit()
+                .adminCall(
+                    context,
+                    call,
+                    Resource.group(id),
+                    detail,
+                    failure == null ? "ok" : ShareErrors.ofGroup(failure).error().name()));
+  }
+}
