@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * a stall of the other.
  */
 final class Availability implements Check {
-  /** How soon after the loss of a majority each partition is written to, to notice it. */
+  /** An acknowledgement this soon after the loss of a majority may have been sent before it. */
   private static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** What is promised of kills of one node, in 99 of 100 cases: told when there are so many. */
@@ -29,8 +29,12 @@ final class Availability implements Check {
 
   private static final int MANY_FAULTS = 100;
 
-  /** A time in which a partition was written to, and acknowledged nothing. */
-  private record Gap(int part, long fromNanos, long toNanos) {
+  /**
+   * A time in which a partition was written to, and acknowledged nothing.
+   *
+   * @param acknowledgedNanos the last acknowledgement before it
+   */
+  private record Gap(int part, long acknowledgedNanos, long fromNanos, long toNanos) {
     long millis() {
       return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
     }
@@ -105,7 +109,7 @@ final class Availability implements Check {
       long before = Long.MIN_VALUE;
       for (int i = 0; i < done.size(); i++) {
         long ended = done.get(i).endedNanos();
-        gaps.add(new Gap(part.getKey(), Math.max(before, waitingSince[i]), ended));
+        gaps.add(new Gap(part.getKey(), before, Math.max(before, waitingSince[i]), ended));
         before = ended;
       }
       unanswered(part.getKey(), part.getValue(), before, stop, gaps);
@@ -132,7 +136,7 @@ final class Availability implements Check {
     }
     for (Op.Write write : writes) {
       if (write.invokedNanos() > lastNanos && write.invokedNanos() < stop) {
-        gaps.add(new Gap(part, write.invokedNanos(), stop));
+        gaps.add(new Gap(part, lastNanos, write.invokedNanos(), stop));
         return;
       }
     }
@@ -147,10 +151,11 @@ final class Availability implements Check {
     for (Op.Fault fault : faults) {
       long until = fault.endedNanos() == Op.NEVER ? Op.NEVER : fault.endedNanos() + recoveryNanos;
       if (fault.invokedNanos() < gap.toNanos() && until > gap.fromNanos()) {
-        // Who was answered after a majority was lost waits for what came later, not for that.
+        // Only an acknowledgement shows that the majority is back. The next write may come late.
         boolean waitsForMajority =
             fault.impact() == Impact.MAJORITY
-                && (until == Op.NEVER || gap.fromNanos() < fault.endedNanos() + NOTICED_NANOS);
+                && (until == Op.NEVER
+                    || gap.acknowledgedNanos() < fault.endedNanos() + NOTICED_NANOS);
         Impact felt =
             fault.impact() == Impact.MAJORITY && !waitsForMajority
                 ? Impact.MINORITY

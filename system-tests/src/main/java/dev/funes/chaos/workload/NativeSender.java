@@ -1,5 +1,7 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.RecordPosition;
@@ -13,8 +15,11 @@ final class NativeSender implements Sender {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
   private final Producer producer;
+  private final long connectDeadlineNanos;
+  private boolean hasQueued;
 
   NativeSender(Shared shared, Bursts bursts) {
+    connectDeadlineNanos = System.nanoTime() + shared.settings.deliveryTimeout().toNanos();
     producer =
         Producer.open(
             bursts
@@ -26,18 +31,27 @@ final class NativeSender implements Sender {
                 .build());
   }
 
+  /**
+   * A new producer gives up after three seconds if every node refuses the connection, because it
+   * assumes wrong addresses. It has not queued the record then, so the send is repeated.
+   */
   @Override
   public CompletableFuture<Long> send(TopicPartition partition, byte[] value) {
-    return producer
-        .send(
-            new ProducerRecord(
-                partition.topic(),
-                partition.partition(),
-                null,
-                value,
-                List.of(),
-                ProducerRecord.NOW))
-        .thenApply(RecordPosition::offset);
+    ProducerRecord record =
+        new ProducerRecord(
+            partition.topic(), partition.partition(), null, value, List.of(), ProducerRecord.NOW);
+    CompletableFuture<RecordPosition> sent = producer.send(record);
+    while (!hasQueued && isUnreachable(sent) && System.nanoTime() - connectDeadlineNanos < 0) {
+      sent = producer.send(record);
+    }
+    hasQueued = true;
+    return sent.thenApply(RecordPosition::offset);
+  }
+
+  private static boolean isUnreachable(CompletableFuture<?> sent) {
+    return sent.isCompletedExceptionally()
+        && sent.exceptionNow() instanceof FunesException failure
+        && failure.code() == ErrorCode.UNREACHABLE;
   }
 
   @Override

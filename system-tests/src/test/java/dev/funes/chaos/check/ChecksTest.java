@@ -3,6 +3,7 @@ package dev.funes.chaos.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.chaos.history.History;
+import dev.funes.chaos.history.Impact;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.Outcome;
 import java.util.List;
@@ -53,6 +54,22 @@ final class ChecksTest {
           .containsExactly(mutator.check());
     }
     assertThat(applied).as("%s found a place in few histories", mutator).isEqualTo(3);
+  }
+
+  @Test
+  void aWriteThatStartsLongAfterAMajorityWasLostStillWaitsForIt() {
+    long second = 1_000_000_000L;
+    Op.Write before = new Op.Write("p0", 0, second, Outcome.OK, 0, 0, 0, 0, 1, 0, "");
+    Op.Fault kill =
+        new Op.Fault(1, "kill-two", List.of(), Impact.MAJORITY, 2 * second, 2 * second, "killed");
+    Op.Write late = new Op.Write("p0", 6 * second, 17 * second, Outcome.OK, 0, 0, 0, 1, 1, 1, "");
+    Op.Write recovered =
+        new Op.Write("p0", 5 * second, 6 * second, Outcome.OK, 0, 0, 0, 2, 1, 2, "");
+    History good = GoodHistory.random(SEED);
+
+    assertThat(new Availability().run(good.with(List.of(before, kill, late))).green()).isTrue();
+    assertThat(new Availability().run(good.with(List.of(before, kill, recovered, late))).green())
+        .isFalse();
   }
 
   @Test

@@ -327,13 +327,26 @@ final class OtherMutators {
     long lost = first.invokedNanos();
     Op.Write later =
         any(good, Op.Write.class, each -> each.invokedNanos() > lost + 200_000_000, random);
-    if (later == null) {
+    if (later == null || !wasAcknowledgedBefore(good, later, lost)) {
       return null;
     }
     History stopped = Delays.after(good, later.invokedNanos(), 20 * SECOND_NANOS);
     return plus(
         Delays.after(stopped, lost, 4 * SECOND_NANOS),
         fault("kill-all", Impact.MAJORITY, lost - 2, lost - 1));
+  }
+
+  /** True if the write and an earlier one of its producer to its partition were acknowledged. */
+  private static boolean wasAcknowledgedBefore(History good, Op.Write later, long sinceNanos) {
+    return later.outcome() == Outcome.OK
+        && good.all(Op.Write.class).stream()
+            .anyMatch(
+                each ->
+                    each.outcome() == Outcome.OK
+                        && each.part() == later.part()
+                        && each.producer() == later.producer()
+                        && each.invokedNanos() > sinceNanos
+                        && each.endedNanos() < later.invokedNanos());
   }
 
   /** Each of a hundred kills falls into the same pause, which one of them may cause. */
