@@ -1,4 +1,4 @@
-"""What the scripts share that load Kafka and Funes with one Kafka client and print a table."""
+"""What the scripts share that load Funes and another system with one client and print a table."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from . import kafka, machine
@@ -134,6 +135,7 @@ def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> 
     pids = ",".join(map(str, cluster.pids()))
     argv, env = client.command("run", *client.topic(PARTITIONS), *words, "--pid", pids)
     argv[argv.index("KafkaLoad")] = main_class
+    argv.insert(1, "-Dorg.slf4j.simpleLogger.defaultLogLevel=error")  # so that a failure shows
     finished = cluster.finish(cluster.client((argv, env)), cluster.system, CLIENT_TIMEOUT_S)
     if len(cluster.pids()) < NODES:
         raise Failed(f"a {cluster.system} node has ended; its log is in {cluster.home / 'run'}")
@@ -141,6 +143,17 @@ def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> 
     if result is None:
         raise Failed(f"{cluster.system}: the client printed no result")
     return result
+
+
+def row(name: str, figures: Sequence[Sequence[float]]) -> list[str]:
+    """The median and range of each system, and of the ratio of the second to the first."""
+    ratios = [[funes / other for other, funes in zip(*figures, strict=True)]] if figures[1:] else []
+    cells = ([_short(f(each)) for f in (median, min, max)] for each in [*figures, *ratios])
+    return [name, *("{} ({}-{})".format(*cell) for cell in cells)]
+
+
+def _short(value: float) -> str:
+    return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
 
 def table(heading: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
