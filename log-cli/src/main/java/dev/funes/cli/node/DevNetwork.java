@@ -27,11 +27,13 @@ import picocli.CommandLine.Spec;
 final class DevNetwork {
   static final String KAFKA = "kafka";
   static final String HTTP = "http";
+  static final String AMQP = "amqp";
 
   private static final int NODES_MAX = DevCluster.NODES_MAX;
   private static final int DEFAULT_PORT = 7070;
   private static final int KAFKA_PORT_DEFAULT = 9092;
   private static final int HTTP_PORT_DEFAULT = 7090;
+  private static final int AMQP_PORT_DEFAULT = 5672;
   private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
 
   /**
@@ -80,6 +82,15 @@ final class DevNetwork {
   private @Nullable Integer httpPort;
 
   @Option(
+      names = "--amqp-port",
+      paramLabel = "PORT",
+      description =
+          "AMQP 0-9-1 port of the first node, for RabbitMQ clients. The other nodes use the following ports. 0 disables the AMQP listener. Default: "
+              + AMQP_PORT_DEFAULT
+              + ", or free ports if those are in use.")
+  private @Nullable Integer amqpPort;
+
+  @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
       description =
@@ -118,7 +129,8 @@ final class DevNetwork {
   List<ListenerOptions> listeners() {
     return Stream.of(
             new ListenerOptions(KAFKA, KAFKA_PORT_DEFAULT, kafkaPort, kafkaAdvertisedPort),
-            new ListenerOptions(HTTP, HTTP_PORT_DEFAULT, httpPort, httpAdvertisedPort))
+            new ListenerOptions(HTTP, HTTP_PORT_DEFAULT, httpPort, httpAdvertisedPort),
+            new ListenerOptions(AMQP, AMQP_PORT_DEFAULT, amqpPort, null))
         .filter(listener -> !Objects.equals(listener.port(), 0))
         .toList();
   }

@@ -56,7 +56,10 @@ final class DevWelcome {
             addresses.size(),
             addresses.size() == 1 ? " is" : "s are",
             String.join(", ", addresses),
-            kafkaLine(kafka) + consoleLine(http) + securityLines,
+            kafkaLine(kafka)
+                + amqpLine(addresses(DevNetwork.AMQP))
+                + consoleLine(http)
+                + securityLines,
             directory,
             temporary ? " (deleted on exit; use --data DIR to keep the data)" : "",
             export.isEmpty() ? "" : export + "\n  ",
@@ -67,6 +70,16 @@ final class DevWelcome {
     return servers.isEmpty()
         ? ""
         : "Kafka bootstrap servers: " + String.join(",", servers) + note(DevNetwork.KAFKA) + "\n";
+  }
+
+  private String amqpLine(List<String> servers) {
+    return servers.isEmpty()
+        ? ""
+        : "RabbitMQ clients: %s://%s%s\n"
+            .formatted(
+                security == null ? "amqp" : "amqps",
+                local(servers.getFirst()),
+                note(DevNetwork.AMQP));
   }
 
   private String consoleLine(List<String> servers) {
