@@ -1,8 +1,6 @@
 package dev.funes.kafkaclients;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import dev.funes.readme.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -45,18 +43,7 @@ record Client(String command, String probe, String installation) {
    * Returns the command. If the client is missing, the test fails in CI and is skipped elsewhere.
    */
   String require() throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder("sh", "-c", probe)
-            .directory(DIRECTORY.toFile())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    boolean installed = process.waitFor() == 0;
-    String message = "the client is not installed; run " + installation;
-    if (System.getenv("CI") != null) {
-      assertThat(installed).as(message).isTrue();
-    }
-    assumeTrue(installed, message);
+    Prerequisite.require(DIRECTORY, probe, installation);
     return command;
   }
 }

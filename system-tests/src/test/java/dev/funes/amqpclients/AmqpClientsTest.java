@@ -1,0 +1,75 @@
+package dev.funes.amqpclients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.readme.Prerequisite;
+import dev.funes.readme.ShellSession;
+import dev.funes.server.testing.FunesCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each program sends through one node and receives through another. The expected lines are what it
+ * prints with RabbitMQ 3.10.
+ */
+@Tag("slow")
+final class AmqpClientsTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("amqp");
+
+  private static final Path DIRECTORY = Path.of("src/test/amqp-clients");
+  private static final String PYTHON = "/usr/bin/python3 -B";
+  private static final List<String> PATTERNS =
+      List.of(
+          "simple grüße",
+          "work b+c a redelivered=true",
+          "fanout x+y x+y",
+          "direct error info+error",
+          "topic order.eu.paid order+order.eu.paid+refund.us.paid",
+          "rpc call-1 144");
+
+  @TempDir Path scratch;
+
+  @Test
+  void pikaRunsTheSixPatterns() throws Exception {
+    Prerequisite.require(DIRECTORY, PYTHON + " -c 'import pika'", "apt-get install python3-pika");
+
+    assertThat(run(PYTHON + " -X utf8 patterns.py $FIRST $SECOND")).isEqualTo(PATTERNS);
+  }
+
+  @Test
+  void amqplibRunsTheSixPatterns() throws Exception {
+    Prerequisite.require(
+        DIRECTORY,
+        "command -v node && test -d node_modules/amqplib",
+        "npm ci in system-tests/" + DIRECTORY);
+
+    assertThat(run("node patterns.js $FIRST $SECOND")).isEqualTo(PATTERNS);
+  }
+
+  @Test
+  void aCeleryWorkerRunsTasksAndTakesCommands() throws Exception {
+    Prerequisite.require(
+        DIRECTORY, PYTHON + " -c 'import celery'", "apt-get install python3-celery");
+
+    assertThat(run("BROKER_URL=$FIRST " + PYTHON + " celery_tasks.py $SECOND"))
+        .containsExactly("squares 0 1 4 9 16", "retries 2", "ping pong", "exit 0");
+  }
+
+  private List<String> run(String command) throws Exception {
+    List<String> urls =
+        List.of(CLUSTER.addresses("amqp").split(",", -1)).stream()
+            .map(address -> "amqp://guest:guest@" + address)
+            .toList();
+    Map<String, String> environment =
+        Map.of("PATH", System.getenv("PATH"), "FIRST", urls.get(0), "SECOND", urls.get(1));
+    try (ShellSession shell = new ShellSession(DIRECTORY, scratch, environment)) {
+      return shell.run(command);
+    }
+  }
+}
