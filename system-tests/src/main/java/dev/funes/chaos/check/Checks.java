@@ -33,7 +33,10 @@ public record Checks(List<Check> checks) {
             new NoAbortedRead(),
             new AtomicTransactions(),
             new ExactlyOnceCopies(),
-            new NoHangingTransaction()));
+            new NoHangingTransaction(),
+            new QueueRecordsKept(),
+            new AcksKept(),
+            new OneHolder()));
   }
 
   /** Runs those that apply, one after the other. */

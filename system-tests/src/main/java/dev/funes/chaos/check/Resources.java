@@ -54,7 +54,7 @@ final class Resources implements Check {
     Growth growth =
         new Growth(
             history.info().limits().growthPercent(),
-            KeyedFacts.hasWorkload(history)
+            KeyedFacts.hasWorkload(history) || QueueFacts.hasWorkload(history)
                 ? Growth.WITHOUT_END
                 : diskBytesKept(history.info().topics()),
             verdict);

@@ -16,6 +16,7 @@ public final class Bridge implements NodeNetwork {
   private static final int PORT = 7070;
   private static final int RAFT_PORT = 7080;
   private static final int KAFKA_PORT = 9092;
+  private static final int AMQP_PORT = 5672;
   private static final int SUBNET_MIN = 20;
   private static final int SUBNET_MAX = 250;
   private static final Pattern PACKETS = Pattern.compile("counter packets (\\d+)");
@@ -77,7 +78,7 @@ public final class Bridge implements NodeNetwork {
       Shell.must("ip", "-n", namespace, "link", "set", "eth0", "up");
       Shell.must("ip", "-n", namespace, "link", "set", "lo", "up");
     }
-    return new NodeAddress(host(nodeId), PORT, RAFT_PORT, KAFKA_PORT);
+    return new NodeAddress(host(nodeId), PORT, RAFT_PORT, KAFKA_PORT, AMQP_PORT);
   }
 
   @Override

@@ -143,9 +143,12 @@ public final class ChaosCluster implements AutoCloseable {
       NodeNetwork.NodeAddress address = node.address();
       String kafka =
           options.has(ClusterOptions.Feature.KAFKA) ? ", kafka-port: " + address.kafkaPort() : "";
+      String amqp =
+          options.has(ClusterOptions.Feature.AMQP) ? ", amqp-port: " + address.amqpPort() : "";
       yaml.append(
           "  - {id: %d, host: %s, port: %d, raft-port: %d%s}%n"
-              .formatted(node.id(), address.host(), address.port(), address.raftPort(), kafka));
+              .formatted(
+                  node.id(), address.host(), address.port(), address.raftPort(), kafka + amqp));
     }
     Files.writeString(directory.resolve("cluster.yaml"), yaml);
   }
@@ -218,6 +221,13 @@ public final class ChaosCluster implements AutoCloseable {
   public String kafkaServers() {
     return nodes().stream()
         .map(node -> node.address().host() + ":" + node.address().kafkaPort())
+        .collect(Collectors.joining(","));
+  }
+
+  /** The addresses for AMQP clients, separated by commas. */
+  public String amqpServers() {
+    return nodes().stream()
+        .map(node -> node.address().host() + ":" + node.address().amqpPort())
         .collect(Collectors.joining(","));
   }
 

@@ -37,6 +37,8 @@ public record ClusterOptions(
     FAULTY_DEVICES,
     /** The nodes serve Kafka clients. */
     KAFKA,
+    /** The nodes serve AMQP clients. */
+    AMQP,
     /** TLS, authentication and access control. Nodes cannot be added. */
     SECURITY
   }

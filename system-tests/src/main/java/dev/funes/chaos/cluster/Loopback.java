@@ -4,12 +4,12 @@ import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.util.List;
 
-/** All nodes on 127.0.0.1, each with three ports that were free a moment ago. */
+/** All nodes on 127.0.0.1, each with four ports that were free a moment ago. */
 public final class Loopback implements NodeNetwork {
   @Override
   public NodeAddress add(int nodeId) throws IOException {
-    List<Integer> ports = FreePorts.pick(3);
-    return new NodeAddress("127.0.0.1", ports.get(0), ports.get(1), ports.get(2));
+    List<Integer> ports = FreePorts.pick(4);
+    return new NodeAddress("127.0.0.1", ports.get(0), ports.get(1), ports.get(2), ports.get(3));
   }
 
   @Override

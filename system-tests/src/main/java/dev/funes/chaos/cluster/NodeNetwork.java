@@ -18,6 +18,7 @@ public sealed interface NodeNetwork permits Loopback, Bridge {
    * @param port for clients
    * @param raftPort for the other nodes
    * @param kafkaPort for Kafka clients, if the cluster serves them
+   * @param amqpPort for AMQP clients, if the cluster serves them
    */
-  record NodeAddress(String host, int port, int raftPort, int kafkaPort) {}
+  record NodeAddress(String host, int port, int raftPort, int kafkaPort, int amqpPort) {}
 }

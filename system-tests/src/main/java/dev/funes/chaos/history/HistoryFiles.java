@@ -18,7 +18,8 @@ final class HistoryFiles {
     try (Stream<Path> all = Files.list(dir)) {
       files = all.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
     }
-    List<Op> ops = new ArrayList<>(KeyedLog.read(dir));
+    List<Op> ops = new ArrayList<>(EventLog.read(dir, KeyedOp.class));
+    ops.addAll(EventLog.read(dir, QueueOp.class));
     for (Path file : files) {
       read(file, ops);
     }

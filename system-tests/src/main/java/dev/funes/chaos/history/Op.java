@@ -8,6 +8,7 @@ import java.util.List;
  */
 public sealed interface Op
     permits KeyedOp,
+        QueueOp,
         Op.Write,
         Op.Read,
         Op.End,

@@ -97,6 +97,7 @@ public final class KnownBadCommand implements Callable<Integer> {
               new RunPlan(
                   scenario,
                   KeyedLoad.NONE,
+                  false,
                   seed + i,
                   scenario.faultCount(),
                   Duration.ofDays(1),

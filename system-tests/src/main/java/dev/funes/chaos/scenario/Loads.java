@@ -90,8 +90,8 @@ final class Loads {
     return load.equals(WITH_KAFKA) ? STANDARD : load.withKafka(KafkaLoad.NONE);
   }
 
-  /** Reduces the small records and the Kafka clients, to leave CPU time for a keyed workload. */
-  static WorkloadSettings besideKeyed(WorkloadSettings load) {
+  /** Reduces the small records and the Kafka clients, to leave CPU time for further workloads. */
+  static WorkloadSettings reduced(WorkloadSettings load) {
     return load.withRecordsPerSecond(Math.min(load.recordsPerSecond(), 100))
         .withKafka(
             load.kafka().isEnabled()

@@ -79,6 +79,11 @@ public final class RunCommand implements Callable<Integer> {
   private boolean transactions;
 
   @Option(
+      names = "--queues",
+      description = "Also run work queues, with native and AMQP clients. Not with --secure.")
+  private boolean queues;
+
+  @Option(
       names = "--secure",
       description = "Run with TLS, passwords and access rules. Not for replace-node and resize.")
   private boolean secure;
@@ -105,11 +110,14 @@ public final class RunCommand implements Callable<Integer> {
               kafka ? chosen.load().withKafka(Loads.KAFKA) : Loads.withoutKafka(chosen.load()));
     }
     KeyedLoad keyed = new KeyedLoad(compaction, transactions);
-    if (keyed.isEnabled()) {
-      chosen = chosen.withLoad(Loads.besideKeyed(chosen.load()));
+    if (keyed.isEnabled() || queues) {
+      chosen = chosen.withLoad(Loads.reduced(chosen.load()));
     }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
+    }
+    if (secure && queues) {
+      throw new ParameterException(spec.commandLine(), "--secure cannot be used with --queues");
     }
     if (secure) {
       if (chosen.changesMembership()) {
@@ -126,6 +134,7 @@ public final class RunCommand implements Callable<Integer> {
         new RunPlan(
             chosen,
             keyed,
+            queues,
             usedSeed,
             count,
             time,
@@ -155,6 +164,7 @@ public final class RunCommand implements Callable<Integer> {
       command.append(kafka ? " --kafka" : " --no-kafka");
     }
     command.append(compaction ? " --compaction" : "").append(transactions ? " --transactions" : "");
+    command.append(queues ? " --queues" : "");
     return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
  * A run that was asked for.
  *
  * @param keyed the workloads that run beside the scenario's
+ * @param queues true if the queue workload runs too
  * @param faults how many; {@link Integer#MAX_VALUE} for as many as the time allows
  * @param duration how long faults are inflicted
  * @param plain true: loopback and plain directories, whatever the machine could do
@@ -19,6 +20,7 @@ import java.util.List;
 record RunPlan(
     Scenario scenario,
     KeyedLoad keyed,
+    boolean queues,
     long seed,
     int faults,
     Duration duration,

@@ -17,6 +17,7 @@ import dev.funes.chaos.timeline.Timeline;
 import dev.funes.chaos.workload.Access;
 import dev.funes.chaos.workload.FinalReads;
 import dev.funes.chaos.workload.KeyedWorkload;
+import dev.funes.chaos.workload.QueueWorkload;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.chaos.workload.SecureAccess;
 import dev.funes.chaos.workload.Workload;
@@ -49,6 +50,7 @@ final class ScenarioRun {
   private final RunClock clock = RunClock.started();
   private final String runId;
   private Optional<KeyedWorkload> keyed = Optional.empty();
+  private Optional<QueueWorkload> queues = Optional.empty();
 
   private ScenarioRun(RunPlan plan, RunJournal journal, String runId) {
     this.plan = plan;
@@ -92,12 +94,16 @@ final class ScenarioRun {
     if (scenario.load().kafka().isEnabled()) {
       options = options.with(ClusterOptions.Feature.KAFKA);
     }
+    if (plan.queues()) {
+      options = options.with(ClusterOptions.Feature.AMQP);
+    }
     Path work = plan.directory().resolve("cluster");
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
       inflict(cluster, info, nemesis);
     } finally {
       keyed.ifPresent(KeyedWorkload::close);
+      queues.ifPresent(QueueWorkload::close);
     }
   }
 
@@ -121,6 +127,9 @@ final class ScenarioRun {
                 clock)) {
       if (plan.keyed().isEnabled()) {
         keyed = Optional.of(KeyedWorkload.start(load, plan.keyed()));
+      }
+      if (plan.queues()) {
+        queues = Optional.of(QueueWorkload.start(load, cluster::amqpServers));
       }
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
       keyed.ifPresent(KeyedWorkload::awaitStarted);
@@ -148,6 +157,7 @@ final class ScenarioRun {
       }
       nemesis.mark("unload", "");
       keyed.ifPresent(KeyedWorkload::stopWriting);
+      queues.ifPresent(QueueWorkload::stopWriting);
       load.stop();
       exits.look();
       journal.say(load.acknowledged() + " records acknowledged, " + faults.inflicted() + " faults");
@@ -155,6 +165,10 @@ final class ScenarioRun {
     if (keyed.isPresent()) {
       journal.say("waiting for transactions and compaction to finish");
       keyed.get().settle();
+    }
+    if (queues.isPresent()) {
+      journal.say("waiting for the queues to become empty");
+      queues.get().drain();
     }
     String problem = Quiescence.await(addresses(cluster), access, info.limits().healSeconds());
     nemesis.mark(problem.isEmpty() ? "quiescent" : "stuck", problem);

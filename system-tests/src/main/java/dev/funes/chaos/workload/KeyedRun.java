@@ -1,6 +1,7 @@
 package dev.funes.chaos.workload;
 
-import dev.funes.chaos.history.KeyedLog;
+import dev.funes.chaos.history.EventLog;
+import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.KeyedOp.Ack;
 import dev.funes.chaos.history.KeyedOp.Kind;
 import dev.funes.chaos.history.KeyedOp.Plan;
@@ -22,19 +23,19 @@ final class KeyedRun {
 
   static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(20);
 
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+  static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final int HOT_KEYS = 8;
   private static final int WARM_KEYS = 12;
   private static final int RECORDS_PER_NEW_KEY = 10;
 
   final Shared shared;
   final Plan plan;
-  final KeyedLog log;
+  final EventLog<KeyedOp> log;
 
   private final AtomicLong ids = new AtomicLong();
   private final AtomicIntegerArray sent;
 
-  KeyedRun(Shared shared, Plan plan, KeyedLog log) {
+  KeyedRun(Shared shared, Plan plan, EventLog<KeyedOp> log) {
     this.shared = shared;
     this.plan = plan;
     this.log = log;

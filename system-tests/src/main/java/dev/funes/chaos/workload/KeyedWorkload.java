@@ -1,6 +1,7 @@
 package dev.funes.chaos.workload;
 
-import dev.funes.chaos.history.KeyedLog;
+import dev.funes.chaos.history.EventLog;
+import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.KeyedOp.Ending;
 import dev.funes.chaos.history.KeyedOp.Part;
 import dev.funes.chaos.history.KeyedOp.PartEnd;
@@ -73,7 +74,7 @@ public final class KeyedWorkload implements AutoCloseable {
       KeyedTopics.create(admin, plan.parts());
     }
     KeyedWorkload workload =
-        new KeyedWorkload(new KeyedRun(shared, plan, KeyedLog.open(shared.dir)));
+        new KeyedWorkload(new KeyedRun(shared, plan, EventLog.open(shared.dir, KeyedOp.class)));
     workload.run.log.add(plan);
     kinds.forEach(kind -> workload.addClients(load, kind));
     workload.clients().forEach(Client::start);

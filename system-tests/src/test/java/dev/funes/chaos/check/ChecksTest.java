@@ -79,6 +79,7 @@ final class ChecksTest {
     TreeSet<String> covered = new TreeSet<>();
     Mutators.all().forEach(mutator -> covered.add(mutator.check()));
     KeyedMutator.all().forEach(mutator -> covered.add(mutator.check()));
+    QueueChecksTest.faults().forEach(fault -> covered.add(fault.check()));
 
     assertThat(covered).isEqualTo(checks);
   }

@@ -2,8 +2,8 @@ package dev.funes.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.history.EventLog;
 import dev.funes.chaos.history.History;
-import dev.funes.chaos.history.KeyedLog;
 import dev.funes.chaos.history.KeyedOp;
 import dev.funes.chaos.history.KeyedOp.Send;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class KeyedChecksTest {
   void aCorrectHistoryPassesAfterItWasWrittenAndRead(@TempDir Path dir) throws IOException {
     History good = new KeyedHistory().build();
     History.begin(dir, good.info());
-    try (KeyedLog log = KeyedLog.open(dir)) {
+    try (EventLog<KeyedOp> log = EventLog.open(dir, KeyedOp.class)) {
       good.all(KeyedOp.class).forEach(log::add);
     }
 

@@ -1,0 +1,76 @@
+package dev.funes.chaos.history;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+
+/** An event of the queue workload. Records are named by ids that are unique in a run. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op")
+public sealed interface QueueOp extends Op {
+  /** The offset and lease id of a delivery over AMQP, which has neither. */
+  long UNKNOWN = -1;
+
+  /** When the event was recorded. */
+  long nanos();
+
+  @Override
+  default long invokedNanos() {
+    return nanos();
+  }
+
+  @Override
+  default long endedNanos() {
+    return nanos();
+  }
+
+  /** The queues of the workload. */
+  enum Queue {
+    /** Has delayed records and dead letters. */
+    WORK("chaos-work"),
+    /** Is ordered by key. */
+    ORDERED("chaos-ordered"),
+    /** Is bound to an exchange, and used only by AMQP clients. */
+    AMQP("chaos-amqp");
+
+    private final String queueName;
+
+    Queue(String queueName) {
+      this.queueName = queueName;
+    }
+
+    public String queueName() {
+      return queueName;
+    }
+  }
+
+  /** What a consumer does with a delivery. */
+  enum Action {
+    ACK,
+    NACK,
+    REJECT
+  }
+
+  /** The first event. */
+  record Plan(long nanos, long leaseMillis) implements QueueOp {}
+
+  /** Recorded before a record is sent. */
+  record Send(long nanos, Queue queue, long id, int key) implements QueueOp {}
+
+  /** A record was acknowledged to its producer. */
+  record Confirmed(long nanos, long id) implements QueueOp {}
+
+  /** A consumer got a record. */
+  record Delivered(
+      long nanos, String holder, long id, long offset, long lease, boolean first, boolean intact)
+      implements QueueOp {}
+
+  /** Recorded before a consumer settles a delivery. */
+  record Settling(long nanos, long id, long lease, Action action) implements QueueOp {}
+
+  /** The cluster confirmed an ack. */
+  record AckConfirmed(long nanos, long id) implements QueueOp {}
+
+  /** Recorded before a consumer closes, which releases its leases. */
+  record Left(long nanos, String holder) implements QueueOp {}
+
+  /** A queue's figures after its consumers had time to empty it. */
+  record Ending(long nanos, Queue queue, long unsettled, long lost) implements QueueOp {}
+}

@@ -1,0 +1,58 @@
+package dev.funes.chaos.workload;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.MessageProperties;
+import dev.funes.chaos.history.QueueOp.Confirmed;
+import dev.funes.chaos.history.QueueOp.Queue;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeoutException;
+
+/** Publishes to the exchange with confirms. It never publishes a message twice. */
+final class AmqpWriter extends QueueClient {
+  private final AmqpConnections connections;
+  private final Pace pace = new Pace(QueueRun.RECORDS_PER_SECOND);
+
+  AmqpWriter(QueueRun run, AmqpConnections connections) {
+    super(run, "writer-" + Queue.AMQP.queueName());
+    this.connections = connections;
+  }
+
+  @Override
+  void session() throws IOException, TimeoutException, InterruptedException {
+    Channel channel = connections.open();
+    try {
+      NavigableMap<Long, Long> ids = new ConcurrentSkipListMap<>();
+      channel.confirmSelect();
+      channel.addConfirmListener(
+          (tag, multiple) ->
+              take(ids, tag, multiple).forEach(id -> run.log.add(new Confirmed(run.now(), id))),
+          (tag, multiple) -> {
+            var _ = take(ids, tag, multiple);
+          });
+      while (!isStopped()) {
+        int count = 1 + random.nextInt(QueueRun.BURST_MAX);
+        pace.await(count, this::isStopped);
+        for (int i = 0; i < count; i++) {
+          long id = run.nextSend(Queue.AMQP, random).id();
+          ids.put(channel.getNextPublishSeqNo(), id);
+          channel.basicPublish(
+              AmqpConnections.EXCHANGE, "", MessageProperties.PERSISTENT_BASIC, QueueRun.value(id));
+        }
+        var _ = channel.waitForConfirms(AmqpConnections.TIMEOUT_MILLIS);
+      }
+    } finally {
+      AmqpConnections.close(channel);
+    }
+  }
+
+  private static List<Long> take(NavigableMap<Long, Long> ids, long tag, boolean multiple) {
+    Map<Long, Long> covered = ids.subMap(multiple ? 0 : tag, true, tag, true);
+    List<Long> taken = List.copyOf(covered.values());
+    covered.clear();
+    return taken;
+  }
+}

@@ -1,0 +1,48 @@
+package dev.funes.chaos.workload;
+
+import dev.funes.chaos.history.QueueOp.Confirmed;
+import dev.funes.chaos.history.QueueOp.Queue;
+import dev.funes.chaos.history.QueueOp.Send;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import java.time.Duration;
+
+/** Sends keyed records to a queue with the native producer. Some for the work queue are delayed. */
+final class QueueWriter extends QueueClient {
+  private static final int DELAY_MILLIS_MAX = 3_000;
+
+  private final Queue queue;
+  private final Pace pace = new Pace(QueueRun.RECORDS_PER_SECOND);
+
+  QueueWriter(QueueRun run, Queue queue) {
+    super(run, "writer-" + queue.queueName());
+    this.queue = queue;
+  }
+
+  @Override
+  void session() {
+    try (Producer producer = Producer.open(run.config())) {
+      while (!isStopped()) {
+        int count = 1 + random.nextInt(QueueRun.BURST_MAX);
+        pace.await(count, this::isStopped);
+        for (int i = 0; i < count; i++) {
+          Send send = run.nextSend(queue, random);
+          var _ =
+              producer
+                  .send(record(send))
+                  .thenRun(() -> run.log.add(new Confirmed(run.now(), send.id())));
+        }
+        producer.flush();
+      }
+    }
+  }
+
+  private ProducerRecord record(Send send) {
+    ProducerRecord record =
+        ProducerRecord.of(
+            queue.queueName(), new byte[] {(byte) send.key()}, QueueRun.value(send.id()));
+    return queue == Queue.WORK && random.nextInt(10) == 0
+        ? record.withDelay(Duration.ofMillis(1 + random.nextInt(DELAY_MILLIS_MAX)))
+        : record;
+  }
+}
