@@ -61,6 +61,7 @@ class ReadmeTourTest {
       tour.aResetIsUndone(ends);
       tour.replayFiltersAndCopies();
       tour.runningMembersShareAReplay();
+      tour.runNext("funes queue");
       tour.runNext("funes request");
       tour.runNext("curl");
 
@@ -102,7 +103,7 @@ class ReadmeTourTest {
               + (port + 3)
               + " --http-port "
               + httpPort()
-              + " --data \"$TMPDIR/data\" &");
+              + " --amqp-port 0 --data \"$TMPDIR/data\" &");
       runNext("export PATH");
       shell.run("funes cluster status --wait-healthy --timeout 2m");
     }
