@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -143,6 +144,16 @@ def run_load(cluster: KafkaNodes | FunesNodes, main_class: str, *words: str) -> 
     if result is None:
         raise Failed(f"{cluster.system}: the client printed no result")
     return result
+
+
+def heap_mib(jdk: Path, pid: int) -> float:
+    """The histogram counts the live objects after a full GC, with any collector."""
+    argv = [str(jdk / "bin" / "jcmd"), str(pid), "GC.class_histogram"]
+    histogram = subprocess.run(argv, capture_output=True, text=True).stdout
+    total = re.search(r"^Total +\d+ +(\d+)$", histogram, re.MULTILINE)
+    if total is None:
+        raise Failed(f"jcmd printed no heap size for process {pid}")
+    return int(total[1]) / (1 << 20)
 
 
 def row(name: str, figures: Sequence[Sequence[float]]) -> list[str]:

@@ -28,7 +28,10 @@ import java.util.stream.Collectors;
 final class NodeWarmUp {
   private static final int NODES = 3;
   private static final int PARTITIONS = 6;
-  private static final String KAFKA = "kafka";
+
+  /** Each gets a port on every node, and a topic with its name. */
+  private static final List<String> LISTENERS = List.of("kafka", "amqp");
+
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
 
   /** It takes less than a minute on two slow processors. */
@@ -51,7 +54,7 @@ final class NodeWarmUp {
   public static void main(String[] args) throws IOException, InterruptedException {
     Thread.ofPlatform().daemon().name("deadline").start(NodeWarmUp::haltWhenLate);
     Path data = Path.of(args[1]);
-    List<Integer> ports = FreePorts.pick(3 * NODES);
+    List<Integer> ports = FreePorts.pick((2 + LISTENERS.size()) * NODES);
     Path config = data.resolve("cluster.yaml");
     Files.writeString(config, yaml(data, ports));
     for (int node = 1; node <= NODES; node++) {
@@ -59,8 +62,8 @@ final class NodeWarmUp {
     }
     load(servers(ports));
     for (Listener listener : Listener.installed()) {
-      if (listener.name().equals(KAFKA)) {
-        listener.warmUp(kafkaServers(ports), KAFKA);
+      if (LISTENERS.contains(listener.name())) {
+        listener.warmUp(listenerServers(ports, listener.name()), listener.name());
       }
     }
     // Closes the nodes on the way, as the end of a node does.
@@ -111,7 +114,7 @@ final class NodeWarmUp {
       try (Admin admin = Admin.open(client)) {
         admin.createTopic("small", PARTITIONS, TopicSettings.DEFAULTS);
         admin.createTopic("large", PARTITIONS, TopicSettings.DEFAULTS);
-        admin.createTopic(KAFKA, PARTITIONS, TopicSettings.DEFAULTS);
+        LISTENERS.forEach(name -> admin.createTopic(name, PARTITIONS, TopicSettings.DEFAULTS));
         return;
       } catch (FunesException e) {
         if (System.nanoTime() > deadline) {
@@ -141,15 +144,23 @@ final class NodeWarmUp {
     StringBuilder yaml = new StringBuilder("cluster: warm-up\ndata: " + data + "/{id}\nnodes:\n");
     for (int i = 0; i < NODES; i++) {
       yaml.append(
-          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d, kafka-port: %d}%n"
-              .formatted(i + 1, ports.get(2 * i), ports.get(2 * i + 1), ports.get(2 * NODES + i)));
+          "  - {id: %d, host: 127.0.0.1, port: %d, raft-port: %d"
+              .formatted(i + 1, ports.get(2 * i), ports.get(2 * i + 1)));
+      for (String name : LISTENERS) {
+        yaml.append(", %s-port: %d".formatted(name, listenerPorts(ports, name).get(i)));
+      }
+      yaml.append("}\n");
     }
     return yaml.toString();
   }
 
-  private static String kafkaServers(List<Integer> ports) {
-    return ports.stream()
-        .skip(2 * NODES)
+  private static List<Integer> listenerPorts(List<Integer> ports, String listener) {
+    int first = (2 + LISTENERS.indexOf(listener)) * NODES;
+    return ports.subList(first, first + NODES);
+  }
+
+  private static String listenerServers(List<Integer> ports, String listener) {
+    return listenerPorts(ports, listener).stream()
         .map(port -> "127.0.0.1:" + port)
         .collect(Collectors.joining(","));
   }
