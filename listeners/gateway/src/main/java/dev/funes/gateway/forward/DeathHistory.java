@@ -87,19 +87,14 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first) {
   }
 
   /**
-   * True if the message has died in this queue, and no consumer has rejected it there or since. It
-   * would then circle forever.
+   * Returns the queues in which the message has died since a consumer last rejected it. If it went
+   * there again, it could circle forever.
    */
-  boolean isCycle(String queue) {
-    for (Death death : deaths) {
-      if (death.reason.equals(REJECTED)) {
-        return false;
-      }
-      if (death.queue.equals(queue)) {
-        return true;
-      }
-    }
-    return false;
+  List<String> cycles() {
+    return deaths.stream()
+        .takeWhile(death -> !death.reason.equals(REJECTED))
+        .map(Death::queue)
+        .toList();
   }
 
   private static Death countedAgain(Death death) {

@@ -20,6 +20,8 @@ import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.Removals;
+import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.Forwarding;
 import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.Routes;
@@ -49,6 +51,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final Removals removals;
   private final Dispatcher dispatcher;
   private final Taps taps;
+  private final Forwarding forwarding;
   private final AtomicLong connected = new AtomicLong();
   private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
 
@@ -62,6 +65,18 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.removals = new Removals(broker, own, routes, definitions);
     this.dispatcher = new Dispatcher(node, this::ownContext, routes, definitions);
     this.taps = new Taps(broker, own, this.self, node.clock());
+    this.forwarding =
+        new Forwarding(
+            new ForwardContext(
+                broker,
+                own,
+                this.self,
+                routes,
+                definitions,
+                dispatcher,
+                removals,
+                taps,
+                clients::contains));
     MeterRegistry registry = broker.metrics().registry();
     Gauge.builder("gateway.exchanges", routes, Routes::exchangeCount)
         .description("Exchanges in the cluster")
@@ -86,6 +101,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
 
   @Override
   public void close() {
+    forwarding.close();
     taps.close();
     dispatcher.close();
     own.connection().close();

@@ -14,8 +14,10 @@ import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
+import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.gateway.tap.TapAddress;
 import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -86,10 +88,16 @@ public final class ClientPublisher {
     lastBytes = held;
     pending.incrementAndGet();
     quota.begin(held);
+    ReplyAddress requester =
+        message.exchange().isEmpty() && keys.size() == 1
+            ? ReplyAddress.parse(message.routingKey())
+            : null;
     CompletableFuture<Dispatcher.Dispatched> dispatched =
-        queued
-            .thenCompose(_ -> route(message, keys))
-            .thenApply(targets -> dispatch(message, record, targets));
+        requester != null
+            ? queued.thenCompose(_ -> reply(requester, message, record))
+            : queued
+                .thenCompose(_ -> route(message, keys))
+                .thenApply(targets -> dispatch(message, record, targets));
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
         .thenCompose(Dispatcher.Dispatched::committed)
@@ -174,9 +182,23 @@ public final class ClientPublisher {
 
   private Dispatcher.Dispatched dispatch(Message message, Outgoing record, Targets targets) {
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
-    Dispatcher.Dispatched dispatched =
-        dispatcher.dispatch(
-            caller.context().connection().listener(), sender, record, topic, targets);
+    return charge(record, dispatcher.dispatch(listener(), sender, record, topic, targets));
+  }
+
+  private CompletableFuture<Dispatcher.Dispatched> reply(
+      ReplyAddress to, Message message, Outgoing record) {
+    // A requester creates its reply topic just before its first request.
+    return caller
+        .require(Operation.WRITE, Resource.topic(to.topic()))
+        .thenCompose(_ -> routes.find(() -> caller.broker().view().topic(to.topic())))
+        .thenApply(_ -> charge(record, dispatcher.reply(listener(), sender, to, message)));
+  }
+
+  private String listener() {
+    return caller.context().connection().listener();
+  }
+
+  private Dispatcher.Dispatched charge(Outgoing record, Dispatcher.Dispatched dispatched) {
     Throttle throttle = caller.context().produceThrottle();
     if (throttle.isLimited()) {
       throttle.charge(record.bytes() * Math.max(1, dispatched.copies()));

@@ -19,6 +19,7 @@ import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
 import dev.funes.gateway.tap.Inbox;
+import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.gateway.tap.TapAddress;
 import dev.funes.record.Header;
 import io.micrometer.core.instrument.Counter;
@@ -194,6 +195,24 @@ public final class Dispatcher implements AutoCloseable {
     if (kept != null) {
       copies.add(new Copy(kept, record, bytes));
     }
+    return append(listener, sender, copies, isRouted);
+  }
+
+  /** Appends a reply to the topic that a native requester reads, if that exists. */
+  Dispatched reply(String listener, Sender sender, ReplyAddress to, Message reply) {
+    Topic topic = node.broker().view().topic(to.topic());
+    if (topic == null) {
+      unroutable.increment();
+      return new Dispatched(0, CompletableFuture.completedFuture(false));
+    }
+    List<Header> headers = reply.headers();
+    var record =
+        new Outgoing(
+            node.clock().millis(), ReplyAddress.key(headers), reply.value(), to.headers(headers));
+    return append(listener, sender, List.of(new Copy(topic, record, record.bytes())), true);
+  }
+
+  private Dispatched append(String listener, Sender sender, List<Copy> copies, boolean isRouted) {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());

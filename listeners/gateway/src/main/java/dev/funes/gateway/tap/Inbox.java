@@ -2,6 +2,7 @@ package dev.funes.gateway.tap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.record.Header;
 import java.util.Collection;
 
@@ -18,7 +19,7 @@ public final class Inbox {
   private Inbox() {}
 
   public static String topic(int node) {
-    return "funes.inbox." + node;
+    return InternalNames.TOPIC_PREFIX + node;
   }
 
   /** Returns the header that must be the last of the record. */

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.TopicName;
 import dev.funes.record.Header;
-import dev.funes.record.Murmur2;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,15 +49,9 @@ public record ReplyAddress(String topic, String requester) {
         : null;
   }
 
-  /** Returns the key of a reply's record, which is its correlation id. */
+  /** Returns the key of a reply's record, which is its correlation id: requesters search by it. */
   public static byte @Nullable [] key(List<Header> reply) {
     return value(reply, CORRELATION_ID);
-  }
-
-  /** Returns the partition in which a requester searches for this reply. */
-  public static int partition(List<Header> reply, int partitionCount) {
-    byte[] key = key(reply);
-    return key == null ? 0 : Murmur2.partition(key, partitionCount);
   }
 
   /** Returns the headers of a reply's record. */

@@ -32,7 +32,7 @@ class DeathHistoryTest {
     DeathHistory history =
         NONE.with(death("a", "expired")).with(death("b", "rejected")).with(death("c", "maxlen"));
 
-    assertThat(List.of("a", "b", "c", "d")).filteredOn(history::isCycle).containsExactly("c");
+    assertThat(history.cycles()).containsExactly("c");
   }
 
   @Test

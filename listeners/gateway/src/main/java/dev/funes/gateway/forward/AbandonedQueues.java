@@ -1,0 +1,93 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.Calls.await;
+
+import dev.funes.broker.Errors;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogUpdate;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.forward.ForwardMeters.SweepReason;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.proto.v1.StoredTap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+
+/** Deletes the exclusive queues whose connections no longer exist. Thread-safe. */
+final class AbandonedQueues {
+  private static final int DELETIONS_IN_FLIGHT_MAX = 64;
+
+  private final ForwardContext node;
+  private final ForwardMeters meters;
+
+  AbandonedQueues(ForwardContext node, ForwardMeters meters) {
+    this.node = node;
+    this.meters = meters;
+  }
+
+  /** Returns the nodes that have taps or any of these queues. */
+  Set<Integer> owners(List<DeclaredQueue> stored) {
+    Set<Integer> owners = new HashSet<>();
+    node.routes().taps().forEach(tap -> owners.add(tap.getNodeId()));
+    stored.forEach(queue -> queue.owner().ifPresent(owner -> owners.add(owner.node())));
+    return owners;
+  }
+
+  /** Deletes the queues of this node's former connections, and all of the nodes that are gone. */
+  void sweep(List<DeclaredQueue> stored, IntPredicate isGone) throws InterruptedException {
+    List<CompletableFuture<Void>> deletions = new ArrayList<>();
+    for (StoredTap tap : node.routes().taps()) {
+      // A tap is opened before its entry is written, so one that is not open has ended.
+      if (tap.getNodeId() == node.self()
+          ? !node.taps().isOpen(tap.getTapId())
+          : isGone.test(tap.getNodeId())) {
+        add(node.removals().deleteTap(tap), tap.getIncarnation(), deletions);
+      }
+    }
+    for (DeclaredQueue queue : stored) {
+      DeclaredQueue.Owner owner = queue.owner().orElse(null);
+      if (owner != null
+          && (owner.node() == node.self()
+              ? !node.isConnected().test(owner)
+              : isGone.test(owner.node()))) {
+        add(node.removals().deleteQueue(queue.queue()), owner.incarnation(), deletions);
+      }
+    }
+    await(Futures.all(deletions));
+  }
+
+  /**
+   * Ends the taps that another node has deleted while this one was cut off. A client that deletes
+   * its tap closes it first.
+   */
+  void endSweptTaps(CatalogUpdate update) {
+    for (CatalogKey key : update.keys()) {
+      CatalogEntry before = key.kind() == CatalogKind.TAP ? update.before().get(key) : null;
+      if (before != null && update.after().get(before.id()) == null) {
+        String id = ExchangeEntries.tap(before).getTapId();
+        if (node.taps().isOpen(id)) {
+          String cause = "the cluster deleted it while node " + node.self() + " did not respond";
+          node.taps().lose(id, Errors.unavailable(cause));
+        }
+      }
+    }
+  }
+
+  private void add(
+      CompletableFuture<Void> deletion, String incarnation, List<CompletableFuture<Void>> inFlight)
+      throws InterruptedException {
+    // A connection of this process is usually deleting its queue at this moment.
+    boolean counts = !incarnation.equals(node.taps().incarnation());
+    inFlight.add(counts ? deletion.thenRun(() -> meters.count(SweepReason.ABANDONED)) : deletion);
+    if (inFlight.size() == DELETIONS_IN_FLIGHT_MAX) {
+      await(Futures.all(inFlight));
+      inFlight.clear();
+    }
+  }
+}

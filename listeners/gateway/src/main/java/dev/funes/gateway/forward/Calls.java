@@ -1,0 +1,37 @@
+package dev.funes.gateway.forward;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.gateway.GatewayException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Waits for the broker and the gateway, on a virtual thread. */
+final class Calls {
+  private static final long WAIT_SECONDS_MAX = 120;
+
+  private Calls() {}
+
+  /** Throws {@link GatewayException} if the call fails. An interrupt cancels the call. */
+  static <T> T await(CompletableFuture<T> call) throws InterruptedException {
+    try {
+      return call.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw GatewayException.from(e);
+    } catch (TimeoutException e) {
+      throw new BrokerException(
+          Errors.unknownOutcome("no result after " + WAIT_SECONDS_MAX + " seconds"));
+    } catch (InterruptedException e) {
+      call.cancel(false);
+      throw e;
+    }
+  }
+
+  /** True if publishing the same message again would fail again, as with one that is too large. */
+  static boolean isPermanent(GatewayException failure) {
+    return failure.kind() == GatewayException.Kind.LIMIT
+        || failure.kind() == GatewayException.Kind.INVALID;
+  }
+}

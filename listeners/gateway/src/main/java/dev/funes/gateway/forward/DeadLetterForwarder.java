@@ -1,0 +1,210 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.Calls.await;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
+import dev.funes.proto.v1.DeadLetter;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.ListDeadLettersRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RedriveRequest;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes the dead letters of one partition of a queue to their target, and discards each once
+ * all of its copies are committed. A dead letter stays while its target is missing or rejects it.
+ * Not thread-safe.
+ */
+final class DeadLetterForwarder implements Workers.Task {
+  private static final Logger LOG = LoggerFactory.getLogger(DeadLetterForwarder.class);
+  private static final int PAGE_RECORDS_MAX = 1_000;
+  private static final int KEPT_MAX = 1_000;
+  private static final long KEPT_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** Publishes a message to the target. */
+  private interface Target {
+    CompletableFuture<DeadLetterResult> publish(DeadMessage dead);
+  }
+
+  private final ForwardContext node;
+  private final ForwardMeters meters;
+  private final Semaphore pages;
+  private final long queueId;
+  private final int partition;
+
+  /** The offsets that the target has rejected recently. */
+  private final Set<Long> kept = new HashSet<>();
+
+  private long keptSinceNanos = System.nanoTime();
+  private boolean hasWarned;
+
+  /**
+   * @param pages limits the pages that all forwarders have in memory
+   */
+  DeadLetterForwarder(
+      ForwardContext node, ForwardMeters meters, Semaphore pages, long queueId, int partition) {
+    this.node = node;
+    this.meters = meters;
+    this.pages = pages;
+    this.queueId = queueId;
+    this.partition = partition;
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    if (System.nanoTime() - keptSinceNanos > KEPT_RETRY_NANOS) {
+      kept.clear();
+      keptSinceNanos = System.nanoTime();
+      hasWarned = false;
+    }
+    QueuePosition from = QueuePosition.newBuilder().setPartition(partition).build();
+    while (from != null && from.getPartition() == partition && kept.size() < KEPT_MAX) {
+      pages.acquire();
+      try {
+        from = forwardPage(from);
+      } finally {
+        pages.release();
+      }
+    }
+  }
+
+  /** Returns where to continue; null at the end. */
+  private @Nullable QueuePosition forwardPage(QueuePosition from) throws InterruptedException {
+    Queue queue = node.broker().queueLookup().byId(queueId);
+    if (queue == null || target(DeclaredQueue.of(queue)) == null) {
+      return null;
+    }
+    var request =
+        ListDeadLettersRequest.newBuilder()
+            .setQueue(queue.getName())
+            .setFrom(from)
+            .setRecordsMax(PAGE_RECORDS_MAX);
+    var page = await(node.broker().queues().deadLetters(node.own(), request.build()));
+    List<DeadLetter> letters =
+        page.getDeadLettersList().stream()
+            .filter(letter -> letter.getPosition().getPartition() == partition)
+            .filter(letter -> !kept.contains(letter.getPosition().getOffset()))
+            .toList();
+    if (!letters.isEmpty()) {
+      // With an old catalog, a message could miss a queue that was bound before it died.
+      await(node.routes().sync());
+      forward(letters);
+    }
+    return page.hasNext() ? page.getNext() : null;
+  }
+
+  private void forward(List<DeadLetter> letters) throws InterruptedException {
+    Queue queue = node.broker().queueLookup().byId(queueId);
+    DeclaredQueue source = queue == null ? null : DeclaredQueue.of(queue);
+    Target target = source == null ? null : target(source);
+    if (source == null || target == null) {
+      return;
+    }
+    List<CompletableFuture<DeadLetterResult>> results =
+        letters.stream()
+            .map(
+                letter ->
+                    letter.hasRecord()
+                        ? target.publish(DeadMessage.of(source, letter))
+                        : completedFuture(DeadLetterResult.LOST))
+            .toList();
+    var done = RedriveRequest.newBuilder().setQueue(source.queue().getName()).setDiscard(true);
+    GatewayException failure = null;
+    for (int i = 0; i < letters.size(); i++) {
+      QueuePosition position = letters.get(i).getPosition();
+      try {
+        meters.count(await(results.get(i)));
+        done.addPositions(position);
+      } catch (GatewayException e) {
+        if (Calls.isPermanent(e)) {
+          kept.add(position.getOffset());
+          meters.count(DeadLetterResult.KEPT);
+          warn(source, e.getMessage());
+        } else {
+          failure = e;
+        }
+      }
+    }
+    // A request without positions would discard all dead letters.
+    if (done.getPositionsCount() > 0 && !node.broker().queueLookup().isDeleted(queueId)) {
+      await(node.broker().queues().redrive(node.own(), done.build()));
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Returns null if the policy names no target, or one that does not exist. */
+  private @Nullable Target target(DeclaredQueue source) throws InterruptedException {
+    DeadLetterPolicy policy = source.queue().getSettings().getDeadLetters();
+    Optional<ExchangeName> exchange = source.deadLetterExchange();
+    if (exchange.isPresent()) {
+      ExchangeName name = exchange.get();
+      if (name.name().isEmpty()
+          || await(node.definitions().use(name.virtualHost(), name.name())).isPresent()) {
+        return dead -> publish(name, dead.to(name.name(), policy), dead.cycles());
+      }
+      warn(
+          source,
+          GatewayException.notFound("exchange", name.virtualHost(), name.name()).getMessage());
+    } else if (policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE) {
+      Queue queue = node.broker().queueLookup().byName(policy.getTarget());
+      if (queue != null) {
+        return dead -> append(queue, dead);
+      }
+      warn(source, "its target, queue " + policy.getTarget() + ", does not exist");
+    }
+    return null;
+  }
+
+  private CompletableFuture<DeadLetterResult> publish(
+      ExchangeName exchange, Message message, Set<String> cycles) {
+    Set<String> skipped = new HashSet<>();
+    return node.dispatcher()
+        .forward(
+            exchange.virtualHost(),
+            message,
+            queue -> cycles.contains(queue) && skipped.add(queue),
+            true)
+        .thenApply(
+            routed ->
+                routed
+                    ? DeadLetterResult.FORWARDED
+                    : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
+  }
+
+  private CompletableFuture<DeadLetterResult> append(Queue target, DeadMessage dead) {
+    if (dead.cycles().contains(target.getName())) {
+      return completedFuture(DeadLetterResult.CYCLE);
+    }
+    Message message = dead.message();
+    return node.dispatcher()
+        .append(target.getTopic(), message.key(), message.value(), dead.recordHeaders())
+        .thenApply(_ -> DeadLetterResult.FORWARDED);
+  }
+
+  private void warn(DeclaredQueue source, String cause) {
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "queue {} keeps dead letters that cannot be forwarded: {}",
+          source.queue().getName(),
+          cause);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.funes.gateway.forward;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.forward.DeathHistory.Death;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.proto.v1.DeadLetter;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dead letter as it is forwarded: with one more death in its history, and without the times that
+ * applied in its former queue.
+ *
+ * @param message has the exchange and routing key with which it was published
+ * @param isRouted false if a producer wrote the record directly to the queue's topic
+ * @param cycles the queues, by resource name, from which it would return without being consumed
+ */
+record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
+  /** The time to live as the publisher gave it. */
+  private static final String EXPIRATION = "funes-expiration";
+
+  private static final int ROUTING_KEY_LENGTH_MAX = 255;
+  private static final Set<String> REMOVED =
+      Set.of(EXPIRATION, MessageHeaders.EXPIRES_AT, MessageHeaders.DELIVER_AT);
+
+  static DeadMessage of(DeclaredQueue source, DeadLetter letter) {
+    Message original = Message.of(letter.getRecord(), source.name());
+    List<Header> headers = new ArrayList<>();
+    String expiration = null;
+    for (Header header : original.headers()) {
+      if (header.name().equals(EXPIRATION)) {
+        expiration = text(header.value());
+      }
+      if (!REMOVED.contains(header.name()) && !DeathHistory.isHeader(header.name())) {
+        headers.add(header);
+      }
+    }
+    var death =
+        new Death(
+            source.name(),
+            reason(letter),
+            1,
+            letter.getDeadMillis(),
+            original.exchange(),
+            List.of(shortened(original.routingKey())),
+            expiration);
+    DeathHistory history = DeathHistory.of(original.headers()).with(death);
+    headers.addAll(history.headers());
+
+    Set<String> cycles = new HashSet<>();
+    for (String queue : history.cycles()) {
+      cycles.add(ResourceNames.queue(source.virtualHost(), queue));
+      if (source.isNative()) {
+        cycles.add(queue);
+      }
+    }
+    return new DeadMessage(
+        new Message(
+            original.exchange(), original.routingKey(), original.key(), original.value(), headers),
+        letter.getRecord().getHeadersList().stream()
+            .anyMatch(header -> header.getName().equals(MessageHeaders.ROUTING_KEY)),
+        cycles);
+  }
+
+  /** Returns the message that is published to the policy's exchange. */
+  Message to(String exchange, DeadLetterPolicy policy) {
+    String routingKey = policy.hasRoutingKey() ? policy.getRoutingKey() : message.routingKey();
+    return new Message(exchange, routingKey, message.key(), message.value(), message.headers());
+  }
+
+  /** Returns the headers of the record that is appended to the topic of another queue. */
+  List<Header> recordHeaders() {
+    return isRouted ? message.recordHeaders() : message.headers();
+  }
+
+  /** The key of a record stands in for its routing key, and can be as large as the record. */
+  private static String shortened(String routingKey) {
+    return routingKey.substring(0, Math.min(routingKey.length(), ROUTING_KEY_LENGTH_MAX));
+  }
+
+  private static String reason(DeadLetter letter) {
+    return switch (letter.getReason()) {
+      case DEAD_LETTER_REASON_EXPIRED -> "expired";
+      case DEAD_LETTER_REASON_LENGTH_LIMIT -> "maxlen";
+      case DEAD_LETTER_REASON_DELIVERY_LIMIT -> "delivery_limit";
+      case DEAD_LETTER_REASON_REJECTED, DEAD_LETTER_REASON_UNSPECIFIED, UNRECOGNIZED ->
+          DeathHistory.REJECTED;
+    };
+  }
+
+  private static @Nullable String text(byte @Nullable [] value) {
+    return value == null ? null : new String(value, UTF_8);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.Calls.await;
+
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.forward.ForwardMeters.RecordResult;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.ReceiveRequest;
+import dev.funes.proto.v1.SettleRequest;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.record.MessageHeaders;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes the records that producers write directly to the topic of one exchange, at least once. An
+ * internal queue selects them and stores the position. The catalog deletes it with the exchange.
+ * The task runs until it fails or is interrupted.
+ */
+final class ExchangeRouter implements Workers.Task {
+  private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
+  private static final String UNROUTED = "!('" + MessageHeaders.EXCHANGE + "' in headers)";
+  private static final int RECORDS_MAX = 1_000;
+  private static final int BYTES_MAX = 256 << 10;
+  private static final long WAIT_MILLIS = 20_000;
+
+  /** Also the time until another node routes the records that a crashed one had leased. */
+  private static final long LEASE_MILLIS = 10_000;
+
+  private final ForwardContext node;
+  private final ForwardMeters meters;
+  private final CatalogEntry entry;
+  private final Exchange exchange;
+  private final String queue;
+  private boolean hasWarned;
+
+  ExchangeRouter(ForwardContext node, ForwardMeters meters, CatalogEntry entry) {
+    this.node = node;
+    this.meters = meters;
+    this.entry = entry;
+    this.exchange = ExchangeEntries.exchange(entry);
+    this.queue = InternalNames.QUEUE_PREFIX + entry.id();
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    if (exchange.getInternal()) {
+      return; // Only other exchanges may publish to it.
+    }
+    if (node.broker().queueLookup().byName(queue) == null) {
+      createQueue();
+    }
+    var request =
+        ReceiveRequest.newBuilder()
+            .setQueue(queue)
+            .setRecordsMax(RECORDS_MAX)
+            .setBytesMax(BYTES_MAX)
+            .setWaitMillis(WAIT_MILLIS)
+            .build();
+    while (true) {
+      var response = await(node.broker().queues().receive(node.own(), request));
+      if (response.getDeliveriesCount() > 0) {
+        route(response.getDeliveriesList());
+      }
+    }
+  }
+
+  /** The records that a topic had before it became the exchange's are not routed. */
+  private void createQueue() throws InterruptedException {
+    var settings =
+        QueueRules.DEFAULTS.toBuilder()
+            .setFilter(UNROUTED)
+            .setLeaseMillis(LEASE_MILLIS)
+            .setDeliveriesMax(-1)
+            .setDeadLetters(
+                DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.DISCARD));
+    var definition =
+        Queue.newBuilder().setTopic(exchange.getTopic()).setInternal(true).setSettings(settings);
+    Topic topic = node.broker().view().topic(entry.topicId());
+    if (topic != null && !entry.ownsTopic()) {
+      List<OffsetQuery> ends =
+          topic
+              .partitions()
+              .map(each -> OffsetQuery.latest(topic.name(), each.partition()))
+              .toList();
+      await(node.broker().log().listOffsets(node.own(), ends))
+          .forEach(end -> definition.addStartOffsets(end.offset()));
+    }
+    CatalogEntry current = node.routes().catalog().get(entry.id());
+    if (current != null) {
+      // After a conflict, another node has created the queue, or the next receive fails.
+      CatalogChange change =
+          CatalogChange.NONE
+              .require(entry.key(), current.version())
+              .put(
+                  CatalogKind.QUEUE.key(queue),
+                  CatalogChange.ABSENT,
+                  definition.build().toByteArray(),
+                  entry.topicId(),
+                  List.of(entry.key()));
+      await(node.broker().catalog().change(change));
+    }
+  }
+
+  private void route(List<Delivery> deliveries) throws InterruptedException {
+    // With an old catalog, a record could miss a queue that was bound before it was written.
+    await(node.routes().sync());
+    List<CompletableFuture<Boolean>> results = deliveries.stream().map(this::publish).toList();
+    var settled = SettleRequest.newBuilder().setQueue(queue);
+    GatewayException failure = null;
+    for (int i = 0; i < deliveries.size(); i++) {
+      Settlement.Builder settlement =
+          settled
+              .addSettlementsBuilder()
+              .setReceipt(deliveries.get(i).getReceipt())
+              .setAction(Settlement.Action.ACK);
+      try {
+        meters.count(await(results.get(i)) ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+      } catch (GatewayException e) {
+        if (Calls.isPermanent(e)) {
+          dropped(deliveries.get(i), e);
+        } else {
+          settlement.setAction(Settlement.Action.NACK);
+          failure = e;
+        }
+      }
+    }
+    await(node.broker().queues().settle(node.own(), settled.build()));
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private CompletableFuture<Boolean> publish(Delivery delivery) {
+    Message read = Message.of(delivery.getRecord(), "");
+    var message =
+        new Message(
+            exchange.getName(), read.routingKey(), read.key(), read.value(), read.headers());
+    return node.dispatcher().forward(exchange.getVirtualHost(), message, _ -> false, false);
+  }
+
+  private void dropped(Delivery delivery, GatewayException cause) {
+    meters.count(RecordResult.DROPPED);
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "offset {} in partition {} of topic {} is not routed: {}",
+          delivery.getReceipt().getOffset(),
+          delivery.getReceipt().getPartition(),
+          exchange.getTopic(),
+          cause.getMessage());
+    }
+  }
+}

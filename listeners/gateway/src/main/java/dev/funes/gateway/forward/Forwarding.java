@@ -1,0 +1,37 @@
+package dev.funes.gateway.forward;
+
+import dev.funes.cluster.CatalogKind;
+
+/** Runs the gateway's background work on virtual threads, from its creation until it is closed. */
+public final class Forwarding implements AutoCloseable {
+  /** A node that has not responded for this long loses its exclusive queues. */
+  private static final long GONE_MILLIS = 30_000;
+
+  private final Workers workers = new Workers();
+
+  public Forwarding(ForwardContext node) {
+    var meters = new ForwardMeters(node.broker().metrics().registry());
+    var deadLetters = new DeadLetterForwarders(node, meters, workers);
+    node.broker().queues().watchDeadLetters(deadLetters::report);
+
+    Runnable assign =
+        workers.repeat("assign exchanges", new ExchangeRouters(node, meters, workers));
+    var abandoned = new AbandonedQueues(node, meters);
+    var unused = new UnusedQueues(node, meters, GONE_MILLIS);
+    var _ = workers.repeat("sweep", new Sweeper(node, abandoned, unused, GONE_MILLIS));
+    node.broker()
+        .catalog()
+        .addListener(
+            update -> {
+              abandoned.endSweptTaps(update);
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
+                assign.run();
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    workers.close();
+  }
+}

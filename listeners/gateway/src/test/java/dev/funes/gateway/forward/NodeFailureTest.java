@@ -1,0 +1,127 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.TestClient.await;
+import static dev.funes.gateway.forward.TestClient.text;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.Inbox;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.server.testing.FunesCluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Taps and the background work on three nodes. */
+@Timeout(240)
+class NodeFailureTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(400, 800);
+
+  @Test
+  void aConfirmedMessageIsVisibleOnAnotherNodeAndADirectReplyReturns() throws Exception {
+    TestClient publisher = new TestClient(CLUSTER, 1);
+    TestClient owner = new TestClient(CLUSTER, 2);
+    owner.exclusiveQueue("visible", QueueArguments.NONE);
+    for (int i = 1; i <= 10; i++) {
+      assertThat(publisher.publish("", "visible", "m" + i)).isTrue();
+      assertThat(owner.api.checkQueue("visible").join().ready()).isEqualTo(i);
+    }
+
+    var replies = owner.consumeReplies();
+    publisher.publish("", replies.queue, "reply");
+    assertThat(text(replies.next())).isEqualTo("reply");
+    owner.api.close().join();
+  }
+
+  @Test
+  void aNodeWhoseTapWasSweptFailsItsConsumer() {
+    TestClient owner = new TestClient(CLUSTER, 2);
+    owner.exclusiveQueue("swept", QueueArguments.NONE);
+    var consumer = owner.consume("swept");
+
+    ForwardContext other = new TestClient(CLUSTER, 1).parts();
+    other.routes().sync().join();
+    other.removals().deleteTap(other.routes().tap("swept")).join();
+
+    GatewayException failure = consumer.failure.join();
+    assertThat(failure.kind()).isEqualTo(GatewayException.Kind.NOT_FOUND);
+    assertThat(failure).hasMessageContaining("deleted it while node 2 did not respond");
+    owner.exclusiveQueue("swept", QueueArguments.NONE);
+    owner.api.close().join();
+  }
+
+  @Test
+  void aCrashedNodeLosesItsExclusiveQueuesWhileTheOthersKeepTheirs() throws Exception {
+    TestClient first = new TestClient(CLUSTER, 1);
+    TestClient survivor = new TestClient(CLUSTER, 2);
+    TestClient victim = new TestClient(CLUSTER, 3);
+    first.exchange("fan", EXCHANGE_TYPE_FANOUT, false);
+    survivor.exclusiveQueue("survives", QueueArguments.NONE);
+    survivor.bind("fan", "survives", "");
+    victim.exclusiveQueue("tap", QueueArguments.NONE);
+    victim.exclusiveQueue("stored", ForwardingTest.expiring(3_600_000));
+    victim.bind("fan", "tap", "");
+    victim.bind("fan", "stored", "");
+    var consumer = survivor.consume("survives");
+    first.publish("fan", "", "before");
+    Routes routes = first.parts().routes();
+    routes.sync().join();
+    StoredTap tap = routes.tap("tap");
+    moveLeadership(Inbox.topic(2), 3, first);
+    moveLeadership("exchange.fan", 3, first);
+
+    CLUSTER.kill(3);
+    try {
+      first.publish("fan", "", "after");
+      assertThat(List.of(text(consumer.next()), text(consumer.next())))
+          .containsExactly("before", "after");
+      ClientConfig config = ClientConfig.builder().servers(CLUSTER.address(1)).build();
+      try (Producer producer = Producer.open(config)) {
+        producer.send(ProducerRecord.of("exchange.fan", null, "native".getBytes(UTF_8))).join();
+      }
+      assertThat(text(consumer.next())).isEqualTo("native");
+
+      Sweeper sweeper = first.impatientSweeper();
+      await(
+          () -> {
+            Workers.attempt("sweep", sweeper);
+            assertThat(routes.bindingCount("exchange.fan")).isEqualTo(1);
+          });
+      assertThat(routes.taps()).map(StoredTap::getName).containsExactly("survives");
+      assertThat(first.broker.queueLookup().byName("stored")).isNull();
+      assertThat(first.count("gateway.swept.queues", "reason", "abandoned")).isPositive();
+
+      // The entry returns, as if the node had restarted before any other had swept.
+      var change =
+          CatalogChange.NONE.put(ExchangeEntries.key(tap), CatalogChange.ANY, tap.toByteArray());
+      Futures.retry(() -> first.broker.catalog().change(change)).join();
+    } finally {
+      CLUSTER.restart(3);
+    }
+    await(() -> assertThat(routes.tap("tap")).isNull());
+    survivor.api.close().join();
+  }
+
+  private static void moveLeadership(String topic, int node, TestClient client) {
+    var view = client.broker.view();
+    var request =
+        TransferLeaderRequest.newBuilder()
+            .setRaftGroup(view.placement().raftGroupOf(view.topic(topic).partition(0)).value())
+            .setNodeId(node)
+            .build();
+    Futures.retry(() -> client.broker.cluster().transferLeader(client.context, request)).join();
+  }
+}

@@ -1,0 +1,173 @@
+package dev.funes.gateway.forward;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.Gateway;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.NodeContexts;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.declare.Removals;
+import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.Taps;
+import dev.funes.proto.v1.ExchangeType;
+import dev.funes.record.Header;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+
+/** A client of one node's gateway, whose methods wait for their results. */
+final class TestClient {
+  final GatewayClient api;
+  final Broker broker;
+  final RequestContext context;
+  private final ListenerContext node;
+  private final int nodeId;
+
+  TestClient(FunesCluster cluster, int nodeId) {
+    this.nodeId = nodeId;
+    node = NodeContexts.of(cluster, nodeId);
+    broker = node.broker();
+    context = NodeContexts.anonymous(broker);
+    api = Futures.retry(() -> node.component(Gateway.class).connect(context, "/")).join();
+  }
+
+  static void await(ThrowingRunnable assertion) {
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(20))
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(assertion);
+  }
+
+  static String text(Message message) {
+    return new String(message.value(), UTF_8);
+  }
+
+  static Header header(String name, String value) {
+    return new Header(name, value.getBytes(UTF_8));
+  }
+
+  void exchange(String name, ExchangeType type, boolean autoDelete) {
+    api.declareExchange(new ExchangeSpec(name, type, true, autoDelete, false, Optional.empty()))
+        .join();
+  }
+
+  void queue(String name, QueueArguments arguments) {
+    api.declareQueue(new QueueSpec(name, true, false, false, arguments)).join();
+  }
+
+  void exclusiveQueue(String name, QueueArguments arguments) {
+    api.declareQueue(new QueueSpec(name, false, true, false, arguments)).join();
+  }
+
+  void bind(String exchange, String queue, String key) {
+    api.bind(new BindingSpec(exchange, queue, false, key, Map.of(), Set.of())).join();
+  }
+
+  boolean publish(String exchange, String key, String value, Header... headers) {
+    var message = new Message(exchange, key, null, value.getBytes(UTF_8), List.of(headers));
+    return api.publish(message, List.of()).join();
+  }
+
+  Consumer consume(String queue) {
+    Consumer consumer = new Consumer();
+    return consumer.start(api.subscribe(queue, false, consumer));
+  }
+
+  Consumer consumeReplies() {
+    Consumer consumer = new Consumer();
+    return consumer.start(api.subscribeToReplies(consumer));
+  }
+
+  double count(String meter, String tag, String value) {
+    return broker.metrics().registry().get("funes." + meter).tag(tag, value).counter().count();
+  }
+
+  /** Returns the parts of a second gateway on the node, which considers every client connected. */
+  ForwardContext parts() {
+    Routes routes = new Routes(broker.catalog());
+    Definitions definitions = new Definitions(broker, routes);
+    return new ForwardContext(
+        broker,
+        context,
+        nodeId,
+        routes,
+        definitions,
+        new Dispatcher(node, _ -> context, routes, definitions),
+        new Removals(broker, context, routes, definitions),
+        new Taps(broker, context, nodeId, node.clock()),
+        _ -> true);
+  }
+
+  /** Returns a sweeper that waits for neither nodes nor consumers to return. */
+  Sweeper impatientSweeper() {
+    ForwardContext parts = parts();
+    var meters = new ForwardMeters(broker.metrics().registry());
+    return new Sweeper(
+        parts, new AbandonedQueues(parts, meters), new UnusedQueues(parts, meters, 1), 0);
+  }
+
+  /** Collects the messages of one subscription. */
+  final class Consumer implements MessageSink {
+    final CompletableFuture<GatewayException> failure = new CompletableFuture<>();
+    private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    String queue;
+
+    Message next(Disposition disposition) throws InterruptedException {
+      Received next = received.poll(60, TimeUnit.SECONDS);
+      assertThat(next).as("a message from " + queue).isNotNull();
+      Message message = next.takeMessage();
+      api.settle(List.of(next), disposition).join();
+      return message;
+    }
+
+    Message next() throws InterruptedException {
+      return next(Disposition.ACK);
+    }
+
+    @Override
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public void deliver(List<Received> messages) {
+      received.addAll(messages);
+    }
+
+    @Override
+    public void fail(GatewayException cause) {
+      failure.complete(cause);
+    }
+
+    private Consumer start(CompletableFuture<Subscription> subscription) {
+      queue = subscription.join().queue();
+      subscription.join().grant(1_000);
+      return this;
+    }
+  }
+}
