@@ -31,10 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,10 +50,7 @@ public final class MetadataState implements GroupStateMachine {
   private final InstantSource clock;
   private final RaftLogKeeping keeping;
   private final CheckpointCopies copies;
-  private final List<Consumer<ClusterView>> listeners = new CopyOnWriteArrayList<>();
-  private final List<Consumer<CatalogUpdate>> catalogListeners = new ArrayList<>();
-  private volatile Current current;
-  private volatile long announcedCatalogVersion;
+  private final PublishedMetadata published;
   private volatile TermIndexed latest = TermIndexed.NONE;
   private volatile boolean leads;
   private volatile ProducerOwners producerOwners = new ProducerOwners();
@@ -66,9 +60,6 @@ public final class MetadataState implements GroupStateMachine {
   private volatile long appliedBytes; // read on any thread
   private long snapshotMillis;
   private boolean failed;
-
-  /** One value, so that a reader that sees a queue also sees its topic, and the reverse. */
-  private record Current(ClusterView view, Catalog catalog) {}
 
   private MetadataState(
       Path directory,
@@ -82,7 +73,7 @@ public final class MetadataState implements GroupStateMachine {
     this.clock = clock;
     this.keeping = new RaftLogKeeping(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.copies = new CheckpointCopies(RaftGroupId.METADATA, catchUp);
-    this.current = new Current(ClusterView.empty(placement), Catalog.EMPTY);
+    this.published = new PublishedMetadata(ClusterView.empty(placement));
     this.snapshotMillis = clock.millis();
     if (snapshot != null) {
       load(snapshot);
@@ -101,7 +92,7 @@ public final class MetadataState implements GroupStateMachine {
             snapshot.featureLevel(),
             snapshot.security());
     producerOwners = snapshot.producerOwners();
-    publish(view, CatalogUpdate.between(catalog(), snapshot.catalog()));
+    published.publish(view, CatalogUpdate.between(catalog(), snapshot.catalog()));
     nextProducerId = snapshot.nextProducerId();
     applied = snapshot.at();
     latest = applied;
@@ -166,27 +157,24 @@ public final class MetadataState implements GroupStateMachine {
 
   /** The topics and the placement as applied here. Any thread. */
   public ClusterView view() {
-    return current.view;
+    return published.view();
   }
 
   /** The catalog as applied here. Any thread. */
   public Catalog catalog() {
-    return current.catalog;
+    return published.catalog();
   }
 
   /** The version of the catalog that all listeners have received. Any thread. */
   public long announcedCatalogVersion() {
-    return announcedCatalogVersion;
+    return published.announcedCatalogVersion();
   }
 
   /**
    * Calls the listener at once with every entry, and then on the apply thread after each change.
    */
   public void addCatalogListener(Consumer<CatalogUpdate> listener) {
-    synchronized (catalogListeners) {
-      listener.accept(CatalogUpdate.between(Catalog.EMPTY, catalog()));
-      catalogListeners.add(listener);
-    }
+    published.addCatalogListener(listener);
   }
 
   @Nullable String producerOwner(long producerId) {
@@ -199,7 +187,7 @@ public final class MetadataState implements GroupStateMachine {
 
   /** The listener is told each new view, on the apply thread. */
   public void addListener(Consumer<ClusterView> listener) {
-    listeners.add(listener);
+    published.addViewListener(listener);
   }
 
   @Override
@@ -249,7 +237,7 @@ public final class MetadataState implements GroupStateMachine {
       if (outcome instanceof TopicOutcome.Deleted(var topic)) {
         entries.topicDeleted(topic.topicId());
       }
-      publish(changed, entries.update());
+      published.publish(changed, entries.update());
     }
     return outcome;
   }
@@ -258,7 +246,7 @@ public final class MetadataState implements GroupStateMachine {
     CatalogApplier applier = new CatalogApplier(view(), catalog());
     CatalogOutcome outcome = applier.apply(change);
     if (outcome instanceof CatalogOutcome.Changed) {
-      publish(applier.view(), applier.update());
+      published.publish(applier.view(), applier.update());
     }
     return outcome;
   }
@@ -267,7 +255,7 @@ public final class MetadataState implements GroupStateMachine {
     ClusterView view = view();
     PlacementApplier.Result result = PlacementApplier.apply(view, change);
     if (result.view() != view) {
-      publish(result.view());
+      published.publish(result.view());
     }
     return result.outcome();
   }
@@ -276,27 +264,9 @@ public final class MetadataState implements GroupStateMachine {
     ClusterView view = view();
     SecurityApplier.Result result = SecurityApplier.apply(view.security(), change, index);
     if (!result.view().equals(view.security())) {
-      publish(view.with(result.view()));
+      published.publish(view.with(result.view()));
     }
     return result.outcome();
-  }
-
-  private void publish(ClusterView changed) {
-    publish(changed, new CatalogUpdate(catalog(), catalog(), List.of()));
-  }
-
-  private void publish(ClusterView changed, CatalogUpdate update) {
-    boolean viewChanged = changed != view();
-    synchronized (catalogListeners) {
-      current = new Current(changed, update.after());
-      if (!update.keys().isEmpty()) {
-        catalogListeners.forEach(listener -> listener.accept(update));
-      }
-      announcedCatalogVersion = update.after().version();
-    }
-    if (viewChanged) {
-      listeners.forEach(listener -> listener.accept(changed));
-    }
   }
 
   @Override
