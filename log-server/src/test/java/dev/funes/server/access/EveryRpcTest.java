@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.CommittedOffset;
+import dev.funes.client.NewQueue;
 import dev.funes.client.TopicPartition;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.server.grpc.RawTransactions;
@@ -35,6 +36,7 @@ final class EveryRpcTest {
   private static final String DENIED = "PERMISSION_DENIED";
   private static final String NAME = "name: '$topic'";
   private static final String GROUP = "group: '$group'";
+  private static final String QUEUE = "queue: '$group'";
   private static final String PARTITIONS = "partitions {topic: '$topic'}";
   private static final String ID = "transactional_id: '$group'";
   private static final String WRITE_ID = "WRITE transactional_id $group";
@@ -43,7 +45,13 @@ final class EveryRpcTest {
 
   /** The RPCs that need no permission. They return only what the principal may describe. */
   private static final Set<String> FILTERED =
-      Set.of("ListTopics", "ListGroups", "ListTransactions", "GetActivity");
+      Set.of(
+          "ListTopics",
+          "ListGroups",
+          "ListTransactions",
+          "GetActivity",
+          "ListQueues",
+          "ListExchanges");
 
   private static final Map<String, Declared> PERMISSIONS =
       Stream.of(
@@ -96,6 +104,23 @@ final class EveryRpcTest {
                   READ_TOPIC),
               rpc("DescribeTransaction", ID, "DESCRIBE transactional_id $group"),
               rpc("AbortTransaction", ID, WRITE_ID),
+              rpc(
+                  "CreateQueue",
+                  "name: '$group' topic: '$topic' partition_count: -1",
+                  READ_GROUP,
+                  READ_TOPIC,
+                  "CREATE topic $topic"),
+              rpc("AlterQueue", "name: '$group'", READ_GROUP),
+              rpc("DeleteQueue", "name: '$group'", "DELETE group $group"),
+              rpc("DescribeQueue", "name: '$group'", "DESCRIBE group $group"),
+              rpc("Consume", "open {" + QUEUE + " holder: 'a'}", READ_GROUP),
+              rpc("Receive", QUEUE, READ_GROUP),
+              rpc("Settle", QUEUE, READ_GROUP),
+              rpc("ListDeadLetters", QUEUE, READ_GROUP),
+              rpc("Redrive", QUEUE, READ_GROUP),
+              rpc("PurgeQueue", QUEUE, READ_GROUP),
+              rpc("RewindQueue", QUEUE, READ_GROUP),
+              rpc("DescribeExchange", NAME, "DESCRIBE topic exchange.$topic"),
               rpc("DescribeCluster", "", "DESCRIBE cluster *"),
               rpc("GetActivityHistory", "topic: '$topic'", "DESCRIBE topic $topic"),
               rpc("Explain", GROUP, "DESCRIBE group $group"),
@@ -132,6 +157,7 @@ final class EveryRpcTest {
         .admin()
         .commitOffsets(
             "billing", List.of(CommittedOffset.of(new TopicPartition("payments", 0), 1)));
+    clients.admin().queues().create(NewQueue.named("billing").withTopic("payments"));
     clients.grant(
         "elsewhere",
         "ALL topic orders",
@@ -186,10 +212,15 @@ final class EveryRpcTest {
         .hasSameSizeAs(FILTERED)
         .allSatisfy(
             method -> {
+              // Only the gateway declares exchanges, and this module runs without it.
+              String listed =
+                  method.getBareMethodName().equals("ListExchanges")
+                      ? ""
+                      : "(?s).*(payments|billing).*";
               // GetActivity returns the latest sample, and its time to every principal.
               await()
                   .atMost(Duration.ofMinutes(1))
-                  .until(() -> call("reader", method, "").matches("(?s).*(payments|billing).*"));
+                  .until(() -> call("reader", method, "").matches(listed));
               assertThat(call("reader", method, "")).doesNotContain(DENIED);
               assertThat(call("stranger", method, "")).matches("(time_millis: \\d+\\s*)?");
               assertThat(call("banned", method, "")).matches("(time_millis: \\d+\\s*)?");
@@ -238,7 +269,8 @@ final class EveryRpcTest {
           "ALL topic no-*",
           "ALL transactional_id no-*",
           "DENY " + rule);
-      if (Set.of("CreateTopic", "AllocateProducerId", "AbortTransaction").contains(rpc.name())) {
+      if (rule.startsWith("CREATE")
+          || Set.of("AllocateProducerId", "AbortTransaction").contains(rpc.name())) {
         assertThat(call("exact", method, request))
             .as("the alternative rule")
             .doesNotContain(DENIED);

@@ -13,6 +13,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Consumer;
+import dev.funes.client.NewQueue;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.TopicPartition;
@@ -63,6 +64,7 @@ class MonitoringTest {
         producer.send(ProducerRecord.of(topic, null, new byte[10])).join();
         producer.send(ProducerRecord.of(topic, null, new byte[DIRECT_APPEND_BYTES])).join();
         for (String group : List.of("billing", "spies")) {
+          admin.queues().create(NewQueue.named(group + "-" + topic).withTopic(topic));
           admin.commitOffsets(group, List.of(CommittedOffset.of(new TopicPartition(topic, 0), 1)));
         }
       }
@@ -75,7 +77,8 @@ class MonitoringTest {
               List.of(
                   AccessRule.allow("viewer", DESCRIBE, ResourceType.CLUSTER, AccessRule.ANY),
                   AccessRule.allow("viewer", DESCRIBE, ResourceType.TOPIC, "orders"),
-                  AccessRule.allow("viewer", DESCRIBE, ResourceType.GROUP, "billing")));
+                  AccessRule.allow("viewer", DESCRIBE, ResourceType.GROUP, "billing"),
+                  AccessRule.allow("viewer", DESCRIBE, ResourceType.GROUP, "billing-orders")));
     }
     try (Consumer consumer = Consumer.open(config("admin"), null)) {
       TopicPartition partition = new TopicPartition("orders", 0);
@@ -163,7 +166,8 @@ class MonitoringTest {
           assertThat(scrapeAll("admin")).contains("secrets", "spies");
           String scrape = scrapeAll("viewer");
           seen.add(scrape);
-          assertThat(scrape).contains("group=\"billing\",topic=\"orders\"");
+          assertThat(scrape)
+              .contains("group=\"billing\",topic=\"orders\"", "queue=\"billing-orders\"");
         });
     assertThat(String.join("", seen)).doesNotContain("secrets", "spies");
   }

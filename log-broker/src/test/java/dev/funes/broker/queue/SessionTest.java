@@ -1,0 +1,228 @@
+package dev.funes.broker.queue;
+
+import static dev.funes.broker.queue.ScriptedLeaders.eventually;
+import static dev.funes.broker.queue.ScriptedLeaders.layout;
+import static dev.funes.broker.queue.ScriptedLeaders.receipt;
+import static dev.funes.broker.queue.ScriptedLeaders.response;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.Connection;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.QueueSession;
+import dev.funes.broker.QueueSink;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.quota.Throttle;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.HolderRenewal;
+import dev.funes.proto.v1.HolderRenewal.Kind;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.OpenConsumer;
+import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.RenewHoldersResponse;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Sessions run on the calling thread here, except after a pause. */
+@Timeout(120)
+final class SessionTest {
+  private final ScriptedLeaders leaders = new ScriptedLeaders();
+  private final NodeLoad load = new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1 << 20));
+  private final Connection connection = new Connection("", "", new ConnectionQuota(load), null);
+  private final Sessions sessions =
+      new Sessions(
+          new LiveSession.Shared(
+              leaders, new Retries(Runnable::run), Runnable::run, InstantSource.system()));
+  private final List<Receipt> delivered = new CopyOnWriteArrayList<>();
+  private final List<ErrorCode> failures = new CopyOnWriteArrayList<>();
+  private volatile boolean ready = true;
+
+  @Test
+  void oneCreditNeverWaitsOnAnEmptyPartition() {
+    QueueSession session = consume(3);
+    session.grant(1);
+    for (int partition = 0; partition < 3; partition++) {
+      var probe = leaders.takeLease(partition);
+      assertThat(probe.request().getRecordsMax()).isOne();
+      assertThat(probe.request().getWaitMillis()).isZero();
+      probe.response().complete(response(false));
+    }
+    assertThat(leaders.leases).hasSize(3).allMatch(call -> call.request().getRecordsMax() == 0);
+
+    leaders.takeLease(2).response().complete(response(true));
+    leaders.takeLease(2).response().complete(response(true, receipt(2, 5)));
+
+    assertThat(delivered).containsExactly(receipt(2, 5));
+    assertThat(leaders.leases).allMatch(call -> call.request().getRecordsMax() == 0);
+  }
+
+  @Test
+  void busyLeadersTakeTurns() {
+    QueueSession session = consume(2);
+    for (int turn = 0; turn < 4; turn++) {
+      session.grant(1);
+      leaders.takeLease(turn % 2).response().complete(response(true, receipt(turn % 2, turn)));
+    }
+    assertThat(delivered).hasSize(4);
+  }
+
+  @Test
+  void afterAFailedLeaseTheSessionReleasesWhatDidNotArriveAndKeepsItsCredit() {
+    QueueSession session = consume(1);
+    session.grant(3);
+    leaders.takeLease(0).response().complete(response(false, receipt(0, 5)));
+    var lost = leaders.takeLease(0);
+    session.grant(1);
+    assertThat(leaders.leases).as("a second call in flight").isEmpty();
+
+    lost.fail(ErrorCode.UNAVAILABLE);
+
+    LeaseRecordsRequest repeated = leaders.takeLease(0).request();
+    HolderRenewal attach = leaders.renewals.getLast();
+    assertThat(repeated.getRecordsMax()).isEqualTo(3);
+    assertThat(attach.getKind()).isEqualTo(Kind.ATTACH);
+    assertThat(attach.getKeepsLeases()).isFalse();
+    assertThat(attach.getReceivedMap()).isEqualTo(Map.of(0, 5L));
+    assertThat(repeated.getEpoch())
+        .isEqualTo(attach.getEpoch())
+        .isGreaterThan(lost.request().getEpoch());
+  }
+
+  @Test
+  void aWithdrawalWaitsForTheCallThatItInterrupts() {
+    QueueSession session = consume(1);
+    session.grant(5);
+    var waiting = leaders.takeLease(0);
+
+    CompletableFuture<Integer> taken = session.withdraw();
+    assertThat(leaders.renewals.getLast().getKeepsLeases()).isTrue();
+    assertThat(taken).isNotDone();
+    waiting.response().complete(response(true, receipt(0, 1), receipt(0, 1)));
+
+    assertThat(taken).isCompletedWithValue(3);
+    assertThat(delivered).hasSize(2);
+    assertThat(leaders.leases).isEmpty();
+  }
+
+  @Test
+  void onlyAnotherStreamReplacesASession() {
+    QueueSession session = consume(1);
+    session.grant(5);
+    CompletableFuture<Integer> taken = session.withdraw();
+    leaders.takeLease(0).fail(ErrorCode.MEMBER_REPLACED);
+    assertThat(taken.join()).isEqualTo(5);
+    assertThat(failures).isEmpty();
+
+    session.grant(1);
+    leaders.takeLease(0).fail(ErrorCode.MEMBER_REPLACED);
+
+    eventually(() -> assertThat(failures).containsExactly(ErrorCode.MEMBER_REPLACED));
+    assertThat(leaders.renewals).noneMatch(renewal -> renewal.getKind() == Kind.LEAVE);
+    assertThat(sessions.all()).isEmpty();
+  }
+
+  @Test
+  void nothingIsLeasedWhileTheSinkIsNotReady() {
+    QueueSession session = consume(1);
+    ready = false;
+    session.grant(5);
+    assertThat(leaders.leases).isEmpty();
+
+    ready = true;
+    session.onReady();
+    assertThat(leaders.takeLease(0).request().getRecordsMax()).isEqualTo(5);
+  }
+
+  @Test
+  void creditMovesWhenAPartitionIsAdded() {
+    LiveSession session = consume(1);
+    session.grant(1);
+    var waiting = leaders.takeLease(0);
+
+    session.update(layout(2));
+    assertThat(leaders.renewals).anyMatch(HolderRenewal::getKeepsLeases);
+    waiting.fail(ErrorCode.MEMBER_REPLACED);
+    leaders.takeLease(1).response().complete(response(false, receipt(1, 1)));
+
+    eventually(() -> assertThat(delivered).containsExactly(receipt(1, 1)));
+  }
+
+  @Test
+  void aReceiveTakesItsTurnBetweenTheCallsThatHoldCredit() {
+    QueueSession session = consume(1);
+    session.grant(4);
+    var waiting = leaders.takeLease(0);
+
+    CompletableFuture<List<Delivery>> received = session.receive(1);
+    assertThat(leaders.leases).isEmpty();
+    waiting.response().complete(response(false));
+    leaders.takeLease(0).response().complete(response(false, receipt(0, 2)));
+
+    assertThat(received.join()).hasSize(1);
+    assertThat(delivered).isEmpty();
+    assertThat(leaders.takeLease(0).request().getRecordsMax()).isEqualTo(4);
+  }
+
+  @Test
+  void renewalsKeepHoldersAliveAndReportADeletedQueue() {
+    consume(2);
+    leaders.renewals.clear();
+    sessions.renew();
+    assertThat(leaders.renewals).hasSize(2).allMatch(each -> each.getKind() == Kind.KEEP);
+
+    leaders.renewed = RenewHoldersResponse.Result.UNKNOWN_QUEUE;
+    sessions.renew();
+    assertThat(failures).containsExactly(ErrorCode.UNKNOWN_QUEUE);
+  }
+
+  @Test
+  void aConnectionHasALimitedNumberOfSessions() {
+    QueueSession first = consume(1);
+    for (int i = 1; i < Sessions.CONNECTION_SESSIONS_MAX; i++) {
+      add(1);
+    }
+    assertThatThrownBy(() -> add(1)).hasMessageContaining("at most 2048");
+
+    first.leave().join();
+    assertThat(leaders.renewals.getLast().getKind()).isEqualTo(Kind.LEAVE);
+    assertThat(add(1)).isNotNull();
+  }
+
+  private LiveSession consume(int partitionCount) {
+    LiveSession session = add(partitionCount);
+    session.start(true).join();
+    return session;
+  }
+
+  private LiveSession add(int partitionCount) {
+    return sessions.add(
+        connection,
+        layout(partitionCount),
+        OpenConsumer.newBuilder().setHolder("worker").build(),
+        new QueueSink() {
+          @Override
+          public boolean isReady() {
+            return ready;
+          }
+
+          @Override
+          public void deliver(List<Delivery> deliveries) {
+            deliveries.forEach(delivery -> delivered.add(delivery.getReceipt()));
+          }
+
+          @Override
+          public void fail(BrokerError error) {
+            failures.add(error.code());
+          }
+        },
+        new FetchBudget(Throttle.NONE, load.fetches()));
+  }
+}
