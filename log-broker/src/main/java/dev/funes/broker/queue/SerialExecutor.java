@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
 final class SerialExecutor implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
 
+  /** The thread is then given back, so that other work gets its turn. */
+  private static final int TURN_TASKS_MAX = 256;
+
   private final Executor threads;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger pending = new AtomicInteger();
@@ -32,22 +35,21 @@ final class SerialExecutor implements Executor {
     try {
       threads.execute(this::drain);
     } catch (RejectedExecutionException e) {
-      tasks.clear(); // The node is shutting down.
+      LOG.debug("dropped the tasks of a queue consumer, because the node is shutting down");
     }
   }
 
-  /** Gives the thread back after the tasks that were waiting, so that other work gets its turn. */
   private void drain() {
-    int count = pending.get();
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < TURN_TASKS_MAX; i++) {
       try {
         tasks.remove().run();
       } catch (RuntimeException e) {
         LOG.error("a task of a queue consumer failed", e);
       }
+      if (pending.decrementAndGet() == 0) {
+        return;
+      }
     }
-    if (pending.addAndGet(-count) > 0) {
-      schedule();
-    }
+    schedule();
   }
 }

@@ -106,10 +106,10 @@ final class EveryRpcTest {
               rpc("AbortTransaction", ID, WRITE_ID),
               rpc(
                   "CreateQueue",
-                  "name: '$group' topic: '$topic' partition_count: -1",
+                  "name: '$group' topic: '$topic.new' partition_count: -1",
                   READ_GROUP,
-                  READ_TOPIC,
-                  "CREATE topic $topic"),
+                  "READ topic $topic.new",
+                  "CREATE topic $topic.new"),
               rpc("AlterQueue", "name: '$group'", READ_GROUP),
               rpc("DeleteQueue", "name: '$group'", "DELETE group $group"),
               rpc("DescribeQueue", "name: '$group'", "DESCRIBE group $group"),

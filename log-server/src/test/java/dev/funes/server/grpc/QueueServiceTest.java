@@ -11,6 +11,9 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.NewQueue;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribeQueueRequest;
@@ -46,6 +49,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,7 +76,24 @@ final class QueueServiceTest {
     ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
     admin = Admin.open(config);
     producer = Producer.open(config);
+    eventually(QueueServiceTest::moveLeadersToPreferredNodes);
     create("checked", 1);
+  }
+
+  /** Otherwise they move during a test, and a lease that is lost then changes delivery counts. */
+  private static void moveLeadersToPreferredNodes() {
+    Placement placement = CLUSTER.node(1).replica().placement();
+    List<CompletableFuture<Void>> moves = new ArrayList<>();
+    for (RaftGroupId group : placement.raftGroups()) {
+      NodeId preferred = placement.preferredLeader(group);
+      NodeId leader = CLUSTER.node(preferred.value()).replica().leader(group);
+      assertThat(leader).isNotNull();
+      if (!preferred.equals(leader)) {
+        moves.add(CLUSTER.node(leader.value()).replica().transferLeadership(group, preferred));
+      }
+    }
+    moves.forEach(move -> move.exceptionally(_ -> null).join());
+    assertThat(moves).isEmpty();
   }
 
   @AfterAll
@@ -222,6 +243,31 @@ final class QueueServiceTest {
                           channel(1), method, CallOptions.DEFAULT, request.build()));
           assertThat(Statuses.error(failure).getField()).isEqualTo(field);
         });
+  }
+
+  @Test
+  void moreConsumersWaitOnALeaderThanOneConnectionHasStreams() {
+    create("crowded", 1);
+    int via = awaitDescription(1, "crowded", _ -> true).getPartitions(0).getLeaderNodeId() % 3 + 1;
+    ManagedChannel second =
+        NettyChannelBuilder.forTarget(CLUSTER.address(via)).usePlaintext().build();
+    try {
+      List<RawQueueConsumer> consumers =
+          IntStream.range(0, 110)
+              .mapToObj(
+                  i ->
+                      new RawQueueConsumer(i < 50 ? channel(via) : second, open("crowded", "c" + i))
+                          .grant(1))
+              .toList();
+      awaitSummary(via, "crowded", summary -> summary.getConsumerCount() == consumers.size());
+
+      produce("crowded", new int[consumers.size()]);
+
+      assertThat(consumers).allSatisfy(each -> assertThat(each.awaitDeliveries(1)).hasSize(1));
+      consumers.forEach(RawQueueConsumer::cancel);
+    } finally {
+      second.shutdownNow();
+    }
   }
 
   @Test

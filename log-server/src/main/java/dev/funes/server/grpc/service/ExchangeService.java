@@ -1,6 +1,6 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.Broker;
+import dev.funes.broker.ExchangeApi;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeResponse;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
@@ -11,23 +11,23 @@ import io.grpc.stub.StreamObserver;
 
 /** Adapts the gRPC service to {@link ExchangeApi}. */
 final class ExchangeService extends ExchangeServiceGrpc.ExchangeServiceImplBase {
-  private final Broker broker;
+  private final ExchangeApi api;
   private final Unary unary;
 
-  ExchangeService(Broker broker, Unary unary) {
-    this.broker = broker;
+  ExchangeService(ExchangeApi api, Unary unary) {
+    this.api = api;
     this.unary = unary;
   }
 
   @Override
   public void listExchanges(
       ListExchangesRequest request, StreamObserver<ListExchangesResponse> responses) {
-    unary.call(responses, false, context -> broker.exchanges().list(context, request));
+    unary.call(responses, false, context -> api.list(context, request));
   }
 
   @Override
   public void describeExchange(
       DescribeExchangeRequest request, StreamObserver<DescribeExchangeResponse> responses) {
-    unary.call(responses, false, context -> broker.exchanges().describe(context, request));
+    unary.call(responses, false, context -> api.describe(context, request));
   }
 }

@@ -106,7 +106,7 @@ public final class GrpcListener implements Listener {
             new CatalogPeerService(broker.catalogPeers(), unary),
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),
-            new ExchangeService(broker, unary),
+            new ExchangeService(broker.exchanges(), unary),
             new ClusterService(broker.cluster(), unary),
             new ActivityService(broker.activity(), unary),
             new DiagnosticsService(broker.diagnostics(), unary),
