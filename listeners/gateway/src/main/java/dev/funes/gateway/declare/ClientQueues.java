@@ -82,7 +82,7 @@ public final class ClientQueues {
     // Servers ask this before they reply. Only the requester's node knows the answer.
     return TapAddress.ofReplyName(name) != null
         ? completedFuture(new QueueStatus(name, 0, 1))
-        : open(name).thenCompose(QueueHandle::status);
+        : open(name).thenCompose(ClientQueues::use);
   }
 
   public CompletableFuture<Long> delete(String name, boolean ifUnused, boolean ifEmpty) {
@@ -153,9 +153,7 @@ public final class ClientQueues {
           case StoredQueue stored -> stored.declared().expectedOf(received);
           case TapQueue tap -> DeclaredQueue.settings(tap.spec());
         });
-    return queue
-        .status()
-        .exceptionallyCompose(
+    return use(queue).exceptionallyCompose(
             failure -> isNotFound(failure) ? definitions.conflict() : failedFuture(failure));
   }
 
@@ -202,7 +200,9 @@ public final class ClientQueues {
             .formatted(caller.queue(name)));
   }
 
-  private static boolean isNotFound(Throwable failure) {
+  private static CompletableFuture<QueueStatus> use(QueueHandle queue) { return queue.renew().thenCompose(_ -> queue.status()); }
+
+private static boolean isNotFound(Throwable failure) {
     return GatewayException.from(failure).kind() == Kind.NOT_FOUND;
   }
 

@@ -7,6 +7,7 @@ import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * A stored queue or a tap, as one client uses it. Two handles are equal if they stand for the same
@@ -26,7 +27,10 @@ public sealed interface QueueHandle permits StoredQueue, TapQueue {
   /** Counts every message that was confirmed before the call. */
   CompletableFuture<QueueStatus> status();
 
-  /** Returns the approximate number of ready messages. */
+  /** Counts as a use of a queue that expires when it is unused. */
+default CompletableFuture<Void> renew() { return completedFuture(null); }
+
+/** Returns the approximate number of ready messages. */
   CompletableFuture<Long> remaining();
 
   CompletableFuture<Long> purge();

@@ -1,8 +1,6 @@
 package dev.funes.gateway.declare;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueSession;
@@ -12,6 +10,7 @@ import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.OpenConsumer;
@@ -22,15 +21,27 @@ import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** A queue of the broker, which authorizes each operation. */
 final class StoredQueue implements QueueHandle {
-  private final Caller caller;
+  private static final QueueSink IDLE = new QueueSink() {
+@Override public boolean isReady() { return false; }
+
+@Override public void deliver(List<Delivery> deliveries) {}
+
+@Override public void fail(BrokerError error) {}
+};
+
+private final Caller caller;
   private final Removals removals;
   private final DeclaredQueue declared;
   private final QueueApi queues;
@@ -79,8 +90,14 @@ final class StoredQueue implements QueueHandle {
     return call(() -> describe().thenApply(this::status));
   }
 
-  @Override
-  public CompletableFuture<Long> remaining() {
+  /** Asking for records is a use, even without leasing any. It requires READ. */
+@Override
+public CompletableFuture<Void> renew() {
+if (declared.expiresMillis().isEmpty() || !caller.allows(Operation.READ, Resource.group(resource))) { return completedFuture(null); }
+return Futures.ended(hold(IDLE).thenCompose(session -> Futures.ended(session.awaitAvailable(List.of(), 1)).thenCompose(_ -> session.leave())));
+}
+
+@Override public CompletableFuture<Long> remaining() {
     return describe().handle((summary, _) -> summary == null ? 0 : summary.getFigures().getReady());
   }
 

@@ -1,0 +1,89 @@
+package dev.funes.gateway;
+
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import static dev.funes.gateway.TestClient.durable;
+import static dev.funes.gateway.TestClient.exchange;
+import static dev.funes.gateway.TestClient.exclusive;
+import static dev.funes.gateway.TestClient.toQueue;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class GatewayClusterTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(300, 600);
+
+  @Test
+  void nodesThatDeclareTheSameNamesAtOnceAgree() {
+    try (TestClient a = new TestClient(CLUSTER, 1);
+        TestClient b = new TestClient(CLUSTER, 2);
+        TestClient c = new TestClient(CLUSTER, 3)) {
+      List<TestClient> all = List.of(a, b, c);
+      var brief = new ExchangeSpec("raced", EXCHANGE_TYPE_FANOUT, false, true, false, Optional.empty());
+      onEach(all, api -> api.declareExchange(brief));
+      onEach(all, api -> api.declareQueue(durable("raced")));
+      onEach(all, api -> api.bind(toQueue("raced", "raced", api.toString())));
+      assertThat(c.publish("raced", "", "x").join()).isTrue();
+      assertThat(a.ready("raced")).isEqualTo(1);
+      onEach(all, api -> api.unbind(toQueue("raced", "raced", api.toString())));
+      assertThat(TestClient.kind(b.api.checkExchange("raced"))).isEqualTo(GatewayException.Kind.NOT_FOUND);
+
+      var claims =
+          List.of(
+              a.api.declareQueue(exclusive("claimed")),
+              b.api.declareQueue(exclusive("claimed")),
+              c.api.declareQueue(durable("claimed")));
+      assertThat(claims.stream().map(claim -> claim.handle((_, failure) -> failure == null ? "ok" : GatewayException.from(failure).kind().name()).join()))
+          .containsExactlyInAnyOrder("ok", "LOCKED", "LOCKED");
+    }
+  }
+
+  @Test
+  void everyMessageIsStoredOnceAndInOrderWhenTheLeaderIsKilled() throws Exception {
+    try (TestClient setup = new TestClient(CLUSTER, 1)) {
+      setup.queues("failover");
+      setup.api.declareExchange(exchange("failover", EXCHANGE_TYPE_FANOUT)).join();
+      setup.api.bind(toQueue("failover", "failover", "")).join();
+    }
+    var replica = CLUSTER.node(1).replica();
+    var group = replica.placement().raftGroupOf(replica.view().topic("failover").partition(0));
+    int leader = await().atMost(Duration.ofSeconds(60)).until(() -> replica.leader(group), Objects::nonNull).value();
+    List<String> values = IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
+    try (TestClient client = new TestClient(CLUSTER, leader % 3 + 1)) {
+      List<CompletableFuture<Boolean>> results = new ArrayList<>();
+      for (String value : values) {
+        results.add(client.publish("failover", "", value));
+        if (results.size() == 1_000) {
+          CLUSTER.kill(leader);
+        } else if (results.size() % 300 == 0) {
+          results.getLast().join();
+        }
+      }
+      assertThat(results).allMatch(CompletableFuture::join);
+      assertThat(client.endOffset("failover")).isEqualTo(values.size());
+      assertThat(client.endOffset("exchange.failover")).isEqualTo(values.size());
+
+      TestClient.Sink sink = new TestClient.Sink();
+      client.api.subscribe("failover", false, sink).join().grant(values.size());
+      assertThat(sink.take(values.size()).stream().map(TestClient::text)).isEqualTo(values);
+    } finally {
+      CLUSTER.restart(leader);
+    }
+  }
+
+  private static void onEach(List<TestClient> clients, Function<GatewayClient, CompletableFuture<?>> operation) {
+    Futures.all(clients.stream().map(client -> operation.apply(client.api)).toList()).join();
+  }
+}

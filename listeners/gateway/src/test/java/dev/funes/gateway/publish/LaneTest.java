@@ -1,0 +1,163 @@
+package dev.funes.gateway.publish;
+
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.NamedPartition;
+import dev.funes.gateway.Futures;
+import dev.funes.state.ProducerState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs a lane against the sequence checks of a partition, over a network that fails. */
+class LaneTest {
+  private static final int BATCH_BYTES = 100;
+
+  private final Lane lane = new Lane(new NamedPartition("t", 0), Runnable::run);
+  private final List<Long> log = new ArrayList<>();
+  private final List<CompletableFuture<Void>> results = new ArrayList<>();
+  private ProducerState state;
+  private short epochs;
+  private long now;
+
+  @Test
+  void recordsAreStoredInOrderAtMostOnceAndResultsAreTrue() {
+    long seed = Long.getLong("funes.seed", System.nanoTime());
+    System.out.println("LaneTest: -Dfunes.seed=" + seed);
+    Random random = new Random(seed);
+    for (int run = 0; run < 200; run++) {
+      new LaneTest().simulate(random, run % 2 == 0);
+    }
+  }
+
+  @Test
+  void aFullLanePausesItsSendersUntilItHasRoom() {
+    var _ = lane.add(record(), Lane.BYTES_MAX, Integer.MAX_VALUE, now);
+    CompletableFuture<Void> room = lane.room();
+    assertThat(room).isNotDone();
+
+    Lane.Attempt attempt = next();
+    lane.onResult(attempt, apply(attempt), now);
+
+    assertThat(room).isCompleted();
+    assertThat(lane.room()).isNull();
+  }
+
+  @Test
+  void recordsShareABatchWhileTwoAreInFlight() {
+    add();
+    Lane.Attempt first = next();
+    add();
+    next();
+    add();
+    add();
+    assertThat(next()).isNull();
+
+    lane.onResult(first, apply(first), now);
+
+    assertThat(next().batch().records).hasSize(2);
+  }
+
+  /**
+   * @param mayGiveUp true to add timeouts and rejections; otherwise every record must be confirmed
+   */
+  private void simulate(Random random, boolean mayGiveUp) {
+    List<Lane.Attempt> sent = new ArrayList<>();
+    List<Runnable> delayed = new ArrayList<>();
+    for (int step = 0; step < 1_000; step++) {
+      now += TimeUnit.MILLISECONDS.toNanos(random.nextInt(50));
+      Optional.ofNullable(next()).ifPresent(sent::add);
+      int choice = random.nextInt(100);
+      if (choice < 25) {
+        add();
+      } else if (choice < 60 && !sent.isEmpty()) {
+        Lane.Attempt attempt = sent.remove(random.nextBoolean() ? 0 : random.nextInt(sent.size()));
+        AppendResult result =
+            switch (random.nextInt(12)) {
+              case 0 -> failed(ErrorCode.NOT_LEADER);
+              case 1 -> { // It is applied at any later time.
+                delayed.add(() -> apply(attempt));
+                yield failed(ErrorCode.UNKNOWN_OUTCOME);
+              }
+              case 2 -> {
+                apply(attempt);
+                yield failed(ErrorCode.UNKNOWN_OUTCOME);
+              }
+              case 3 -> mayGiveUp ? failed(ErrorCode.BATCH_TOO_LARGE) : apply(attempt);
+              default -> apply(attempt);
+            };
+        delayed.add(() -> lane.onResult(attempt, result, now));
+      } else if (choice < 99 && !delayed.isEmpty()) {
+        delayed.remove(random.nextInt(delayed.size())).run();
+      } else if (choice == 99 && mayGiveUp) {
+        now += Lane.TIMEOUT_NANOS;
+        lane.expire(now);
+      }
+    }
+    delayed.forEach(Runnable::run);
+    sent.forEach(attempt -> lane.onResult(attempt, apply(attempt), now));
+    for (int i = 0; i < 1_000 && lane.bytes() > 0; i++) {
+      now += TimeUnit.SECONDS.toNanos(1);
+      Optional.ofNullable(next()).ifPresent(attempt -> lane.onResult(attempt, apply(attempt), now));
+    }
+    check(mayGiveUp);
+  }
+
+  private void check(boolean mayGiveUp) {
+    Set<Long> stored = Set.copyOf(log);
+    assertThat(log).isSorted().hasSameSizeAs(stored);
+    for (int i = 0; i < results.size(); i++) {
+      CompletableFuture<Void> result = results.get(i);
+      assertThat(result.isDone()).isTrue();
+      if (!mayGiveUp || !result.isCompletedExceptionally()) {
+        assertThat(!result.isCompletedExceptionally() && stored.contains((long) i)).as("record %d is confirmed and stored", i).isTrue();
+      } else if (!Futures.failedWith(result.exceptionNow(), ErrorCode.UNKNOWN_OUTCOME)) {
+        assertThat(stored.contains((long) i)).as("rejected record %d is stored", i).isFalse();
+      }
+    }
+  }
+
+  private void add() {
+    results.add(lane.add(record(), 15, BATCH_BYTES, now));
+  }
+
+  /** The timestamp numbers the record. */
+  private Outgoing record() {
+    return new Outgoing(results.size(), null, null, List.of());
+  }
+
+  private Lane.Attempt next() {
+    return lane.next(() -> new Identity(1, epochs++), now);
+  }
+
+  private AppendResult apply(Lane.Attempt attempt) {
+    short epoch = attempt.identity().epoch();
+    int first = attempt.sequence();
+    int last = first + attempt.batch().records.size() - 1;
+    return switch (ProducerState.judge(state, epoch, first, last)) {
+      case ProducerState.Check.Next _ -> {
+        state =
+            state == null
+                ? ProducerState.first(epoch, first, last, 0, 0)
+                : state.appended(epoch, first, last, 0, 0);
+        attempt.batch().records.forEach(record -> log.add(record.timestampMillis()));
+        yield new AppendResult.Appended(0, false, Optional.empty());
+      }
+      case ProducerState.Check.Duplicate _ -> new AppendResult.Appended(0, true, Optional.empty());
+      case ProducerState.Check.OutOfOrder _ -> failed(ErrorCode.OUT_OF_ORDER_SEQUENCE);
+      case ProducerState.Check.Fenced _ -> failed(ErrorCode.PRODUCER_FENCED);
+      case ProducerState.Check.UnknownProducer _ -> failed(ErrorCode.UNKNOWN_PRODUCER);
+    };
+  }
+
+  private static AppendResult failed(ErrorCode code) {
+    return new AppendResult.Failed(Errors.of(code, "injected"));
+  }
+}
