@@ -1,5 +1,14 @@
 package dev.funes.gateway;
 
+import static dev.funes.gateway.TestClient.durable;
+import static dev.funes.gateway.TestClient.exchange;
+import static dev.funes.gateway.TestClient.exclusive;
+import static dev.funes.gateway.TestClient.toQueue;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cluster.CatalogKind;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,13 +21,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static dev.funes.gateway.TestClient.durable;
-import static dev.funes.gateway.TestClient.exchange;
-import static dev.funes.gateway.TestClient.exclusive;
-import static dev.funes.gateway.TestClient.toQueue;
-import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GatewayClusterTest {
@@ -31,21 +33,36 @@ class GatewayClusterTest {
         TestClient b = new TestClient(CLUSTER, 2);
         TestClient c = new TestClient(CLUSTER, 3)) {
       List<TestClient> all = List.of(a, b, c);
-      var brief = new ExchangeSpec("raced", EXCHANGE_TYPE_FANOUT, false, true, false, Optional.empty());
+      var brief =
+          new ExchangeSpec("raced", EXCHANGE_TYPE_FANOUT, false, true, false, Optional.empty());
       onEach(all, api -> api.declareExchange(brief));
       onEach(all, api -> api.declareQueue(durable("raced")));
       onEach(all, api -> api.bind(toQueue("raced", "raced", api.toString())));
       assertThat(c.publish("raced", "", "x").join()).isTrue();
       assertThat(a.ready("raced")).isEqualTo(1);
       onEach(all, api -> api.unbind(toQueue("raced", "raced", api.toString())));
-      assertThat(TestClient.kind(b.api.checkExchange("raced"))).isEqualTo(GatewayException.Kind.NOT_FOUND);
+      assertThat(
+              Futures.retry(b.broker.catalog()::sync)
+                  .join()
+                  .get(CatalogKind.EXCHANGE, "exchange.raced"))
+          .isNull();
 
       var claims =
           List.of(
               a.api.declareQueue(exclusive("claimed")),
               b.api.declareQueue(exclusive("claimed")),
               c.api.declareQueue(durable("claimed")));
-      assertThat(claims.stream().map(claim -> claim.handle((_, failure) -> failure == null ? "ok" : GatewayException.from(failure).kind().name()).join()))
+      assertThat(
+              claims.stream()
+                  .map(
+                      claim ->
+                          claim
+                              .handle(
+                                  (_, failure) ->
+                                      failure == null
+                                          ? "ok"
+                                          : GatewayException.from(failure).kind().name())
+                              .join()))
           .containsExactlyInAnyOrder("ok", "LOCKED", "LOCKED");
     }
   }
@@ -59,7 +76,11 @@ class GatewayClusterTest {
     }
     var replica = CLUSTER.node(1).replica();
     var group = replica.placement().raftGroupOf(replica.view().topic("failover").partition(0));
-    int leader = await().atMost(Duration.ofSeconds(60)).until(() -> replica.leader(group), Objects::nonNull).value();
+    int leader =
+        await()
+            .atMost(Duration.ofSeconds(60))
+            .until(() -> replica.leader(group), Objects::nonNull)
+            .value();
     List<String> values = IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
     try (TestClient client = new TestClient(CLUSTER, leader % 3 + 1)) {
       List<CompletableFuture<Boolean>> results = new ArrayList<>();
@@ -83,7 +104,8 @@ class GatewayClusterTest {
     }
   }
 
-  private static void onEach(List<TestClient> clients, Function<GatewayClient, CompletableFuture<?>> operation) {
+  private static void onEach(
+      List<TestClient> clients, Function<GatewayClient, CompletableFuture<?>> operation) {
     Futures.all(clients.stream().map(client -> operation.apply(client.api)).toList()).join();
   }
 }

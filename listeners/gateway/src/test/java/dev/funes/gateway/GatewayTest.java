@@ -1,5 +1,21 @@
 package dev.funes.gateway;
 
+import static dev.funes.gateway.TestClient.arguments;
+import static dev.funes.gateway.TestClient.durable;
+import static dev.funes.gateway.TestClient.exchange;
+import static dev.funes.gateway.TestClient.exclusive;
+import static dev.funes.gateway.TestClient.failure;
+import static dev.funes.gateway.TestClient.kind;
+import static dev.funes.gateway.TestClient.text;
+import static dev.funes.gateway.TestClient.toExchange;
+import static dev.funes.gateway.TestClient.toQueue;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_DIRECT;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
+import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_TOPIC;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.GatewayException.Difference;
@@ -30,25 +46,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static dev.funes.gateway.TestClient.arguments;
-import static dev.funes.gateway.TestClient.durable;
-import static dev.funes.gateway.TestClient.exchange;
-import static dev.funes.gateway.TestClient.exclusive;
-import static dev.funes.gateway.TestClient.failure;
-import static dev.funes.gateway.TestClient.kind;
-import static dev.funes.gateway.TestClient.text;
-import static dev.funes.gateway.TestClient.toExchange;
-import static dev.funes.gateway.TestClient.toQueue;
-import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_DIRECT;
-import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
-import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_TOPIC;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GatewayTest {
@@ -134,7 +134,9 @@ class GatewayTest {
 
   @Test
   void anAlternateExchangeGetsWhatNoBindingMatches() {
-    var spec = new ExchangeSpec("main", EXCHANGE_TYPE_DIRECT, true, false, false, Optional.of("amq.fanout"));
+    var spec =
+        new ExchangeSpec(
+            "main", EXCHANGE_TYPE_DIRECT, true, false, false, Optional.of("amq.fanout"));
     api.declareExchange(spec).join();
     client.queues("matched", "others");
     api.bind(toQueue("main", "matched", "k")).join();
@@ -161,8 +163,10 @@ class GatewayTest {
     var third = other.publish("", "q", "2");
     other.api.capacity().join();
 
-    assertThat(other.broker.view().topic(ResourceNames.exchangeTopic("order", "amq.direct"))).isNotNull();
-    assertThat(Stream.of(first, second, third).map(CompletableFuture::join)).containsExactly(false, true, true);
+    assertThat(other.broker.view().topic(ResourceNames.exchangeTopic("order", "amq.direct")))
+        .isNotNull();
+    assertThat(Stream.of(first, second, third).map(CompletableFuture::join))
+        .containsExactly(false, true, true);
     assertThat(List.of(text(other.get("q")), text(other.get("q")))).containsExactly("1", "2");
     assertThat(kind(api.checkQueue("q"))).isEqualTo(Kind.NOT_FOUND);
   }
@@ -177,19 +181,22 @@ class GatewayTest {
     assertThat(kind(api.declareQueue(exclusive("same: é")))).isEqualTo(Kind.LOCKED);
 
     api.declareExchange(exchange("amq.topic", EXCHANGE_TYPE_TOPIC)).join();
-    assertThat(failure(api.declareExchange(exchange("amq.topic", EXCHANGE_TYPE_DIRECT))).difference())
+    assertThat(
+            failure(api.declareExchange(exchange("amq.topic", EXCHANGE_TYPE_DIRECT))).difference())
         .contains(new Difference(Setting.TYPE, Optional.of("direct"), Optional.of("topic")));
   }
 
   @Test
   void anExistingTopicOrNativeQueueIsAttached() {
-    var create = CreateQueueRequest.newBuilder().setName("native").setTopic("events").setPartitionCount(2);
+    var create =
+        CreateQueueRequest.newBuilder().setName("native").setTopic("events").setPartitionCount(2);
     client.broker.queues().create(client.context, create.build()).join();
     assertThat(api.declareQueue(durable("native")).join().ready()).isZero();
     client.publish("", "native", "x").join();
 
     assertThat(api.declareQueue(durable("events")).join().ready()).isEqualTo(1);
-    assertThat(kind(api.declareQueue(new QueueSpec("native", true, false, false, arguments(5, null)))))
+    assertThat(
+            kind(api.declareQueue(new QueueSpec("native", true, false, false, arguments(5, null)))))
         .isEqualTo(Kind.INEQUIVALENT);
     assertThat(api.deleteQueue("events", false, false).join()).isEqualTo(1);
     assertThat(text(client.get("native"))).isEqualTo("x");
@@ -198,9 +205,14 @@ class GatewayTest {
   @Test
   void exclusiveQueuesAreLockedAndEndWithTheirClient() {
     TestClient owner = connect(Principal.ANONYMOUS, "/");
-    owner.api.declareExchange(new ExchangeSpec("brief", EXCHANGE_TYPE_FANOUT, false, true, false, Optional.empty())).join();
+    owner
+        .api
+        .declareExchange(
+            new ExchangeSpec("brief", EXCHANGE_TYPE_FANOUT, false, true, false, Optional.empty()))
+        .join();
     List<QueueSpec> specs =
-        List.of(exclusive("tap"), new QueueSpec("stored", false, true, false, arguments(60_000, null)));
+        List.of(
+            exclusive("tap"), new QueueSpec("stored", false, true, false, arguments(60_000, null)));
     for (QueueSpec spec : specs) {
       owner.api.declareQueue(spec).join();
       owner.api.bind(toQueue("brief", spec.name(), "")).join();
@@ -244,7 +256,15 @@ class GatewayTest {
   void aDeclarationRenewsAQueueThatExpires() {
     OptionalLong none = OptionalLong.empty();
     var arguments =
-        new QueueArguments(none, none, OptionalLong.of(3_600_000), none, none, Optional.empty(), Optional.empty(), false);
+        new QueueArguments(
+            none,
+            none,
+            OptionalLong.of(3_600_000),
+            none,
+            none,
+            Optional.empty(),
+            Optional.empty(),
+            false);
     QueueSpec spec = new QueueSpec("expiring", true, false, false, arguments);
     api.declareQueue(spec).join();
     await().until(() -> unusedMillis("expiring") > 100);
@@ -269,17 +289,22 @@ class GatewayTest {
   @Test
   void badInputIsRejectedAndWritesNothing() {
     client.queues("limits");
-    api.declareExchange(new ExchangeSpec("inner", EXCHANGE_TYPE_FANOUT, true, false, true, Optional.empty())).join();
+    api.declareExchange(
+            new ExchangeSpec("inner", EXCHANGE_TYPE_FANOUT, true, false, true, Optional.empty()))
+        .join();
     String large = "x".repeat(client.broker.limits().recordBytesMax());
-    var badMode = new BindingSpec("amq.match", "limits", false, "", Map.of("x-match", "some"), Set.of());
-    var manyArguments = new BindingSpec("amq.match", "limits", false, "", Map.of("a", "x".repeat(5_000)), Set.of());
+    var badMode =
+        new BindingSpec("amq.match", "limits", false, "", Map.of("x-match", "some"), Set.of());
+    var manyArguments =
+        new BindingSpec("amq.match", "limits", false, "", Map.of("a", "x".repeat(5_000)), Set.of());
 
     assertThat(kind(client.publish("", "limits", large))).isEqualTo(Kind.LIMIT);
     assertThat(kind(client.publish("", "k".repeat(256), ""))).isEqualTo(Kind.LIMIT);
     assertThat(kind(api.bind(manyArguments))).isEqualTo(Kind.LIMIT);
     assertThat(kind(api.bind(badMode))).isEqualTo(Kind.INVALID);
     assertThat(kind(api.declareQueue(durable("a\nb")))).isEqualTo(Kind.INVALID);
-    assertThat(kind(api.declareQueue(new QueueSpec("t", true, false, false, arguments(-1, null))))).isEqualTo(Kind.INVALID);
+    assertThat(kind(api.declareQueue(new QueueSpec("t", true, false, false, arguments(-1, null)))))
+        .isEqualTo(Kind.INVALID);
     assertThat(kind(api.bind(toQueue("missing", "limits", "")))).isEqualTo(Kind.NOT_FOUND);
     Stream.of(
             client.publish("inner", "", ""),
@@ -321,29 +346,42 @@ class GatewayTest {
             ann.api.unbind(toQueue("ann.e", "secret", "")),
             ann.api.bind(toExchange("ann.e", "secret", "")),
             ann.api.declareExchange(exchange("secret", EXCHANGE_TYPE_TOPIC)),
-            ann.api.declareExchange(new ExchangeSpec("ann.f", EXCHANGE_TYPE_FANOUT, true, false, false, Optional.of("secret"))),
-            ann.api.declareQueue(new QueueSpec("ann.d", true, false, false, arguments(1, "secret"))),
+            ann.api.declareExchange(
+                new ExchangeSpec(
+                    "ann.f", EXCHANGE_TYPE_FANOUT, true, false, false, Optional.of("secret"))),
+            ann.api.declareQueue(
+                new QueueSpec("ann.d", true, false, false, arguments(1, "secret"))),
             ann.api.declareQueue(new QueueSpec("ann.d", true, false, false, arguments(1, ""))))
         .forEach(operation -> assertThat(kind(operation)).isEqualTo(Kind.ACCESS_DENIED));
     assertThat(ann.api.declareQueue(durable("exchange.secret")).join().ready()).isZero();
 
     ExchangeApi exchanges = ann.broker.exchanges();
-    assertThat(exchanges.list(ann.context, ListExchangesRequest.getDefaultInstance()).join().getExchangesList())
+    assertThat(
+            exchanges
+                .list(ann.context, ListExchangesRequest.getDefaultInstance())
+                .join()
+                .getExchangesList())
         .extracting(each -> each.getExchange().getName() + " " + each.getBindingCount())
         .containsExactly("ann.e 1");
     var describe = DescribeExchangeRequest.newBuilder().setName("ann.e");
     assertThat(exchanges.describe(ann.context, describe.build()).join().getBindingsList())
         .extracting(Binding::getDestination)
         .containsExactly("ann.q");
-    assertThat(kind(exchanges.describe(ann.context, describe.setName("secret").build()))).isEqualTo(Kind.ACCESS_DENIED);
-    assertThat(kind(exchanges.describe(ann.context, describe.setName("ann.x").build()))).isEqualTo(Kind.NOT_FOUND);
+    assertThat(kind(exchanges.describe(ann.context, describe.setName("secret").build())))
+        .isEqualTo(Kind.ACCESS_DENIED);
+    assertThat(kind(exchanges.describe(ann.context, describe.setName("ann.x").build())))
+        .isEqualTo(Kind.NOT_FOUND);
   }
 
   @Test
   void publishingCountsAgainstTheQuotaAndInTheTrafficOfTheClientsListener() {
     allow("slow", "slow");
     var quota = AlterQuotaRequest.newBuilder().setPrincipal("slow");
-    client.broker.security().alterQuota(client.context, quota.setProduceBytesPerSecond(1_024).build()).join();
+    client
+        .broker
+        .security()
+        .alterQuota(client.context, quota.setProduceBytesPerSecond(1_024).build())
+        .join();
     TestClient slow = connect(user("slow"), "/");
     slow.queues("slow");
 
@@ -352,7 +390,11 @@ class GatewayTest {
     CompletableFuture<Void> capacity = slow.api.capacity();
     assertThat(capacity).isNotDone();
     assertThat(api.capacity()).isDone();
-    client.broker.security().alterQuota(client.context, quota.setProduceBytesPerSecond(0).build()).join();
+    client
+        .broker
+        .security()
+        .alterQuota(client.context, quota.setProduceBytesPerSecond(0).build())
+        .join();
     capacity.join();
     assertThat(new String(client.broker.metrics().scrape(client.context).join(), UTF_8))
         .containsPattern("produced_records_total\\{listener=\"test\",topic=\"slow\"} 1")
@@ -361,15 +403,30 @@ class GatewayTest {
 
   private long unusedMillis(String queue) {
     var request = DescribeQueueRequest.newBuilder().setName(queue).build();
-    return client.broker.queues().describe(client.context, request).join().getSummary().getUnusedMillis();
+    return client
+        .broker
+        .queues()
+        .describe(client.context, request)
+        .join()
+        .getSummary()
+        .getUnusedMillis();
   }
 
   private void allow(String user, String... prefixes) {
     var request = AddAclsRequest.newBuilder();
     for (String prefix : prefixes) {
-      for (var type : List.of(AclResourceType.ACL_RESOURCE_TYPE_TOPIC, AclResourceType.ACL_RESOURCE_TYPE_GROUP)) {
-        request.addRulesBuilder().setPrincipal(user).setHost("*").setResourceType(type).setResourceName(prefix)
-            .setPattern(AclPattern.ACL_PATTERN_PREFIX).setOperation(AclOperation.ACL_OPERATION_ALL).setEffect(AclEffect.ACL_EFFECT_ALLOW);
+      for (var type :
+          List.of(
+              AclResourceType.ACL_RESOURCE_TYPE_TOPIC, AclResourceType.ACL_RESOURCE_TYPE_GROUP)) {
+        request
+            .addRulesBuilder()
+            .setPrincipal(user)
+            .setHost("*")
+            .setResourceType(type)
+            .setResourceName(prefix)
+            .setPattern(AclPattern.ACL_PATTERN_PREFIX)
+            .setOperation(AclOperation.ACL_OPERATION_ALL)
+            .setEffect(AclEffect.ACL_EFFECT_ALLOW);
       }
     }
     Futures.retry(() -> client.broker.security().addAcls(client.context, request.build())).join();

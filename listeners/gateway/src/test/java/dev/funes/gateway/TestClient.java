@@ -1,5 +1,9 @@
 package dev.funes.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ListenerContext;
@@ -20,9 +24,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** A client of one node's gateway, with blocking calls. */
 final class TestClient implements AutoCloseable {
@@ -63,8 +64,14 @@ final class TestClient implements AutoCloseable {
   static QueueArguments arguments(long ttlMillis, String deadLetterExchange) {
     OptionalLong none = OptionalLong.empty();
     return new QueueArguments(
-        OptionalLong.of(ttlMillis), none, none, none, none,
-        Optional.ofNullable(deadLetterExchange), Optional.empty(), false);
+        OptionalLong.of(ttlMillis),
+        none,
+        none,
+        none,
+        none,
+        Optional.ofNullable(deadLetterExchange),
+        Optional.empty(),
+        false);
   }
 
   static ExchangeSpec exchange(String name, ExchangeType type) {
@@ -88,7 +95,8 @@ final class TestClient implements AutoCloseable {
   }
 
   CompletableFuture<Boolean> publish(String exchange, String key, String value) {
-    return api.publish(new Message(exchange, key, null, value.getBytes(UTF_8), List.of()), List.of());
+    return api.publish(
+        new Message(exchange, key, null, value.getBytes(UTF_8), List.of()), List.of());
   }
 
   long ready(String queue) {
@@ -96,14 +104,20 @@ final class TestClient implements AutoCloseable {
   }
 
   Received get(String queue) {
-    return await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO)
-        .until(() -> api.get(queue).join(), Optional::isPresent).orElseThrow().received();
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .pollDelay(Duration.ZERO)
+        .until(() -> api.get(queue).join(), Optional::isPresent)
+        .orElseThrow()
+        .received();
   }
 
   long endOffset(String topic) {
     return Futures.retry(
             () ->
-                broker.log().listOffsets(context, List.of(OffsetQuery.latest(topic, 0)))
+                broker
+                    .log()
+                    .listOffsets(context, List.of(OffsetQuery.latest(topic, 0)))
                     .thenApply(
                         results -> {
                           if (results.getFirst() instanceof OffsetResult.Failed failed) {

@@ -40,12 +40,12 @@ public final class ExchangeEntries {
         .forEach((name, value) -> identity.addAll(List.of(name, value)));
     identity.addAll(new TreeSet<>(binding.getPresentHeadersList()));
     return CatalogKind.BINDING.key(
-        "%s/%d/%s/%s"
-            .formatted(
-                stored.getSourceTopic(),
-                binding.getDestinationTypeValue(),
-                binding.getResource(),
-                ResourceNames.hash(identity)));
+        String.join(
+            "/",
+            stored.getSourceTopic(),
+            Integer.toString(binding.getDestinationTypeValue()),
+            binding.getResource(),
+            ResourceNames.hash(identity)));
   }
 
   /** Returns the key of the entry that the binding leads to. */

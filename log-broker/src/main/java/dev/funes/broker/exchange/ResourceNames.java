@@ -78,13 +78,23 @@ public final class ResourceNames {
         && name.substring(hashStart).chars().allMatch(HexFormat::isHexDigit);
   }
 
+  private static String cleaned(String text) {
+    char[] chars = text.toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      char c = chars[i];
+      boolean isKept = c < 0x80 && (Character.isLetterOrDigit(c) || c == '.' || c == '-');
+      chars[i] = isKept ? c : '_';
+    }
+    return new String(chars);
+  }
+
   private static String hashed(String virtualHost, String name) {
     // The virtual host has no dot here, so that the prefix "a." selects no name in the host "a.b".
     String host =
         virtualHost.equals(DEFAULT_VIRTUAL_HOST)
             ? ""
-            : virtualHost.replaceAll("[^a-zA-Z0-9_-]", "_") + ".";
-    String readable = host + name.replaceAll("[^a-zA-Z0-9._-]", "_");
+            : cleaned(virtualHost).replace('.', '_') + ".";
+    String readable = host + cleaned(name);
     return readable.substring(0, Math.min(readable.length(), READABLE_LENGTH_MAX))
         + SEPARATOR
         + hash(List.of(virtualHost, name));

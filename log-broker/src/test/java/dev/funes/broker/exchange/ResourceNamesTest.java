@@ -1,12 +1,13 @@
 package dev.funes.broker.exchange;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.funes.cluster.TopicName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ResourceNamesTest {
   @Test
@@ -18,14 +19,17 @@ class ResourceNamesTest {
 
   @Test
   void theHashNeverChanges() {
-    assertThat(ResourceNames.queue("prod", "a b")).isEqualTo("prod.a_b--29867f8a970652eef51e4d5b37321d90");
+    assertThat(ResourceNames.queue("prod", "a b"))
+        .isEqualTo("prod.a_b--29867f8a970652eef51e4d5b37321d90");
   }
 
   @Test
   void differentNamesGetDifferentValidResourcesAndNoQueueGetsAReservedOne() {
     Set<String> names =
-        new HashSet<>(List.of("a", "a b", "a_b", "b.a", "exchange.a", "funes.inbox.1", "funes.route.a"));
-    names.addAll(List.of(".", "..", "é", "inbox.1", "x".repeat(245), "x".repeat(255), "x".repeat(254)));
+        new HashSet<>(
+            List.of("a", "a b", "a_b", "b.a", "exchange.a", "funes.inbox.1", "funes.route.a"));
+    names.addAll(
+        List.of(".", "..", "é", "inbox.1", "x".repeat(245), "x".repeat(255), "x".repeat(254)));
     List<String> hosts = List.of("/", "b", "a.b", "a_b", "exchange", "funes", "h".repeat(255));
     for (String name : List.copyOf(names)) {
       for (String host : hosts) { // A client may also choose the resource name of another queue.
@@ -42,6 +46,8 @@ class ResourceNamesTest {
         resources.add(ResourceNames.exchangeTopic(host, name));
       }
     }
-    assertThat(Set.copyOf(resources)).hasSameSizeAs(resources).allMatch(name -> TopicName.problem(name) == null);
+    assertThat(Set.copyOf(resources))
+        .hasSameSizeAs(resources)
+        .allMatch(name -> TopicName.problem(name) == null);
   }
 }

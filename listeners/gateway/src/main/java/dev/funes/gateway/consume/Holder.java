@@ -130,6 +130,7 @@ final class Holder implements Subscription, QueueSink {
       failed = true;
     }
     onEnd.accept(this);
+    var _ = leave();
     if (sink != null && isListening) {
       sink.fail(GatewayException.of(error));
     }

@@ -153,7 +153,8 @@ public final class ClientQueues {
           case StoredQueue stored -> stored.declared().expectedOf(received);
           case TapQueue tap -> DeclaredQueue.settings(tap.spec());
         });
-    return use(queue).exceptionallyCompose(
+    return use(queue)
+        .exceptionallyCompose(
             failure -> isNotFound(failure) ? definitions.conflict() : failedFuture(failure));
   }
 
@@ -200,9 +201,11 @@ public final class ClientQueues {
             .formatted(caller.queue(name)));
   }
 
-  private static CompletableFuture<QueueStatus> use(QueueHandle queue) { return queue.renew().thenCompose(_ -> queue.status()); }
+  private static CompletableFuture<QueueStatus> use(QueueHandle queue) {
+    return queue.renew().thenCompose(_ -> queue.status());
+  }
 
-private static boolean isNotFound(Throwable failure) {
+  private static boolean isNotFound(Throwable failure) {
     return GatewayException.from(failure).kind() == Kind.NOT_FOUND;
   }
 

@@ -1,5 +1,7 @@
 package dev.funes.gateway.declare;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.gateway.QueueStatus;
@@ -7,7 +9,6 @@ import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 /**
  * A stored queue or a tap, as one client uses it. Two handles are equal if they stand for the same
@@ -28,9 +29,11 @@ public sealed interface QueueHandle permits StoredQueue, TapQueue {
   CompletableFuture<QueueStatus> status();
 
   /** Counts as a use of a queue that expires when it is unused. */
-default CompletableFuture<Void> renew() { return completedFuture(null); }
+  default CompletableFuture<Void> renew() {
+    return completedFuture(null);
+  }
 
-/** Returns the approximate number of ready messages. */
+  /** Returns the approximate number of ready messages. */
   CompletableFuture<Long> remaining();
 
   CompletableFuture<Long> purge();

@@ -16,6 +16,7 @@ import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -89,8 +90,23 @@ public final class Removals {
     Set<String> sources = sourcesOf(entry);
     CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
     return definitions
-        .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
+        .change(entry.topicId() == 0 ? change : withTopic(change, entry))
         .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  /** The topic of an exchange stays if it existed before, or while a client's queue reads it. */
+  private CatalogChange withTopic(CatalogChange change, CatalogEntry exchange) {
+    List<Queue> readers = broker.queueLookup().ofTopic(exchange.topicId());
+    if (exchange.ownsTopic() && readers.stream().allMatch(Queue::getInternal)) {
+      return change.deleteTopic(exchange.topicId());
+    }
+    CatalogChange all = change;
+    for (Queue queue : readers) {
+      if (queue.getInternal()) {
+        all = all.delete(CatalogKind.QUEUE.key(queue.getName()), CatalogChange.ANY);
+      }
+    }
+    return all;
   }
 
   private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {

@@ -1,5 +1,8 @@
 package dev.funes.gateway.declare;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueApi;
@@ -28,20 +31,24 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 /** A queue of the broker, which authorizes each operation. */
 final class StoredQueue implements QueueHandle {
-  private static final QueueSink IDLE = new QueueSink() {
-@Override public boolean isReady() { return false; }
+  private static final QueueSink IDLE =
+      new QueueSink() {
+        @Override
+        public boolean isReady() {
+          return false;
+        }
 
-@Override public void deliver(List<Delivery> deliveries) {}
+        @Override
+        public void deliver(List<Delivery> deliveries) {}
 
-@Override public void fail(BrokerError error) {}
-};
+        @Override
+        public void fail(BrokerError error) {}
+      };
 
-private final Caller caller;
+  private final Caller caller;
   private final Removals removals;
   private final DeclaredQueue declared;
   private final QueueApi queues;
@@ -91,13 +98,22 @@ private final Caller caller;
   }
 
   /** Asking for records is a use, even without leasing any. It requires READ. */
-@Override
-public CompletableFuture<Void> renew() {
-if (declared.expiresMillis().isEmpty() || !caller.allows(Operation.READ, Resource.group(resource))) { return completedFuture(null); }
-return Futures.ended(hold(IDLE).thenCompose(session -> Futures.ended(session.awaitAvailable(List.of(), 1)).thenCompose(_ -> session.leave())));
-}
+  @Override
+  public CompletableFuture<Void> renew() {
+    if (declared.expiresMillis().isEmpty()
+        || !caller.allows(Operation.READ, Resource.group(resource))) {
+      return completedFuture(null);
+    }
+    return Futures.ended(
+        hold(IDLE)
+            .thenCompose(
+                session ->
+                    Futures.ended(session.awaitAvailable(List.of(), 1))
+                        .thenCompose(_ -> session.leave())));
+  }
 
-@Override public CompletableFuture<Long> remaining() {
+  @Override
+  public CompletableFuture<Long> remaining() {
     return describe().handle((summary, _) -> summary == null ? 0 : summary.getFigures().getReady());
   }
 

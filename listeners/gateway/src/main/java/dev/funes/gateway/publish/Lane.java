@@ -43,6 +43,7 @@ final class Lane {
   private final Deque<Batch> batches = new ArrayDeque<>();
   private @Nullable Identity identity;
   private @Nullable CompletableFuture<Void> room;
+  private long topicId;
   private int nextSequence;
   private long bytes;
   private long usedNanos;
@@ -159,6 +160,14 @@ final class Lane {
       failFirst(error);
     }
     restart();
+  }
+
+  /** A re-created topic does not know the identity, and would reject the next batch once. */
+  void useTopic(long id) {
+    if (id != topicId && batches.isEmpty()) {
+      topicId = id;
+      restart();
+    }
   }
 
   /** True if the lane can be dropped. */

@@ -113,6 +113,7 @@ final class Publisher implements AutoCloseable {
         return failedFuture(new BrokerException(Errors.unavailable("this node is shutting down")));
       }
       Lane lane = lanes.computeIfAbsent(new NamedPartition(topic.name(), partition), this::newLane);
+      lane.useTopic(topic.topicId());
       committed = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
       room = lane.room();
       toVisit.add(lane);

@@ -1,5 +1,7 @@
 package dev.funes.gateway.publish;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
@@ -14,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs a lane against the sequence checks of a partition, over a network that fails. */
 class LaneTest {
@@ -117,7 +118,9 @@ class LaneTest {
       CompletableFuture<Void> result = results.get(i);
       assertThat(result.isDone()).isTrue();
       if (!mayGiveUp || !result.isCompletedExceptionally()) {
-        assertThat(!result.isCompletedExceptionally() && stored.contains((long) i)).as("record %d is confirmed and stored", i).isTrue();
+        assertThat(!result.isCompletedExceptionally() && stored.contains((long) i))
+            .as("record %d is confirmed and stored", i)
+            .isTrue();
       } else if (!Futures.failedWith(result.exceptionNow(), ErrorCode.UNKNOWN_OUTCOME)) {
         assertThat(stored.contains((long) i)).as("rejected record %d is stored", i).isFalse();
       }

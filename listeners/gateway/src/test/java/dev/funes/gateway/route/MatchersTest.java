@@ -1,5 +1,8 @@
 package dev.funes.gateway.route;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
@@ -12,8 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class MatchersTest {
   @Test
@@ -70,13 +71,16 @@ class MatchersTest {
                   .addPresentHeaders("c")));
     }
     matcher.add(binding("all of none"));
-    matcher.add(binding(Binding.newBuilder().setRoutingKey("any of none").putArguments("x-match", "any")));
+    matcher.add(
+        binding(Binding.newBuilder().setRoutingKey("any of none").putArguments("x-match", "any")));
 
     assertThat(match(matcher, "", "a", "2")).containsOnly("all of none");
     assertThat(match(matcher, "", "x-b", "2")).containsOnly("all of none", "any-with-x");
     assertThat(match(matcher, "", "c", "")).containsOnly("all of none", "any", "any-with-x");
     assertThat(match(matcher, "", "a", "1", "c", "9")).hasSize(4).contains("all");
-    assertThat(match(matcher, "", "a", "1", "c", "9", "x-b", "2")).hasSize(5).contains("all-with-x");
+    assertThat(match(matcher, "", "a", "1", "c", "9", "x-b", "2"))
+        .hasSize(5)
+        .contains("all-with-x");
   }
 
   private static List<String> match(Matcher matcher, String key, String... namesAndValues) {
