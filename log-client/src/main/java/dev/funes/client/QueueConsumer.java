@@ -41,6 +41,7 @@ public final class QueueConsumer implements AutoCloseable {
   private final QueueLoop loop = new QueueLoop();
   private final AtomicBoolean grantScheduled = new AtomicBoolean();
   private final ClientConfig config;
+  private final String queue;
   private final Connections connections;
   private final UnaryCalls calls;
   private final Settler settler;
@@ -57,6 +58,7 @@ public final class QueueConsumer implements AutoCloseable {
             .setLeaseMillis(lease == null ? 0 : lease.toMillis())
             .setExclusive(options.exclusive());
     this.config = config;
+    this.queue = queue;
     this.connections = new Connections(config.servers(), System::nanoTime, waits);
     this.calls = new UnaryCalls(connections, config.requestTimeout());
     this.settler = new Settler(connections, loop, queue, config);
@@ -136,6 +138,11 @@ public final class QueueConsumer implements AutoCloseable {
   /** Returns the id under which {@link QueueDescription#consumers} lists this consumer. */
   public String id() {
     return id;
+  }
+
+  /** Describes the queue as {@link QueueAdmin#describe} does, over this consumer's connections. */
+  public QueueDescription describe() {
+    return new QueueAdmin(calls).describe(queue);
   }
 
   /**

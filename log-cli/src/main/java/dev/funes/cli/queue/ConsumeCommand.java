@@ -5,6 +5,7 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Failures;
 import dev.funes.cli.console.Interruption;
 import dev.funes.cli.console.Queues;
 import dev.funes.cli.console.StandardStreams;
@@ -120,11 +121,10 @@ final class ConsumeCommand implements Callable<Integer> {
     QueueOptions options = options();
     ClientConfig config =
         connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
-    try (Admin admin = connection.admin()) {
-      try (QueueConsumer consumer =
-          QueueConsumer.open(config, name, options, connection.waiting())) {
-        return consume(consumer, admin, recordFormat);
-      } catch (FunesException e) {
+    try (QueueConsumer consumer = QueueConsumer.open(config, name, options, connection.waiting())) {
+      return consume(consumer, recordFormat);
+    } catch (FunesException e) {
+      try (Admin admin = connection.admin()) {
         throw Queues.explain(admin, name, e);
       }
     }
@@ -140,13 +140,16 @@ final class ConsumeCommand implements Callable<Integer> {
     return lease == null ? options : options.withLease(lease);
   }
 
-  private int consume(QueueConsumer consumer, Admin admin, RecordFormat recordFormat)
+  private int consume(QueueConsumer consumer, RecordFormat recordFormat)
       throws IOException, InterruptedException {
     try (Interruption interruption = Interruption.listen(consumer::wakeup)) {
       try {
         Intake intake =
             new Intake(
-                consumer, count, interruption::isRequested, () -> exitWhenEmpty && isEmpty(admin));
+                consumer,
+                count,
+                interruption::isRequested,
+                () -> exitWhenEmpty && isEmpty(consumer));
         if (exec.isGiven()) {
           new Workers(name, exec, streams.out(), spec.commandLine().getErr(), intake).run();
         } else {
@@ -170,9 +173,16 @@ final class ConsumeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private boolean isEmpty(Admin admin) {
-    QueueSummary queue = admin.queues().describe(name).summary();
-    return !queue.incomplete() && queue.figures().ready() == 0 && queue.figures().leased() == 0;
+  private static boolean isEmpty(QueueConsumer consumer) {
+    try {
+      QueueSummary queue = consumer.describe().summary();
+      return !queue.incomplete() && queue.figures().ready() == 0 && queue.figures().leased() == 0;
+    } catch (FunesException e) {
+      if (Failures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
+        throw e;
+      }
+      return false; // The consumer reports an outage that lasts.
+    }
   }
 
   private void print(Intake intake, RecordFormat recordFormat) throws IOException {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "rewind",
     description = {
       "Deliver the records of a queue again, from an earlier position.",
-      "This includes acknowledged records, as long as the topic still has them. Leases on those records end.",
+      "This includes acknowledged records, as long as the topic still has them. Their leases, delays and dead letters end. A later position changes nothing.",
       "Without --yes, the command asks you to type the queue name."
     },
     footer = {
@@ -106,7 +106,7 @@ final class RewindCommand implements Callable<Integer> {
             ? "nothing to rewind in queue " + name
             : positions.stream()
                 .map(each -> each.partition() + ":" + each.offset())
-                .collect(Collectors.joining(" ", "rewound queue " + name + " to ", ""));
+                .collect(Collectors.joining(" ", "queue " + name + " continues at ", ""));
     QueueActions.print(
         spec,
         format,
