@@ -3,16 +3,13 @@ package dev.funes.broker.queue.catalog;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.Listener;
-import dev.funes.broker.PrintableText;
 import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
-import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,8 +72,7 @@ final class QueueCache implements QueueLookup {
   }
 
   static BrokerException unknown(String name) {
-    String message = "queue " + PrintableText.of(name, TopicName.LENGTH_MAX) + " does not exist";
-    return new BrokerException(Errors.of(ErrorCode.UNKNOWN_QUEUE, message).withField("queue"));
+    return new BrokerException(Errors.unknownQueue(name));
   }
 
   private synchronized void update(CatalogUpdate update) {
