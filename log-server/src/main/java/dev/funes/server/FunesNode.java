@@ -182,6 +182,10 @@ public final class FunesNode implements AutoCloseable {
     return replica;
   }
 
+  LocalBroker broker() {
+    return broker;
+  }
+
   boolean isRaisingFeatureLevel() {
     return broker.isRaisingFeatureLevel();
   }
