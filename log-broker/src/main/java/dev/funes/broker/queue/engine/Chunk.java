@@ -1,11 +1,11 @@
 package dev.funes.broker.queue.engine;
 
-import dev.funes.broker.routing.HiddenBatches;
-import dev.funes.log.PartitionLog;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The decoded records of a range of offsets.
@@ -22,13 +22,14 @@ record Chunk(long from, long to, List<LogRecord> records, long bytes) {
    * Decodes the visible records from an offset on. It stops at about 1 MiB, because a small
    * compressed batch can be very large.
    *
+   * @param to the offset after the batches
    * @throws InvalidBatchException if a batch is corrupt
    */
-  static Chunk decode(PartitionLog.Fetch.Batches read, HiddenBatches hidden, long from) {
+  static Chunk decode(ByteBuffer batches, Predicate<RecordBatch> hidden, long from, long to) {
     List<LogRecord> records = new ArrayList<>();
     long[] bytes = {0};
-    for (RecordBatch batch : RecordBatch.split(read.bytes())) {
-      if (!hidden.contains(batch)) {
+    for (RecordBatch batch : RecordBatch.split(batches)) {
+      if (!hidden.test(batch)) {
         batch.forEachWhile(
             RecordBatch.UNCOMPRESSED_BYTES_MAX,
             record -> {
@@ -46,7 +47,7 @@ record Chunk(long from, long to, List<LogRecord> records, long bytes) {
         return new Chunk(from, records.getLast().offset() + 1, records, bytes[0]);
       }
     }
-    return new Chunk(from, read.nextOffset(), records, bytes[0]);
+    return new Chunk(from, to, records, bytes[0]);
   }
 
   boolean covers(long offset) {

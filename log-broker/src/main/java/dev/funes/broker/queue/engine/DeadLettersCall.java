@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.Errors;
+import dev.funes.broker.PlainRecords;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.QueuePosition;

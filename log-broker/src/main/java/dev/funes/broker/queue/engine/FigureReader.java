@@ -59,6 +59,8 @@ final class FigureReader {
       IsolatedLog isolated = IsolatedLog.of(group, id, log, Isolation.READ_COMMITTED);
       long start = log.logStartOffset();
       long unread = ReplicaLog.count(isolated, Math.max(start, head.next()), isolated.end());
+      // A trim causes no step. The next one will count the same loss.
+      figures.setLostTotal(head.lostTotal() + Math.max(0, start - head.next()));
       figures
           .setReady(part.readyBehind() + unread)
           .setRetainedBytes(bytesFrom(log, Math.max(start, part.heldOffset())));

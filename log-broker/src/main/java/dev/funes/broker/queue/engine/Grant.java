@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.PlainRecords;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.record.Header;

@@ -13,6 +13,9 @@ import java.util.List;
  * memory. One thread at a time may use it.
  */
 final class LoadedShard {
+  /** A pause of the process does not cut a small request short. */
+  private static final int UNTIMED_READS = 32;
+
   private final EngineContext context;
   private final DataGroup group;
   private final Runnable wake;
@@ -59,7 +62,7 @@ final class LoadedShard {
             new Step.Inputs(
                 context.clock().millis(),
                 elapsedMillis,
-                System::nanoTime,
+                new Stopwatch(System::nanoTime, UNTIMED_READS),
                 window.room() / weight,
                 deliveries.room()));
     cache.endStep(result.step());

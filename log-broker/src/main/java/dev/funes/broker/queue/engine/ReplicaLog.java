@@ -138,7 +138,7 @@ final class ReplicaLog implements PartLog {
           if (hidden == null) {
             throw unreadable("it changed during the read");
           }
-          yield Chunk.decode(read, hidden, offset);
+          yield Chunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
         }
         case PartitionLog.Fetch.BelowStart(long start) -> new Chunk(offset, start, List.of(), 0);
         case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {

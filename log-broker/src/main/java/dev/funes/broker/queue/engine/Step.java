@@ -1,8 +1,6 @@
 package dev.funes.broker.queue.engine;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
  * One step of a shard: its inputs, its budget and its results other than rows. A step has a few
@@ -16,9 +14,9 @@ final class Step {
 
   private static final int PHASE_ROW_BYTES = 80 << 10;
   private static final int PHASE_READ_BYTES = 16 << 20;
-  private static final long PHASE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   private static final int READ_OVERHEAD_BYTES = 512;
-  private static final int DELIVERY_BYTES_MAX = 4 << 20;
+  private static final int PHASE_DELIVERY_BYTES = 4 << 20;
 
   /** How often a step is repeated while other shards use the node's memory. */
   private static final long SHORTAGE_RETRY_MILLIS = 50;
@@ -28,12 +26,16 @@ final class Step {
    *
    * @param nowMillis the wall clock, for times that are stored
    * @param elapsedMillis a monotonic clock, for timeouts
-   * @param nanos limits the time that reading and filtering take
+   * @param stopwatch limits the time of each phase
    * @param windowRoom how many records the windows of the node may still take
    * @param deliveryRoom how many bytes of records the node may still hold for responses
    */
   record Inputs(
-      long nowMillis, long elapsedMillis, LongSupplier nanos, long windowRoom, long deliveryRoom) {}
+      long nowMillis,
+      long elapsedMillis,
+      Stopwatch stopwatch,
+      long windowRoom,
+      long deliveryRoom) {}
 
   private final Inputs inputs;
   private final RecordRules rules;
@@ -41,7 +43,7 @@ final class Step {
   private final List<Call<?>> answered;
   private long phaseRowBytes;
   private long phaseReadBytes;
-  private long phaseNanos;
+  private long phaseDeliveryBytes;
   private long windowRecords;
   private long deliveryBytes;
   private long wakeMillis = NO_WAKE;
@@ -70,7 +72,8 @@ final class Step {
   void beginPhase() {
     phaseRowBytes = rows.bytes();
     phaseReadBytes = 0;
-    phaseNanos = inputs.nanos().getAsLong();
+    phaseDeliveryBytes = deliveryBytes;
+    inputs.stopwatch().restart();
   }
 
   /** Call it only if there is work: a false result causes another step at once. */
@@ -78,7 +81,7 @@ final class Step {
     boolean spent =
         rows.bytes() - phaseRowBytes >= PHASE_ROW_BYTES
             || phaseReadBytes >= PHASE_READ_BYTES
-            || (phaseReadBytes > 0 && inputs.nanos().getAsLong() - phaseNanos > PHASE_NANOS);
+            || inputs.stopwatch().isOver();
     if (spent) {
       postpone(0);
     }
@@ -88,6 +91,7 @@ final class Step {
   /** Counts a record or row that was examined. */
   void countRead(int bytes) {
     phaseReadBytes += READ_OVERHEAD_BYTES + bytes;
+    inputs.stopwatch().countRead();
   }
 
   /** Returns how many more records the node allows in this shard's windows. */
@@ -104,7 +108,8 @@ final class Step {
   }
 
   boolean hasDeliveryRoom() {
-    if (deliveryBytes < Math.min(DELIVERY_BYTES_MAX, inputs.deliveryRoom())) {
+    if (deliveryBytes - phaseDeliveryBytes < PHASE_DELIVERY_BYTES
+        && deliveryBytes < inputs.deliveryRoom()) {
       return true;
     }
     postpone(deliveryBytes > 0 ? 0 : SHORTAGE_RETRY_MILLIS);

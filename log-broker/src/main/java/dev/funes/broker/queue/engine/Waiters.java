@@ -4,7 +4,9 @@ import dev.funes.broker.Errors;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The calls that wait for records of a shard. They are served in the order of their arrival, and
@@ -21,8 +23,6 @@ final class Waiters {
    * If the calls that were told about records do not take them, others are told after this long.
    */
   private static final long ANNOUNCE_AGAIN_MILLIS = 20;
-
-  private record Served(LeaseCall call, List<Delivery> deliveries) {}
 
   private final Shard shard;
   private List<LeaseCall> calls = new ArrayList<>();
@@ -69,19 +69,26 @@ final class Waiters {
     if (calls.isEmpty()) {
       return;
     }
-    List<Served> served = lease(step);
+    Map<LeaseCall, List<Delivery>> served = lease(step);
     List<Part> stocked = stocked(step);
-    for (Served each : served) {
-      answer(step, each.call(), each.deliveries(), isAvailable(step, each.call(), stocked));
-    }
+
     long unannounced = ready(stocked);
     List<LeaseCall> staying = new ArrayList<>();
     for (LeaseCall call : calls) {
       boolean available = isAvailable(step, call, stocked);
       long leftMillis = call.deadlineMillis() - step.elapsedMillis();
       boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
-      if (over || isAbandoned(call) || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
-        answer(step, call, List.of(), available);
+      List<Delivery> deliveries = served.getOrDefault(call, List.of());
+      if (!deliveries.isEmpty()
+          || over
+          || isAbandoned(call)
+          || (available && call.recordsMax() == 0 && unannounced-- > 0)) {
+        step.answer(
+            call,
+            LeaseRecordsResponse.newBuilder()
+                .addAllDeliveries(deliveries)
+                .setAvailable(available)
+                .build());
       } else {
         call.waits();
         staying.add(call);
@@ -91,33 +98,24 @@ final class Waiters {
     calls = staying;
   }
 
-  /** Removes the calls that get records. */
-  private List<Served> lease(Step step) {
-    List<Served> served = new ArrayList<>();
+  private Map<LeaseCall, List<Delivery>> lease(Step step) {
     List<Part> stocked = stocked(step);
     if (stocked.isEmpty()) {
-      return served;
+      return Map.of();
     }
+    Map<LeaseCall, List<Delivery>> served = new HashMap<>();
+    List<LeaseCall> takers = calls.stream().filter(call -> isTaker(step, call)).toList();
     long ready = ready(stocked);
-    long takers = calls.stream().filter(call -> isTaker(step, call)).count();
-    boolean drained = false;
-    List<LeaseCall> rest = new ArrayList<>();
-    for (LeaseCall call : calls) {
-      List<Delivery> deliveries = List.of();
-      if (!drained && isTaker(step, call)) {
-        Grant grant = call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers--)));
-        fill(step, call, grant, stocked);
-        deliveries = grant.deliveries();
-        ready -= deliveries.size();
-        drained = grant.hasRoom() && call.readsAll();
-      }
-      if (deliveries.isEmpty()) {
-        rest.add(call);
-      } else {
-        served.add(new Served(call, deliveries));
+    for (LeaseCall call : takers) {
+      Grant grant =
+          call.newGrant(step, Math.max(1, Math.ceilDiv(ready, takers.size() - served.size())));
+      fill(step, call, grant, stocked);
+      served.put(call, grant.deliveries());
+      ready -= grant.deliveries().size();
+      if (grant.hasRoom() && call.readsAll()) {
+        break; // Nothing is left for the others.
       }
     }
-    calls = rest;
     return served;
   }
 
@@ -171,15 +169,5 @@ final class Waiters {
   /** True if the call's holder has timed out. */
   private boolean isAbandoned(LeaseCall call) {
     return !call.holder().isEmpty() && !shard.holders().contains(call.holder());
-  }
-
-  private static void answer(
-      Step step, LeaseCall call, List<Delivery> deliveries, boolean available) {
-    step.answer(
-        call,
-        LeaseRecordsResponse.newBuilder()
-            .addAllDeliveries(deliveries)
-            .setAvailable(available)
-            .build());
   }
 }

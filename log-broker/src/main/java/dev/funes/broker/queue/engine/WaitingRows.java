@@ -9,7 +9,7 @@ import java.util.List;
  * through the second order and counts the records that are due, so that no query has to.
  */
 final class WaitingRows {
-  private static final int SCAN_ROWS = 512;
+  private static final int SCAN_ROWS_MAX = 512;
 
   private final RowDraft rows;
   private final int partition;
@@ -81,11 +81,13 @@ final class WaitingRows {
 
   /** Counts the records that have become due, and asks for a step when the next one does. */
   void advance(Step step) {
+    int rowsMax = 2; // Often only one has become due.
     while (count() > due && nextDueMillis <= step.nowMillis() && step.hasBudget()) {
       byte[] from = Arrays.compareUnsigned(first, cursor) > 0 ? first : cursor;
       List<StoredRows.Entry> found =
           rows.scan(
-              from, RowKeys.end(partition, RowKeys.DUE), (int) Math.min(SCAN_ROWS, count() - due));
+              from, RowKeys.end(partition, RowKeys.DUE), (int) Math.min(rowsMax, count() - due));
+      rowsMax = Math.min(SCAN_ROWS_MAX, 4 * rowsMax);
       if (found.isEmpty()) {
         throw new IllegalStateException("partition " + partition + " lacks waiting rows");
       }

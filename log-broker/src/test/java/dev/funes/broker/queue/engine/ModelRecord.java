@@ -28,7 +28,7 @@ final class ModelRecord {
   boolean maybeRedriven;
   boolean wasDead;
 
-  /** The number of requests in flight that can end any lease of the record or bring it back. */
+  /** The number of rewinds in flight that cover the record. */
   int rewinds;
 
   /** True if the next delivery count cannot be predicted. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
-import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.RedrivePartsRequest;
@@ -50,7 +49,7 @@ final class ShardModelTest {
   private final List<CompletableFuture<?>> results = new ArrayList<>();
   private final List<Runnable> checks = new ArrayList<>();
   private final List<Predicate<ModelRecord>> releasing = new ArrayList<>();
-  private final Map<QueuePosition, ModelRecord> byPosition = new HashMap<>();
+  private final Map<Long, ModelRecord> byPosition = new HashMap<>();
   private Random random;
   private TestShard test;
   private long epoch;
@@ -172,9 +171,7 @@ final class ShardModelTest {
                 MessageHeaders.EXPIRES_AT,
                 expiresAt));
     QueueSettings settings = test.queue.getSettings();
-    model.selected =
-        settings.getFilter().isEmpty()
-            || new RecordRules(test.queue).selects(partition, model.record);
+    model.selected = settings.getFilter().isEmpty() || !"k0".equals(key);
     model.notBeforeMillis = deliverAt;
     model.expiresMillis =
         settings.getTtlMillis() < 0
@@ -237,9 +234,14 @@ final class ShardModelTest {
   }
 
   private void checkOrder(ModelRecord model, ModelRecord other) {
-    assertThat(other.isHeld(test.now)).as("%s has the key of %s", other, model).isFalse();
-    if (other.offset() < model.offset() && other.rewinds == 0) {
-      assertThat(isExcused(other) || other.wasDead).as("%s precedes %s", other, model).isTrue();
+    if (other.isHeld(test.now)) {
+      throw new AssertionError(other + " holds the key of " + model);
+    }
+    if (other.offset() < model.offset()
+        && other.rewinds == 0
+        && !other.wasDead
+        && !isExcused(other)) {
+      throw new AssertionError(other + " is unsettled and precedes " + model);
     }
   }
 
@@ -385,7 +387,7 @@ final class ShardModelTest {
     for (int round = 0; !test.shard.parts().stream().allMatch(ShardModelTest::isEmpty); round++) {
       assertThat(round).as("rounds to drain the queue").isLessThan(5_000);
       int known = received.size();
-      test.now += 100;
+      test.now += 500;
       lease("", 100, 0);
       finishCalls();
       settle(received.subList(known, received.size()), Settlement.Action.ACK);
@@ -419,8 +421,8 @@ final class ShardModelTest {
     return byPosition.get(position(receipt.getPartition(), receipt.getOffset()));
   }
 
-  private static QueuePosition position(int partition, long offset) {
-    return QueuePosition.newBuilder().setPartition(partition).setOffset(offset).build();
+  private static long position(int partition, long offset) {
+    return offset * PARTITIONS + partition;
   }
 
   private boolean chance(int oneIn) {

@@ -91,7 +91,8 @@ final class TestShard implements StoredRows {
 
   /** Runs a step, but does not apply it. */
   RowDraft.Changes propose() {
-    Shard.Result result = shard.step(new Step.Inputs(now, now, nanos, windowRoom, Long.MAX_VALUE));
+    Shard.Result result =
+        shard.step(new Step.Inputs(now, now, new Stopwatch(nanos, 0), windowRoom, Long.MAX_VALUE));
     last = result.step();
     return result.changes();
   }

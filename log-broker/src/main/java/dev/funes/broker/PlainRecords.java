@@ -1,4 +1,4 @@
-package dev.funes.broker.queue.engine;
+package dev.funes.broker;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.proto.v1.Record;
@@ -6,10 +6,10 @@ import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 
 /** Converts records to {@code Record} messages, which share their bytes. */
-final class PlainRecords {
+public final class PlainRecords {
   private PlainRecords() {}
 
-  static Record of(LogRecord logged) {
+  public static Record of(LogRecord logged) {
     Record.Builder plain =
         Record.newBuilder().setOffset(logged.offset()).setTimestampMillis(logged.timestampMillis());
     byte[] key = logged.key();
