@@ -17,7 +17,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.ExchangeApi;
+import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.GatewayException.Difference;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayException.Setting;
@@ -33,6 +36,7 @@ import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ListExchangesRequest;
+import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
@@ -315,6 +319,42 @@ class GatewayTest {
         .forEach(operation -> assertThat(kind(operation)).isEqualTo(Kind.ACCESS_DENIED));
     assertThat(client.endOffset("limits")).isZero();
     assertThat(client.endOffset("exchange.inner")).isZero();
+  }
+
+  @Test
+  void bindingsAndCopiesAreLimited() {
+    api.declareExchange(exchange("wide", EXCHANGE_TYPE_FANOUT)).join();
+    client.queues("late");
+    List<CatalogChange.Step> steps = new ArrayList<>();
+    for (int i = 0; i < GatewayLimits.EXCHANGE_BINDINGS_MAX; i++) {
+      var to =
+          Binding.newBuilder()
+              .setDestinationType(Binding.DestinationType.QUEUE)
+              .setResource("q" + i);
+      var binding =
+          StoredBinding.newBuilder().setSourceTopic("exchange.wide").setBinding(to).build();
+      steps.add(
+          new CatalogChange.Put(
+              ExchangeEntries.key(binding),
+              CatalogChange.ANY,
+              binding.toByteArray(),
+              0,
+              List.of(CatalogKind.EXCHANGE.key("exchange.wide"))));
+      if (steps.size() == 1_000) {
+        CatalogChange change = new CatalogChange(steps);
+        Futures.retry(() -> client.broker.catalog().change(change)).join();
+        steps.clear();
+      }
+    }
+
+    assertThat(failure(api.bind(toQueue("wide", "late", ""))))
+        .hasMessage("the number of bindings of an exchange must not exceed 10000");
+    assertThat(failure(client.publish("wide", "", "")))
+        .hasMessage("the stored queues of a message must not exceed 1000");
+
+    api.deleteExchange("wide", false).join();
+    assertThat(ExchangeEntries.bindingsFrom(client.broker.catalog().current(), "exchange.wide"))
+        .isEmpty();
   }
 
   @Test
