@@ -79,6 +79,11 @@ final class AuthorizedQueues implements QueueApi {
               && !guard.allows(context, Need.onCluster(Operation.CREATE))) {
             needs.add(Need.onTopic(Operation.CREATE, topic));
           }
+          // Otherwise re-creating a target would direct dead letters to a topic that is only read.
+          Need write = Need.onTopic(Operation.WRITE, topic);
+          if (!guard.allows(context, write) && queues.isDeadLetterTarget(request.getName())) {
+            needs.add(write);
+          }
           needs.addAll(onTarget(request.getSettings()));
           return guard.all(context, needs).missing();
         };

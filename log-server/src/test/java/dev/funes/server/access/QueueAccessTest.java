@@ -90,6 +90,19 @@ final class QueueAccessTest {
   }
 
   @Test
+  void recreatingADeadLetterTargetDoesNotTurnReadIntoWrite() {
+    clients.grant("sly", "ALL group sly-*", "ALL topic sly-*", "READ topic payroll");
+    String source = "name: 'sly-in' settings {dead_letters {action: TO_QUEUE target: 'sly-out'}}";
+    assertThat(call("sly", "CreateQueue", "name: 'sly-out'")).contains("queue_id");
+    assertThat(call("sly", "CreateQueue", source)).contains("queue_id");
+    assertThat(call("sly", "DeleteQueue", "name: 'sly-out'")).contains("topic_deleted");
+
+    assertThat(call("sly", "CreateQueue", "name: 'sly-out' topic: 'payroll'"))
+        .contains(DENIED, "WRITE");
+    assertThat(call("sly", "CreateQueue", "name: 'sly-out'")).contains("queue_id");
+  }
+
+  @Test
   void deletingNeedsAPermissionOnlyOnATopicThatGoesWithTheQueue() {
     clients.grant("cleaner", "DELETE group attached", "DELETE group owning");
 
