@@ -1,11 +1,11 @@
 package dev.funes.server.grpc.transport;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.PlainRecords;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.proto.v1.Header;
 import dev.funes.proto.v1.Record;
@@ -50,7 +50,7 @@ public final class RecordMessages {
 
   static RecordList encode(List<LogRecord> records) {
     RecordList.Builder list = RecordList.newBuilder();
-    records.forEach(each -> list.addRecords(toPlain(each)));
+    records.forEach(each -> list.addRecords(PlainRecords.of(each)));
     return list.build();
   }
 
@@ -73,31 +73,6 @@ public final class RecordMessages {
 
   private static byte @Nullable [] value(Record plain) {
     return plain.hasValue() ? plain.getValue().toByteArray() : null;
-  }
-
-  private static Record toPlain(LogRecord logged) {
-    Record.Builder plain =
-        Record.newBuilder().setOffset(logged.offset()).setTimestampMillis(logged.timestampMillis());
-    byte[] key = logged.key();
-    if (key != null) {
-      plain.setKey(UnsafeByteOperations.unsafeWrap(key));
-    }
-    byte[] value = logged.value();
-    if (value != null) {
-      plain.setValue(UnsafeByteOperations.unsafeWrap(value));
-    }
-    for (dev.funes.record.Header header : logged.headers()) {
-      plain.addHeaders(toPlain(header));
-    }
-    return plain.build();
-  }
-
-  private static Header toPlain(dev.funes.record.Header header) {
-    Header.Builder plain = Header.newBuilder().setName(header.name());
-    byte @Nullable [] value = header.value();
-    return value == null
-        ? plain.build()
-        : plain.setValue(UnsafeByteOperations.unsafeWrap(value)).build();
   }
 
   private static List<dev.funes.record.Header> headers(Record plain) {
