@@ -11,6 +11,8 @@ import java.util.List;
  * @param decoded true for records; false for batches, in which fillers replace transaction markers
  *     and records that the isolation hides
  * @param filter an expression that selects decoded records; empty for all records
+ * @param prefersLeader true to read from the node that leads a partition when the fetch starts,
+ *     even if this node has a replica. A follower learns of a commit up to 50 ms later
  */
 public record FetchSpec(
     List<FetchRange> ranges,
@@ -18,8 +20,20 @@ public record FetchSpec(
     int responseBytesMax,
     boolean decoded,
     String filter,
-    Isolation isolation) {
+    Isolation isolation,
+    boolean prefersLeader) {
   public FetchSpec {
     ranges = List.copyOf(ranges);
+  }
+
+  /** A fetch that reads this node's replicas, where it has them. */
+  public FetchSpec(
+      List<FetchRange> ranges,
+      boolean follow,
+      int responseBytesMax,
+      boolean decoded,
+      String filter,
+      Isolation isolation) {
+    this(ranges, follow, responseBytesMax, decoded, filter, isolation, false);
   }
 }

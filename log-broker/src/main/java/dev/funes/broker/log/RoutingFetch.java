@@ -167,6 +167,10 @@ final class RoutingFetch implements FetchSession {
       return CompletableFuture.completedFuture(remote(range, group));
     }
 
+    NodeId leader = spec.prefersLeader() && !context.forwarded() ? replica.leader(group) : null;
+    if (leader != null && !leader.equals(replica.self())) {
+      return CompletableFuture.completedFuture(new Source.Remote(range, leader));
+    }
     PartitionReader part =
         new PartitionReader(replica, range, id, spec.isolation(), pump.waker(), this::elsewhere);
     if (spec.follow() && range.offset() <= part.localEnd()) {

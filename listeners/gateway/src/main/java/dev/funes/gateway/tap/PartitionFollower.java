@@ -13,6 +13,7 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.record.LogRecord;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,10 +23,15 @@ import org.jspecify.annotations.Nullable;
  * Reads the committed records of a partition in order and once each. When the fetch fails, as it
  * does when a node stops or replicas move, the follower opens another at its position.
  *
+ * <p>A range without an end is read from the leader, which has each record first. That fetch is
+ * renewed regularly, so it follows leadership and does not stay with a node that hangs. After a
+ * failure the local replica, if there is one, serves until the next renewal.
+ *
  * <p>The follower and its reader are confined to one thread.
  */
 final class PartitionFollower {
   private static final long RETRY_MILLIS = 100;
+  private static final long RENEW_MILLIS = 5_000;
 
   /** How many results may wait for the thread. */
   private static final int QUEUED_RESULTS_MAX = 2;
@@ -47,6 +53,7 @@ final class PartitionFollower {
   private final Reader reader;
   private long position;
   private @Nullable Fetch fetch;
+  private @Nullable Future<?> timer;
   private boolean closed;
 
   /**
@@ -74,6 +81,15 @@ final class PartitionFollower {
   }
 
   void start() {
+    open(isEndless());
+  }
+
+  private boolean isEndless() {
+    return range.untilOffset() == FetchRange.NO_END;
+  }
+
+  private void open(boolean prefersLeader) {
+    cancel();
     if (closed) {
       return;
     }
@@ -81,9 +97,13 @@ final class PartitionFollower {
         new FetchRange(
             range.topic(), range.partition(), position, range.untilOffset(), range.topicId());
     var spec =
-        new FetchSpec(List.of(rest), true, chunkBytesMax, true, "", Isolation.READ_COMMITTED);
+        new FetchSpec(
+            List.of(rest), true, chunkBytesMax, true, "", Isolation.READ_COMMITTED, prefersLeader);
     Fetch opened = new Fetch();
     fetch = opened;
+    if (isEndless()) {
+      timer = thread.schedule(this::start, RENEW_MILLIS, TimeUnit.MILLISECONDS);
+    }
     try {
       FetchSession session = log.openFetch(context, spec, opened);
       opened.session = session;
@@ -103,6 +123,9 @@ final class PartitionFollower {
       fetch.session.cancel();
     }
     fetch = null;
+    if (timer != null) {
+      timer.cancel(false);
+    }
   }
 
   private void handle(FetchResult.Content content) {
@@ -133,7 +156,7 @@ final class PartitionFollower {
       lose(error);
     } else {
       cancel();
-      var _ = thread.schedule(this::start, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+      timer = thread.schedule(() -> open(false), RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 

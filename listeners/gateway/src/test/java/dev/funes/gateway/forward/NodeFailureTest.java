@@ -6,6 +6,13 @@ import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.FetchSession;
+import dev.funes.broker.FetchSink;
+import dev.funes.broker.FetchSpec;
+import dev.funes.broker.Isolation;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
@@ -20,6 +27,7 @@ import dev.funes.proto.v1.StoredTap;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,6 +52,29 @@ class NodeFailureTest {
     publisher.publish("", replies.queue, "reply");
     assertThat(text(replies.next())).isEqualTo("reply");
     owner.api.close().join();
+  }
+
+  @Test
+  void aFetchThatPrefersTheLeaderIsServedByItOnEveryNode() {
+    TestClient first = new TestClient(CLUSTER, 1);
+    first.exchange("led", EXCHANGE_TYPE_FANOUT, false);
+    first.publish("led", "", "m");
+    var range = new FetchRange("exchange.led", 0, 0, FetchRange.NO_END, 0);
+    var spec = new FetchSpec(List.of(range), true, 0, true, "", Isolation.READ_COMMITTED, true);
+
+    for (int node = 1; node <= 3; node++) {
+      TestClient client = new TestClient(CLUSTER, node);
+      await(
+          () -> {
+            FirstResult sink = new FirstResult();
+            FetchSession session = client.broker.log().openFetch(client.context, spec, sink);
+            session.start();
+            FetchResult result = sink.result.join();
+            session.cancel();
+            assertThat(result.content()).isInstanceOf(FetchResult.Records.class);
+            assertThat(result.source().follower()).isFalse();
+          });
+    }
   }
 
   @Test
@@ -123,5 +154,29 @@ class NodeFailureTest {
             .setNodeId(node)
             .build();
     Futures.retry(() -> client.broker.cluster().transferLeader(client.context, request)).join();
+  }
+
+  private static final class FirstResult implements FetchSink {
+    final CompletableFuture<FetchResult> result = new CompletableFuture<>();
+
+    @Override
+    public boolean isReady() {
+      return true;
+    }
+
+    @Override
+    public int send(FetchResult next) {
+      result.complete(next);
+      return 0;
+    }
+
+    @Override
+    public void complete() {}
+
+    @Override
+    public void fail(BrokerError error) {
+      result.complete(
+          new FetchResult("", 0, 0, FetchResult.Source.UNKNOWN, new FetchResult.Failed(error)));
+    }
   }
 }
