@@ -8,6 +8,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.FunesException;
 import dev.funes.client.NewQueue;
 import dev.funes.client.Producer;
 import dev.funes.client.QueueConsumer;
@@ -118,6 +119,29 @@ class QueueEngineTest {
   }
 
   @Test
+  void delayedRecordsAreStoredAndPurgedInSeveralSteps() {
+    create("delayed");
+    try (Producer producer = Producer.open(config)) {
+      for (int i = 0; i < 5_000; i++) {
+        var _ =
+            producer.send(
+                TestClients.record("delayed", 0, "later").withDelay(Duration.ofHours(1 + i % 7)));
+      }
+      producer
+          .send(TestClients.record("delayed", 0, "soon").withDelay(Duration.ofMillis(500)))
+          .join();
+    }
+    try (QueueConsumer consumer = QueueConsumer.open(config, "delayed")) {
+      assertThat(values(receive(consumer, 1))).containsExactly("soon");
+      assertThat(figures("delayed").delayed()).isEqualTo(5_000);
+      await()
+          .ignoreException(FunesException.class)
+          .until(() -> admin.queues().purge("delayed") >= 0);
+      assertThat(figures("delayed").delayed()).isZero();
+    }
+  }
+
+  @Test
   void aCorruptBatchIsDeliveredAfterItsRepair() throws IOException {
     admin.createTopic("rotten", 1, TopicSettings.DEFAULTS);
     List<String> values = List.of("first", "second", "third");
@@ -166,6 +190,7 @@ class QueueEngineTest {
         Settlement.newBuilder()
             .setAction(Settlement.Action.ACK)
             .setReceipt(Receipt.newBuilder().setQueueId(queueId));
+    figures("alone"); // An earlier read barrier at the same index must not count.
     FunesNode leader = leader("alone");
     QueuePeerApi engine = leader.broker().queuePeers();
     CLUSTER.nodes().stream()

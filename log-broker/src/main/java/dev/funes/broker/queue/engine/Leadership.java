@@ -27,6 +27,10 @@ final class Leadership {
   private final int number;
   private final Map<Long, LiveShard> shards = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
+
+  /** The read barriers in flight. Without a leader they would only end with their timeout. */
+  private final Map<Object, CompletableFuture<Void>> barriers = new ConcurrentHashMap<>();
+
   private volatile boolean ready;
 
   Leadership(EngineContext context, DataGroup group) {
@@ -107,25 +111,29 @@ final class Leadership {
   /** Fails the calls of all shards. */
   void end() {
     if (!ended.getAndSet(true)) {
+      barriers.values().forEach(each -> each.cancel(false));
       shards().forEach(LiveShard::wake);
     }
   }
 
   /** Succeeds only if no other node was the leader when it was called. */
   CompletableFuture<Void> confirm() {
-    return group
-        .readBarrier()
-        .handleAsync(
-            (_, failure) -> {
-              // A follower passes a read barrier too, so check who leads afterwards.
-              if (failure != null
-                  || !isCurrent()
-                  || !context.replica().self().equals(group.leader())) {
-                throw new BrokerException(ended());
-              }
-              return null;
-            },
-            context.fetches());
+    CompletableFuture<Void> passed = group.readBarrier().copy();
+    Object key = new Object();
+    barriers.put(key, passed);
+    if (ended.get()) {
+      passed.cancel(false);
+    }
+    return passed.handleAsync(
+        (_, failure) -> {
+          barriers.remove(key);
+          // A follower passes a read barrier too, so check who leads afterwards.
+          if (failure != null || !isCurrent() || !context.replica().self().equals(group.leader())) {
+            throw new BrokerException(ended());
+          }
+          return null;
+        },
+        context.fetches());
   }
 
   BrokerError ended() {

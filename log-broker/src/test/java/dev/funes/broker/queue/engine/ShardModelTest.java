@@ -15,13 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +50,7 @@ final class ShardModelTest {
   private final Map<Long, ModelRecord> byPosition = new HashMap<>();
   private Random random;
   private TestShard test;
+  private ModelRules rules;
   private long epoch;
 
   @Test
@@ -79,6 +78,7 @@ final class ShardModelTest {
                     .setTtlMillis(chance(4) ? 8_000 : -1)
                     .setLengthMax(chance(4) ? 10 : -1)
                     .setFilter(chance(15) ? "key != 'k0'" : ""));
+    rules = new ModelRules(test, records);
     AtomicLong nanos = new AtomicLong();
     test.nanos = () -> nanos.addAndGet(chance(20) ? 1_000_000_000 : 0); // Ends a budget anywhere.
     test.windowRoom = chance(3) ? 0 : test.windowRoom;
@@ -196,31 +196,7 @@ final class ShardModelTest {
 
   private void delivered(String holder, long sentMillis, Delivery delivery) {
     ModelRecord model = model(delivery.getReceipt());
-    assertThat(model.selected).as("%s matches the filter", model).isTrue();
-    assertThat(model.ackConfirmed && model.rewinds == 0).as("%s was acked", model).isFalse();
-    assertThat(model.isHeld(test.now)).as("%s is leased", model).isFalse();
-    if (!model.maybeRedriven) {
-      assertThat(test.now)
-          .isGreaterThanOrEqualTo(model.notBeforeMillis)
-          .isLessThan(model.expiresMillis);
-    }
-    if (model.delivery != null) {
-      assertThat(delivery.getReceipt().getLeaseId())
-          .isGreaterThan(model.delivery.getReceipt().getLeaseId());
-    }
-    if (!model.countUnknown && !model.maybeRedriven && model.rewinds == 0) {
-      assertThat(delivery.getDeliveryCount())
-          .isEqualTo(model.delivery == null ? 1 : model.delivery.getDeliveryCount() + 1);
-    }
-    if (test.queue.getSettings().getDeliveriesMax() > 0) {
-      assertThat(delivery.getDeliveryCount())
-          .isBetween(1, test.queue.getSettings().getDeliveriesMax());
-    }
-    if (test.queue.getSettings().getOrderedByKey() && model.key != null) {
-      records.stream()
-          .filter(other -> other.partition == model.partition && model.key.equals(other.key))
-          .forEach(other -> checkOrder(model, other));
-    }
+    rules.checkDelivery(model, delivery);
     model.delivery = delivery;
     model.holder = holder;
     model.countUnknown = false;
@@ -231,18 +207,6 @@ final class ShardModelTest {
             : Math.min(delivery.getDeadlineMillis(), sentMillis + Holders.TIMEOUT_MILLIS);
     releasing.forEach(released -> mayRelease(model, released));
     received.add(delivery);
-  }
-
-  private void checkOrder(ModelRecord model, ModelRecord other) {
-    if (other.isHeld(test.now)) {
-      throw new AssertionError(other + " holds the key of " + model);
-    }
-    if (other.offset() < model.offset()
-        && other.rewinds == 0
-        && !other.wasDead
-        && !isExcused(other)) {
-      throw new AssertionError(other + " is unsettled and precedes " + model);
-    }
   }
 
   private void settle(List<Delivery> deliveries, Settlement.Action action) {
@@ -306,7 +270,7 @@ final class ShardModelTest {
     noteDeadLetters();
     checks.forEach(Runnable::run);
     checks.clear();
-    checkRows();
+    rules.checkRows();
     if (chance(25)) {
       failOver();
     }
@@ -328,46 +292,11 @@ final class ShardModelTest {
     }
   }
 
-  /** A new leader loads what this one has in memory, and each record is in one place. */
-  private void checkRows() {
-    Shard loaded = test.load();
-    for (Part part : test.shard.parts()) {
-      Part copy = loaded.part(part.partition());
-      assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(part.window().from(0)));
-      assertThat(copy.figures().head().withNext(0)).isEqualTo(part.figures().head().withNext(0));
-      assertThat(copy.figures().heldOffset()).isEqualTo(part.figures().heldOffset());
-      List<Long> offsets = new ArrayList<>();
-      part.window()
-          .from(0)
-          .forEach(run -> LongStream.range(run.from(), run.to()).forEach(offsets::add));
-      assertThat(offsets).hasSize(part.window().size());
-      assertThat(test.windowRoom > 0 || offsets.size() <= 16).isTrue();
-      stored(part, RowKeys.WAITING).forEach(offsets::add);
-      stored(part, RowKeys.DEAD).forEach(offsets::add);
-      assertThat(stored(part, RowKeys.DUE).count()).isEqualTo(part.waiting().count());
-      assertThat((long) Set.copyOf(offsets).size())
-          .isEqualTo(offsets.size())
-          .isEqualTo(part.window().size() + part.waiting().count() + part.dead().count());
-      assertThat(
-              part.rewind().isClearing()
-                  || offsets.stream().allMatch(offset -> offset < copy.next()))
-          .isTrue();
-    }
-  }
-
-  private LongStream stored(Part part, byte kind) {
-    return test
-        .rows
-        .subMap(RowKeys.of(part.partition(), kind), RowKeys.end(part.partition(), kind))
-        .keySet()
-        .stream()
-        .mapToLong(RowKeys::offset);
-  }
-
   private void noteDeadLetters() {
     boolean redriving = test.shard.unanswered().stream().anyMatch(RedriveCall.class::isInstance);
     for (Part part : test.shard.parts()) {
-      stored(part, RowKeys.DEAD)
+      rules
+          .stored(part, RowKeys.DEAD)
           .forEach(offset -> byPosition.get(position(part.partition(), offset)).wasDead = true);
       // A record can die and be redriven in one step.
       for (Waiting each : part.waiting().scan(0, Long.MAX_VALUE, Integer.MAX_VALUE)) {
@@ -394,7 +323,9 @@ final class ShardModelTest {
       finishCalls();
     }
     for (ModelRecord each : records) {
-      assertThat(isExcused(each) || test.shard.part(each.partition).dead().contains(each.offset()))
+      assertThat(
+              rules.isExcused(each)
+                  || test.shard.part(each.partition).dead().contains(each.offset()))
           .as("%s is accounted for", each)
           .isTrue();
     }
@@ -409,12 +340,6 @@ final class ShardModelTest {
         && part.waiting().count() == 0
         && part.next() == part.log().end()
         && !part.rewind().isClearing();
-  }
-
-  private boolean isExcused(ModelRecord model) {
-    return model.maybeDone
-        || !model.selected
-        || !test.logs.get(model.partition).records.containsKey(model.offset());
   }
 
   private ModelRecord model(Receipt receipt) {

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,7 +12,9 @@ import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -274,6 +277,37 @@ final class ShardRecordsTest {
     assertThat(test.log().follows).isFalse();
     assertThat(test.last.wakeMillis()).isEqualTo(Step.NO_WAKE);
     assertThat(test.rows).isEmpty();
+  }
+
+  @Test
+  void aRecordThatIsTooCostlyForTheFilterBecomesADeadLetter() {
+    test = new TestShard(1, settings -> settings.setFilter("json.all(a, json.all(b, a == b))"));
+    byte[] list = ("[" + "1,".repeat(199) + "1]").getBytes(UTF_8);
+    test.log().records.put(test.log().end++, new LogRecord(0, 0, null, list, List.of()));
+    assertThat(test.deadLetters().getFirst().getDetail()).contains("10000 loop iterations");
+  }
+
+  @Test
+  void deadLettersForATargetAreReportedAtOnceAndThenEverySecond() {
+    test =
+        new TestShard(
+            1,
+            settings ->
+                settings.setDeadLetters(
+                    DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.TO_QUEUE)));
+    DeadLetterNotices notices = new DeadLetterNotices();
+    List<Long> times = new ArrayList<>();
+    long start = test.now;
+    test.append(1, null);
+    test.settle(test.lease("", 1), REJECT, 0);
+    for (int i = 0; i < 8; i++) {
+      if (i == 4) {
+        test.call(new RedriveCall(RedrivePartsRequest.newBuilder().setDiscard(true).build()));
+      }
+      notices.report(test.last, test.shard.figures(), (_, _) -> times.add(test.now - start));
+      test.pass(500);
+    }
+    assertThat(times).containsExactly(0L, 1_000L);
   }
 
   private List<DeadLetterReason> reasons() {
