@@ -20,7 +20,7 @@ import org.awaitility.core.ConditionFactory;
 
 /** Shortcuts for RabbitMQ's Java client. */
 final class Amqp {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("amqp.patience", 60));
 
   private Amqp() {}
 

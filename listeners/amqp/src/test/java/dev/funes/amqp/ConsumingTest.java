@@ -1,6 +1,7 @@
 package dev.funes.amqp;
 
 import static dev.funes.amqp.Amqp.PATIENCE;
+import static dev.funes.amqp.Amqp.describe;
 import static dev.funes.amqp.Amqp.error;
 import static dev.funes.amqp.Amqp.eventually;
 import static dev.funes.amqp.Amqp.get;
@@ -12,13 +13,14 @@ import static dev.funes.amqp.Amqp.text;
 import static dev.funes.amqp.TestBroker.onlyFunes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.GetResponse;
 import dev.funes.amqp.wire.Field;
 import dev.funes.amqp.wire.Method;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -203,15 +205,7 @@ class ConsumingTest {
     owner.getConnection().close();
 
     for (String gone : List.of(exclusive, shared)) {
-      eventually()
-          .untilAsserted(
-              () -> {
-                try (Channel probe = channel.getConnection().createChannel()) {
-                  assertThatThrownBy(() -> probe.queueDeclarePassive(gone))
-                      .rootCause()
-                      .hasMessageContaining("NOT_FOUND");
-                }
-              });
+      eventually().until(() -> isMissing(gone));
     }
   }
 
@@ -254,5 +248,12 @@ class ConsumingTest {
         slow.expect(Method.BASIC_DELIVER);
       }
     }
+  }
+
+  private boolean isMissing(String name) throws IOException {
+    Channel probe = channel.getConnection().createChannel();
+    boolean failed = catchThrowable(() -> probe.queueDeclarePassive(name)) != null;
+    probe.abort();
+    return failed && describe(probe.getCloseReason()).startsWith("channel 404");
   }
 }

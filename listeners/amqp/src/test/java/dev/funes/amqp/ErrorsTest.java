@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import java.util.Collections;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,8 @@ class ErrorsTest {
         .contains("channel 406", "1048576");
     assertThat(publishError(headers(Map.of("funes-exchange", "forged"))))
         .contains("channel 406", "'funes-exchange' has the reserved prefix");
+    assertThat(publishError(headers(Map.of("CC", Collections.nCopies(101, "key")))))
+        .contains("channel 406", "100");
     assertThat(publishError(headers(Map.of("x-delay", Long.MAX_VALUE))))
         .contains("channel 406", "invalid x-delay");
     Action largeTransaction =

@@ -9,13 +9,17 @@ import static dev.funes.amqp.Amqp.text;
 import static dev.funes.amqp.TestBroker.onlyFunes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.Frame;
 import dev.funes.amqp.wire.Method;
 import dev.funes.amqp.wire.WireWriter;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class FramesTest {
   @RegisterExtension static final TestBroker broker = new TestBroker();
 
-  private interface Input {
+  private interface Frames {
     void send(RawClient client) throws IOException;
   }
 
@@ -54,24 +58,25 @@ class FramesTest {
     assertThat(reason(c -> c.send(9, 0, new byte[0]))).endsWith("unknown frame type 9");
     assertThat(reason(c -> c.write(new byte[] {8, 0, 0, 0, 0, 0, 0, 0}))).contains("501", "0xce");
     assertThat(reason(c -> c.write(new byte[] {1, 0, 1, -1, -1, -1, -1})))
-        .contains("501", "frame_max (4096)");
+        .contains("501", "frame_max (65536)");
     assertThat(reason(c -> c.send(1, WireWriter.of(Method.QUEUE_DECLARE)))).startsWith("501");
     assertThat(reason(c -> c.send(1, new WireWriter().uint32(7)))).startsWith("540");
     assertThat(reason(c -> c.send(1, WireWriter.of(Method.BASIC_DELIVER)))).startsWith("503");
     assertThat(reason(c -> c.send(2, WireWriter.of(Method.TX_SELECT)))).startsWith("504");
     assertThat(reason(c -> c.send(1, WireWriter.of(Method.CHANNEL_OPEN)))).startsWith("504");
-    assertThat(reason(c -> c.send(11, WireWriter.of(Method.CHANNEL_OPEN)))).contains("channel_max");
+    assertThat(reason(c -> c.send(201, WireWriter.of(Method.CHANNEL_OPEN))))
+        .contains("channel_max");
     assertThat(reason(c -> c.send(Frame.BODY, 1, new byte[1]))).startsWith("505");
     assertThat(reason(c -> c.send(Frame.HEARTBEAT, 1, new byte[0]))).startsWith("505");
     assertThat(reason(c -> c.startPublish(1, "q", new ContentHeader(-1, Map.of()))))
         .startsWith("501");
-    Input longBody =
+    Frames longBody =
         c -> {
           c.startPublish(1, "q", oneByte);
           c.send(Frame.BODY, 1, new byte[2]);
         };
     assertThat(reason(longBody)).contains("501", "larger than its header declares");
-    Input noBody =
+    Frames noBody =
         c -> {
           c.startPublish(1, "q", oneByte);
           c.startPublish(1, "q", oneByte);
@@ -132,9 +137,40 @@ class FramesTest {
     }
   }
 
-  private static String reason(Input input) throws IOException {
+  @Test
+  void aConnectionWithTooManyPartialMessagesIsClosed() throws Exception {
+    Channel bystander = broker.channel();
     try (RawClient client = RawClient.open(broker.address())) {
-      input.send(client);
+      for (int channel = 2; channel <= 200; channel++) {
+        client.openChannel(channel);
+      }
+      assertThatThrownBy(
+              () -> {
+                for (int channel = 1; channel <= 200; channel++) {
+                  client.startPublish(channel, "q", new ContentHeader(1_000_000, Map.of()));
+                  for (int part = 0; part < 15; part++) {
+                    client.send(Frame.BODY, channel, new byte[65_000]);
+                  }
+                }
+                var _ = client.read();
+              })
+          .isInstanceOfAny(SocketException.class, EOFException.class);
+    }
+    assertThat(ready(bystander, queue(bystander))).isZero();
+  }
+
+  @Test
+  void theWarmUpLeavesItsQueueEmpty() throws Exception {
+    String queue = name();
+
+    AmqpWarmUp.run(broker.address(), queue, Duration.ZERO);
+
+    assertThat(ready(broker.channel(), queue)).isZero();
+  }
+
+  private static String reason(Frames frames) throws IOException {
+    try (RawClient client = RawClient.open(broker.address())) {
+      frames.send(client);
       return client.closeReason();
     }
   }

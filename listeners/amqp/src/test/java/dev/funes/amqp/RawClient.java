@@ -43,7 +43,10 @@ final class RawClient implements AutoCloseable {
     client.logIn(properties);
     client.send(
         0,
-        WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(10).uint32(4096).uint16(heartbeatSeconds));
+        WireWriter.of(Method.CONNECTION_TUNE_OK)
+            .uint16(200)
+            .uint32(65_536)
+            .uint16(heartbeatSeconds));
     client.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/").string("").bit(false));
     client.expect(Method.CONNECTION_OPEN_OK);
     client.openChannel(1);

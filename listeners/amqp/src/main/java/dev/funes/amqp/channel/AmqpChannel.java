@@ -75,6 +75,9 @@ final class AmqpChannel {
     methods.abort();
     backlog.forEach(command -> owner.countBacklog(-command.heapBytes()));
     backlog.clear();
+    if (current != null && current.method() == Method.BASIC_PUBLISH) {
+      endCurrent(); // It may be waiting for a quota, and now takes no further step.
+    }
   }
 
   /** Continues after the client has read earlier frames. */
@@ -113,17 +116,25 @@ final class AmqpChannel {
     }
     if (result.state() != Future.State.SUCCESS) {
       current = command;
+      owner.countBacklog(command.heapBytes());
       ticksWaited = 0;
       var _ = result.whenCompleteAsync((_, failure) -> completed(command, failure), session.loop());
     }
   }
 
   private void completed(Command command, @Nullable Throwable failure) {
-    current = null;
+    endCurrent();
     if (failure != null) {
       fail(Failures.of(failure), command.method());
     }
     run();
+  }
+
+  private void endCurrent() {
+    if (current != null) {
+      owner.countBacklog(-current.heapBytes());
+      current = null;
+    }
   }
 
   private void fail(AmqpException error, Method method) {

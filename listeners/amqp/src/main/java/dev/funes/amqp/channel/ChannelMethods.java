@@ -120,10 +120,15 @@ final class ChannelMethods {
 
   private CompletableFuture<Void> publish(Publish publish) {
     if (transaction == null) {
-      return publishes.send(publish);
+      return send(publish);
     }
     transaction.add(publish);
     return Session.DONE;
+  }
+
+  /** Waits before the publish, so that a new channel or connection is no way around a quota. */
+  private CompletableFuture<Void> send(Publish publish) {
+    return after(session.gateway().capacity(), () -> publishes.send(publish));
   }
 
   private CompletableFuture<Void> acknowledge(Method method, WireReader in) {
@@ -224,9 +229,9 @@ final class ChannelMethods {
    */
   private CompletableFuture<Void> commit(Transaction open) {
     while (!open.publishes.isEmpty()) {
-      CompletableFuture<Void> capacity = publishes.send(open.publishes.remove());
-      if (!capacity.isDone()) {
-        return after(capacity, () -> commit(open));
+      CompletableFuture<Void> sent = send(open.publishes.remove());
+      if (!sent.isDone()) {
+        return after(sent, () -> commit(open));
       }
     }
     return whenIdle(

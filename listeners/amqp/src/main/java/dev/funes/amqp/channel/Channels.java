@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** The channels of one connection. Only its event loop calls it. */
@@ -23,6 +24,8 @@ public final class Channels {
   private final int channelMax;
   private final BiConsumer<AmqpException, Method> failConnection;
   private final Map<Integer, AmqpChannel> open = new HashMap<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private boolean closing;
   private long backlogBytes;
   private long heldBytes;
   private boolean blocked;
@@ -96,20 +99,36 @@ public final class Channels {
     open.values().forEach(AmqpChannel::abort);
   }
 
-  /** Completes when every channel has run its commands and released its messages. Never fails. */
-  public CompletableFuture<Void> end() {
+  /**
+   * Lets the channels run the commands that they have, and then ends the use of the gateway.
+   * Further calls return the same result, which never fails.
+   */
+  public CompletableFuture<Void> close(int drainMillisMax) {
+    if (!closing) {
+      closing = true;
+      session.output().stopDeliveries();
+      var _ =
+          endAll()
+              .completeOnTimeout(null, drainMillisMax, TimeUnit.MILLISECONDS)
+              .thenComposeAsync(_ -> closeGateway(), session.loop())
+              .whenComplete((_, _) -> closed.complete(null));
+    }
+    return closed;
+  }
+
+  private CompletableFuture<Void> closeGateway() {
+    abort();
+    var _ = endAll();
+    session.meters().channels.addAndGet(-open.size());
+    open.clear();
+    return session.gateway().close();
+  }
+
+  private CompletableFuture<Void> endAll() {
     return CompletableFuture.allOf(
         List.copyOf(open.values()).stream()
             .map(AmqpChannel::end)
             .toArray(CompletableFuture[]::new));
-  }
-
-  /** Ends the connection's use of the gateway. Never fails. */
-  public CompletableFuture<Void> close() {
-    abort();
-    session.meters().channels.addAndGet(-open.size());
-    open.clear();
-    return session.gateway().close();
   }
 
   void remove(int number) {

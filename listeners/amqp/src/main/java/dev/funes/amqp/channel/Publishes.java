@@ -74,7 +74,7 @@ final class Publishes {
     }
     // Results that wait behind a slow one no longer count against the gateway's capacity.
     boolean isFull = heapBytes > 2L * session.limits().connectionBytesMax();
-    return isFull || next.routed().isCompletedExceptionally() ? idle : session.gateway().capacity();
+    return isFull || next.routed().isCompletedExceptionally() ? idle : Session.DONE;
   }
 
   /** Completes on the event loop when no publish is in flight. Never fails. */

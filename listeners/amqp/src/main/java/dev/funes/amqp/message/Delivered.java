@@ -78,13 +78,15 @@ public final class Delivered {
 
   private void readHeaders(Message message, Notes notes) {
     List<Header> contentTypes = new ArrayList<>();
+    Map<String, byte @Nullable []> values = new LinkedHashMap<>();
     for (Header header : message.headers()) {
       if (header.name().equals(MessageHeaders.CONTENT_TYPE)) {
         contentTypes.add(header);
       } else if (!header.name().startsWith(HeaderNames.RESERVED_PREFIX)) {
-        addHeader(header.name(), header.value(), notes);
+        values.put(header.name(), header.value());
       }
     }
+    values.forEach((name, value) -> addHeader(name, value, notes));
     if (!contentTypes.isEmpty() && notes.hint(MessageHeaders.CONTENT_TYPE) != null) {
       addHeader(MessageHeaders.CONTENT_TYPE, contentTypes.removeLast().value(), notes);
     }

@@ -6,7 +6,6 @@ import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.Field;
 import dev.funes.amqp.wire.Property;
 import dev.funes.amqp.wire.ReplyCode;
-import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record Published(Message message, List<String> moreRoutingKeys) {
   private static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
   private static final long EXPIRATION_MILLIS_MAX = Duration.ofDays(3650).toMillis();
-  private static final int ROUTING_KEYS_MAX = 100;
 
   /** Throws an {@link AmqpException} if a property or header is invalid. */
   public static Published of(
@@ -120,12 +118,6 @@ public record Published(Message message, List<String> moreRoutingKeys) {
         throw invalid("invalid message: the header '" + name + "' must be an array of strings");
       }
       field.asArray().stream().filter(Field::isString).map(Field::asString).forEach(keys::add);
-    }
-    if (keys.size() > ROUTING_KEYS_MAX
-        || keys.stream().anyMatch(key -> key.length() > WireWriter.SHORT_BYTES_MAX)) {
-      throw invalid(
-          "CC and BCC must have at most %d routing keys of at most %d characters"
-              .formatted(ROUTING_KEYS_MAX, WireWriter.SHORT_BYTES_MAX));
     }
     return keys;
   }

@@ -7,6 +7,7 @@ import dev.funes.amqp.channel.Failures;
 import dev.funes.amqp.channel.Session;
 import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.Frame;
+import dev.funes.amqp.wire.Input;
 import dev.funes.amqp.wire.Method;
 import dev.funes.amqp.wire.Output;
 import dev.funes.amqp.wire.ReplyCode;
@@ -15,11 +16,10 @@ import dev.funes.amqp.wire.WireWriter;
 import dev.funes.listener.Client;
 import dev.funes.listener.MemoryBudget;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,12 +61,11 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
   private final Handshake handshake;
   private final MemoryBudget.Share memory;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private ByteBuf input = Unpooled.EMPTY_BUFFER;
+  private final Input input = new Input();
   private State state = State.GREETING;
   private boolean inHandshakeStep;
   private boolean closeSent;
   private @Nullable Channels channels;
-  private @Nullable CompletableFuture<Void> released;
 
   AmqpConnection(Transport transport, Client client) {
     this.transport = transport;
@@ -112,7 +111,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {
-    input = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(socket.alloc(), input, (ByteBuf) bytes);
+    input.add((ByteBuf) bytes);
     run(heartbeats::noteActivity);
   }
 
@@ -154,7 +153,9 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
       readInput();
       socket.config().setAutoRead(isReading());
       memory.set(
-          input.capacity() + output.unreadBytes() + (channels == null ? 0 : channels.heapBytes()));
+          input.capacityBytes()
+              + output.unreadBytes()
+              + (channels == null ? 0 : channels.heapBytes()));
     } catch (RuntimeException | Error e) {
       crash(e);
     }
@@ -168,38 +169,31 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void readInput() {
-    if (state == State.GREETING) {
+    if (state == State.GREETING && input.hasProtocolHeader()) {
       readProtocolHeader();
     }
     while ((state == State.RUNNING || state == State.CLOSING) && isReading() && readFrame()) {}
-    if (state == State.DEAF || !input.isReadable()) {
-      input.release();
-      input = Unpooled.EMPTY_BUFFER;
-    } else {
-      input.discardSomeReadBytes();
+    if (state == State.DEAF) {
+      input.clear();
     }
+    input.compact();
   }
 
   private void readProtocolHeader() {
-    ByteBuf header = Handshake.protocolHeader();
-    if (input.readableBytes() < header.readableBytes()) {
-      return;
-    }
-    if (input.readSlice(header.readableBytes()).equals(header)) {
+    if (input.readProtocolHeader()) {
       state = State.RUNNING;
       handshake.sendStart();
     } else {
       state = State.DEAF;
       log("it did not send the protocol header of AMQP 0-9-1", null);
-      var _ = socket.write(header);
-      output.flushAndClose();
+      var _ = socket.writeAndFlush(Input.protocolHeader()).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
   private boolean readFrame() {
     Frame frame;
     try {
-      frame = Frame.read(input, output.frameBytesMax());
+      frame = input.readFrame(output.frameBytesMax());
     } catch (AmqpException e) {
       fail(e, 0);
       state = State.DEAF;
@@ -332,22 +326,8 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Ends the channels and the use of the gateway, once. The result never fails. */
   private CompletableFuture<Void> release(int drainMillisMax) {
-    Channels open = channels;
-    if (released == null) {
-      output.stopDeliveries();
-      released = new CompletableFuture<>();
-      CompletableFuture<Void> result = released;
-      var closed =
-          open == null
-              ? completedFuture(null)
-              : open.end()
-                  .completeOnTimeout(null, drainMillisMax, TimeUnit.MILLISECONDS)
-                  .thenComposeAsync(_ -> open.close(), this::execute);
-      var _ = closed.whenComplete((_, _) -> result.complete(null));
-    }
-    return released;
+    return channels == null ? completedFuture(null) : channels.close(drainMillisMax);
   }
 
   private void crash(Throwable cause) {

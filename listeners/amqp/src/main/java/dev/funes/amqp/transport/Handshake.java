@@ -18,8 +18,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.listener.Client;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,6 @@ final class Handshake {
   /** The limit until the client has logged in and chosen its own. */
   static final int FIRST_FRAME_BYTES_MAX = 16 << 10;
 
-  private static final byte[] PROTOCOL_HEADER = {'A', 'M', 'Q', 'P', 0, 0, 9, 1};
   private static final int FRAME_BYTES_MIN = 4_096;
   private static final int FRAME_BYTES_MAX = 128 << 10;
   private static final int CHANNEL_MAX = 2_047;
@@ -70,10 +67,6 @@ final class Handshake {
     this.heartbeats = heartbeats;
     this.loop = loop;
     this.logins = new Logins(transport.broker(), client);
-  }
-
-  static ByteBuf protocolHeader() {
-    return Unpooled.wrappedBuffer(PROTOCOL_HEADER);
   }
 
   void sendStart() {

@@ -2,7 +2,6 @@ package dev.funes.amqp.wire;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -126,12 +125,6 @@ public final class Output {
   /** When the last frame was sent, by {@link System#nanoTime}. */
   public long writtenNanos() {
     return writtenNanos;
-  }
-
-  /** Closes the socket once it has taken all frames. */
-  public void flushAndClose() {
-    writeBuffer();
-    var _ = socket.writeAndFlush(socket.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
   }
 
   private void write(
