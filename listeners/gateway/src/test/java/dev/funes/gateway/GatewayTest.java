@@ -373,6 +373,8 @@ class GatewayTest {
     Stream.of(
             ann.publish("", "secret", ""),
             ann.publish("", "absent", ""),
+            ann.publish("", "funes.reply.secret:id", ""),
+            ann.publish("", "funes.reply.absent:id", ""),
             ann.publish("secret", "", ""),
             ann.publish("absent", "", ""),
             ann.api.publish(new Message("", "ann.q", null, null, List.of()), List.of("secret")),

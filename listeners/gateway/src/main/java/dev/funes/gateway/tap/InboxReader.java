@@ -9,16 +9,15 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.TopicSettings;
 import dev.funes.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +30,6 @@ final class InboxReader implements PartitionFollower.Reader {
   private static final long SEGMENT_BYTES = 16 << 20;
   private static final int CHUNK_BYTES_MAX = 256 << 10;
   private static final long WAIT_MILLIS_MAX = 10_000;
-  private static final long RETRY_MILLIS = 100;
-
-  /** Creating the inbox and reading its end offset can be repeated whatever their outcome was. */
-  private static final Set<ErrorCode> RETRIABLE =
-      Set.of(
-          ErrorCode.NOT_LEADER, ErrorCode.RETRY, ErrorCode.UNAVAILABLE, ErrorCode.UNKNOWN_OUTCOME);
 
   private record Waiter(long offset, CompletableFuture<Void> reached) {}
 
@@ -67,8 +60,8 @@ final class InboxReader implements PartitionFollower.Reader {
   CompletableFuture<Void> start() {
     if (started == null || started.isCompletedExceptionally()) {
       started =
-          retry(this::create)
-              .thenCompose(_ -> retry(this::endOffset))
+          Futures.retry(this::create)
+              .thenCompose(_ -> Futures.retry(this::endOffset))
               .thenAcceptAsync(this::follow, thread);
     }
     return started;
@@ -76,7 +69,7 @@ final class InboxReader implements PartitionFollower.Reader {
 
   /** Completes once every record that was committed before this call has been read. */
   CompletableFuture<Void> catchUp() {
-    return retry(this::endOffset).thenComposeAsync(this::whenRead, thread);
+    return Futures.retry(this::endOffset).thenComposeAsync(this::whenRead, thread);
   }
 
   /** The first offset that has not been passed to the taps. */
@@ -164,26 +157,5 @@ final class InboxReader implements PartitionFollower.Reader {
         .log()
         .listOffsets(context, List.of(OffsetQuery.stable(topic, 0)))
         .thenApply(results -> results.getFirst().offset());
-  }
-
-  private <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> call) {
-    return retry(call, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX));
-  }
-
-  private <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> call, long deadlineNanos) {
-    return CompletableFuture.completedFuture(null)
-        .thenCompose(_ -> call.get())
-        .exceptionallyComposeAsync(
-            failure -> {
-              BrokerError error = Errors.from(failure);
-              if (!RETRIABLE.contains(error.code()) || System.nanoTime() - deadlineNanos > 0) {
-                throw new BrokerException(error);
-              }
-              var later =
-                  CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, thread);
-              return CompletableFuture.runAsync(() -> {}, later)
-                  .thenCompose(_ -> retry(call, deadlineNanos));
-            },
-            thread);
   }
 }
