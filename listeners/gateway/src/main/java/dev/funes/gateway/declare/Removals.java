@@ -16,7 +16,6 @@ import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -89,24 +88,10 @@ public final class Removals {
   CompletableFuture<Void> delete(CatalogEntry entry) {
     Set<String> sources = sourcesOf(entry);
     CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
+    // The topic of an exchange stays if it existed before, or while a client's queue reads it.
     return definitions
-        .change(entry.topicId() == 0 ? change : withTopic(change, entry))
+        .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
         .thenCompose(_ -> deleteAbandoned(sources));
-  }
-
-  /** The topic of an exchange stays if it existed before, or while a client's queue reads it. */
-  private CatalogChange withTopic(CatalogChange change, CatalogEntry exchange) {
-    List<Queue> readers = broker.queueLookup().ofTopic(exchange.topicId());
-    if (exchange.ownsTopic() && readers.stream().allMatch(Queue::getInternal)) {
-      return change.deleteTopic(exchange.topicId());
-    }
-    CatalogChange all = change;
-    for (Queue queue : readers) {
-      if (queue.getInternal()) {
-        all = all.delete(CatalogKind.QUEUE.key(queue.getName()), CatalogChange.ANY);
-      }
-    }
-    return all;
   }
 
   private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {
