@@ -128,10 +128,26 @@ class ConsumingTest {
   }
 
   @Test
+  void aFullChannelLeavesTheMessagesOfItsOtherQueuesToOtherChannels() throws Exception {
+    String other = queue(channel);
+    channel.basicQos(1, true);
+    Inbox busy = new Inbox(channel, queue, false);
+    Inbox starved = new Inbox(channel, other, false);
+    send(channel, queue, "a");
+    assertThat(busy.bodies(1)).containsExactly("a");
+
+    send(channel, other, "b");
+
+    GetResponse message = get(broker.channel(), other);
+    assertThat(message.getEnvelope().isRedeliver()).isFalse();
+    assertThat(starved.deliveries).isEmpty();
+  }
+
+  @Test
   void celeryCanRaiseThePrefetchOfARunningConsumer() throws Exception {
     onlyFunes();
     send(channel, queue, "a", "b");
-    try (var celery = RawClient.open(broker.address(), Map.of("product", Field.of("py-amqp")), 0)) {
+    try (var celery = RawClient.open(broker.address(), Map.of("product", Field.of("py-amqp")))) {
       celery.qos(1);
       celery.expect(Method.BASIC_QOS_OK);
       celery.consume(queue);

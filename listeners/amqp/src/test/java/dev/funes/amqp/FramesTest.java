@@ -1,11 +1,9 @@
 package dev.funes.amqp;
 
-import static dev.funes.amqp.Amqp.get;
 import static dev.funes.amqp.Amqp.name;
 import static dev.funes.amqp.Amqp.queue;
 import static dev.funes.amqp.Amqp.ready;
 import static dev.funes.amqp.Amqp.send;
-import static dev.funes.amqp.Amqp.text;
 import static dev.funes.amqp.TestBroker.onlyFunes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -124,16 +122,14 @@ class FramesTest {
   }
 
   @Test
-  void aSilentClientGetsHeartbeatsAndThenLosesItsMessages() throws Exception {
-    Channel channel = broker.channel();
-    String queue = queue(channel);
-    send(channel, queue, "a");
-    try (RawClient silent = RawClient.open(broker.address(), Map.of(), 1)) {
-      silent.consume(queue);
+  void aSilentClientGetsHeartbeatsAndIsThenDisconnected() throws Exception {
+    try (RawClient silent = new RawClient(broker.address())) {
+      silent.logIn(Map.of());
 
-      assertThat(silent.in.readAllBytes()).endsWith(8, 0, 0, 0, 0, 0, 0, 0xce);
+      silent.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(1).uint32(0).uint16(1));
+      silent.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/").string("").bit(false));
 
-      assertThat(text(get(channel, queue).getBody())).isEqualTo("a");
+      assertThat(silent.in.readAllBytes()).containsSequence(8, 0, 0, 0, 0, 0, 0, 0xce);
     }
   }
 

@@ -34,19 +34,13 @@ final class RawClient implements AutoCloseable {
 
   /** Connects, and opens channel 1. */
   static RawClient open(String address) throws IOException {
-    return open(address, Map.of(), 0);
+    return open(address, Map.of());
   }
 
-  static RawClient open(String address, Map<String, Field> properties, int heartbeatSeconds)
-      throws IOException {
+  static RawClient open(String address, Map<String, Field> properties) throws IOException {
     RawClient client = new RawClient(address);
     client.logIn(properties);
-    client.send(
-        0,
-        WireWriter.of(Method.CONNECTION_TUNE_OK)
-            .uint16(200)
-            .uint32(65_536)
-            .uint16(heartbeatSeconds));
+    client.send(0, WireWriter.of(Method.CONNECTION_TUNE_OK).uint16(200).uint32(65_536).uint16(0));
     client.send(0, WireWriter.of(Method.CONNECTION_OPEN).string("/").string("").bit(false));
     client.expect(Method.CONNECTION_OPEN_OK);
     client.openChannel(1);

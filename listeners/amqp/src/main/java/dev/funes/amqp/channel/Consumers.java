@@ -67,14 +67,17 @@ final class Consumers {
     if (bytes != 0) {
       throw ReplyCode.NOT_IMPLEMENTED.error("prefetch_size!=0 (" + bytes + ")");
     }
-    if (global || session.traits().channelPrefetch()) {
-      int limit = count == 0 ? Unacked.COUNT_MAX : count;
-      channelRoom += limit - channelPrefetch;
-      channelPrefetch = limit;
-      scheduleRefill();
-    } else {
+    if (!global && !session.traits().channelPrefetch()) {
       consumerPrefetch = count;
+      return responder.ok(Method.BASIC_QOS_OK);
     }
+    int change = (count == 0 ? Unacked.COUNT_MAX : count) - channelPrefetch;
+    channelPrefetch += change;
+    channelRoom += change;
+    if (change < 0) {
+      return responder.ok(withdrawCredit(), false, Method.BASIC_QOS_OK);
+    }
+    scheduleRefill();
     return responder.ok(Method.BASIC_QOS_OK);
   }
 
@@ -145,8 +148,10 @@ final class Consumers {
 
   void tick() {
     tick++;
-    while (!waiting.isEmpty() && waiting.element().tick() < tick - 1) {
-      giveBack(waiting.remove());
+    if (!waiting.isEmpty() && waiting.element().tick() < tick - 1) {
+      var _ = withdrawCredit(); // Otherwise the same messages could be leased here again.
+      waiting.forEach(this::giveBack);
+      waiting.clear();
     }
   }
 
@@ -212,6 +217,12 @@ final class Consumers {
 
   private boolean isActive(QueueConsumer consumer) {
     return consumer.equals(byTag.get(consumer.tag));
+  }
+
+  private CompletableFuture<Void> withdrawCredit() {
+    var withdrawals = byTag.values().stream().map(QueueConsumer::withdraw);
+    return session.then(
+        CompletableFuture.allOf(withdrawals.toArray(CompletableFuture[]::new)), _ -> refill());
   }
 
   private void scheduleRefill() {

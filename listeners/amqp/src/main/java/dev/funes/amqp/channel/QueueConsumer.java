@@ -5,6 +5,7 @@ import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.Received;
 import dev.funes.gateway.Subscription;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,13 @@ final class QueueConsumer implements MessageSink {
       expected += more;
       subscription.grant(more);
     }
+  }
+
+  /** Takes back the credit for which nothing has been leased yet. Never fails. */
+  CompletableFuture<Void> withdraw() {
+    return subscription == null || noAck
+        ? Session.DONE
+        : session.then(subscription.withdraw().exceptionally(_ -> 0), unused -> expected -= unused);
   }
 
   /** A message that had arrived was sent to the client or returned to its queue. */

@@ -5,9 +5,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends heartbeats, and notices when those of the client stop. Only the event loop calls it. */
 final class Heartbeats {
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(AmqpConnection.TICK_MILLIS);
+
   private final Output output;
   private long intervalNanos;
-  private long readNanos = System.nanoTime();
+  private long silentNanos;
+  private long countedUntilNanos = System.nanoTime();
 
   Heartbeats(Output output) {
     this.output = output;
@@ -20,7 +23,8 @@ final class Heartbeats {
 
   /** The client has sent something, or cannot because the connection is not reading. */
   void noteActivity() {
-    readNanos = System.nanoTime();
+    silentNanos = 0;
+    countedUntilNanos = System.nanoTime();
   }
 
   /** Sends a heartbeat if one is due. Returns false if the client has missed two. */
@@ -29,10 +33,12 @@ final class Heartbeats {
       return true;
     }
     long now = System.nanoTime();
-    long nextCheckNanos = now + TimeUnit.MILLISECONDS.toNanos(AmqpConnection.TICK_MILLIS);
-    if (nextCheckNanos - output.writtenNanos() > intervalNanos / 2 && output.acceptsResponses()) {
+    if (now + TICK_NANOS - output.writtenNanos() > intervalNanos / 2 && output.acceptsResponses()) {
       output.heartbeat();
     }
-    return now - readNanos <= 2 * intervalNanos;
+    // A check that comes late counts as one tick, because a pause of this node is not silence.
+    silentNanos += Math.min(now - countedUntilNanos, TICK_NANOS);
+    countedUntilNanos = now;
+    return silentNanos <= 2 * intervalNanos;
   }
 }
