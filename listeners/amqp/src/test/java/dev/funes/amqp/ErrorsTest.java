@@ -135,6 +135,8 @@ class ErrorsTest {
     onlyFunes();
     Map<String, Object> unsupported =
         Map.of(
+            "x-message-ttl",
+            0,
             "x-max-priority",
             5,
             "x-max-length-bytes",

@@ -159,7 +159,7 @@ class FramesTest {
   void theWarmUpLeavesItsQueueEmpty() throws Exception {
     String queue = name();
 
-    AmqpWarmUp.run(broker.address(), queue, Duration.ZERO);
+    AmqpWarmUp.run(broker.address(), queue, Duration.ofMillis(300));
 
     assertThat(ready(broker.channel(), queue)).isZero();
   }

@@ -74,6 +74,10 @@ final class Arguments {
     if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
       throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
     }
+    if (queue.ttlMillis().orElse(1) == 0) {
+      // RabbitMQ hands such a message to a waiting consumer. Here every message would expire.
+      throw invalid(MESSAGE_TTL, "Funes does not support the value '0'");
+    }
     rejectAllBut(STORAGE);
     return queue;
   }
