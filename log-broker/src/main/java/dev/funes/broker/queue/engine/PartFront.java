@@ -57,8 +57,13 @@ final class PartFront {
               limitLength(step, credit);
               return true;
             });
-    boolean limited = step.rules().settings().getLengthMax() >= 0;
-    part.log().follow(limited || head == null || head.offset() != part.next());
+  }
+
+  /** False if an append changes nothing, because it would only lengthen the backlog. */
+  boolean awaitsAppend(Step step) {
+    return step.rules().settings().getLengthMax() >= 0
+        || head == null
+        || head.offset() != part.next();
   }
 
   boolean hasRecord(Step step) {

@@ -37,7 +37,6 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
       count += log.count(Math.clamp(part.next(), Math.min(log.start(), end), end), end);
       part.moveNext(end);
       part.front().reset();
-      log.follow(true);
       step.wakeIn(0);
     }
     step.storeHeads();

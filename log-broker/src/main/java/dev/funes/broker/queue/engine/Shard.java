@@ -143,6 +143,8 @@ final class Shard {
 
     holders.flush(step);
     parts().forEach(part -> part.flush(step));
+    // Not earlier, or the waiting calls would miss a record that is appended during the step.
+    parts().forEach(part -> part.log().follow(part.front().awaitsAppend(step)));
     if (step.storesHeads() || rows.isChanged()) {
       parts().forEach(part -> part.storeHead(step));
     }

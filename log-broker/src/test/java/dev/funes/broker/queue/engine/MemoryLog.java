@@ -21,6 +21,9 @@ final class MemoryLog implements PartLog {
   long reads;
   boolean follows;
 
+  /** Runs whenever a step asks for the end of the log. */
+  Runnable onEnd = () -> {};
+
   /** The headers are pairs of a name and a value. */
   LogRecord append(long timestampMillis, String key, Object... headers) {
     List<Header> list = new ArrayList<>();
@@ -51,6 +54,7 @@ final class MemoryLog implements PartLog {
 
   @Override
   public long end() {
+    onEnd.run();
     return end;
   }
 

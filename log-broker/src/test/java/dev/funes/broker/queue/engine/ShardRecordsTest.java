@@ -280,6 +280,20 @@ final class ShardRecordsTest {
   }
 
   @Test
+  void anAppendDuringAStepCausesAnotherStep() {
+    var first = test.submit(TestShard.leaseCall("a", 1, 1, 20_000));
+    var second = test.submit(TestShard.leaseCall("b", 1, 1, 20_000));
+    test.run();
+    test.append(1, null);
+
+    test.log().onEnd = () -> assertThat(test.log().follows).isTrue();
+    test.run();
+
+    assertThat(first).isDone();
+    assertThat(second).isNotDone();
+  }
+
+  @Test
   void aRecordThatIsTooCostlyForTheFilterBecomesADeadLetter() {
     test = new TestShard(1, settings -> settings.setFilter("json.all(a, json.all(b, a == b))"));
     byte[] list = ("[" + "1,".repeat(199) + "1]").getBytes(UTF_8);
