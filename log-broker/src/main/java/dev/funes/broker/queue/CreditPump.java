@@ -70,7 +70,7 @@ final class CreditPump {
   }
 
   void add(LeaderLink link) {
-    sources.forEach(CreditPump::interrupt);
+    sources.forEach(this::interrupt);
     sources.add(new Source(link));
   }
 
@@ -248,8 +248,9 @@ final class CreditPump {
                 executor);
   }
 
-  private static void interrupt(Source source) {
-    if (source.call != null && source.call.waits) {
+  /** After the session's last call, an interruption would register the holder again. */
+  private void interrupt(Source source) {
+    if (!stopped && source.call != null && source.call.waits) {
       source.call.waits = false;
       var _ = source.link.interrupt(); // If it fails, so does the call, or its wait ends.
     }

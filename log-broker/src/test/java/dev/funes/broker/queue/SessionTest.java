@@ -113,6 +113,17 @@ final class SessionTest {
   }
 
   @Test
+  void aSessionThatHasLeftNeverRegistersAgain() {
+    QueueSession session = consume(1);
+    session.grant(5);
+    session.leave().join();
+
+    var _ = session.withdraw();
+
+    assertThat(leaders.renewals.getLast().getKind()).isEqualTo(Kind.LEAVE);
+  }
+
+  @Test
   void onlyAnotherStreamReplacesASession() {
     QueueSession session = consume(1);
     session.grant(5);
