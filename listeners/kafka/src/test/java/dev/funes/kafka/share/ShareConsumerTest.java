@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -182,9 +184,7 @@ final class ShareConsumerTest {
 
   @Test
   void onlyCommittedRecordsThatCompactionKeptAreDelivered() throws Exception {
-    var topic =
-        new NewTopic("gaps", 1, (short) 1)
-            .configs(Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "1000"));
+    var topic = new NewTopic("gaps", 1, (short) 1).configs(Map.of("cleanup.policy", "compact"));
     try (ShareFixture group = new ShareFixture(CLUSTER, topic);
         var producer = group.producer(Map.of("transactional.id", "gaps"))) {
       producer.initTransactions();
@@ -202,6 +202,15 @@ final class ShareConsumerTest {
       commit(before);
       before.close();
 
+      var lag = new ConfigEntry("max.compaction.lag.ms", "1000");
+      group
+          .admin
+          .incrementalAlterConfigs(
+              Map.of(
+                  new ConfigResource(ConfigResource.Type.TOPIC, "gaps"),
+                  List.of(new AlterConfigOp(lag, AlterConfigOp.OpType.SET))))
+          .all()
+          .get();
       group.awaitCompactionOf(4);
       group.admin.deleteShareGroups(List.of("gaps")).all().get();
       var after = group.join(Map.of());

@@ -124,10 +124,12 @@ final class ShareFixture implements AutoCloseable {
     return new KafkaProducer<>(config(settings), new StringSerializer(), new StringSerializer());
   }
 
+  /** Appends one batch to each partition, so that a waiting consumer gets its records together. */
   void send(List<ProducerRecord<String, String>> records) {
-    try (var producer = producer(Map.of())) {
-      assertThat(records.stream().map(producer::send).toList())
-          .allSatisfy(each -> assertThat(each).succeedsWithin(PATIENCE));
+    try (var producer = producer(Map.of("linger.ms", 60_000))) {
+      var sent = records.stream().map(producer::send).toList();
+      producer.flush();
+      assertThat(sent).allSatisfy(each -> assertThat(each).succeedsWithin(PATIENCE));
     }
   }
 
