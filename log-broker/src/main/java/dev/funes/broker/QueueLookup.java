@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import java.util.List;
 import java.util.NavigableMap;
@@ -32,6 +33,16 @@ public interface QueueLookup {
 
   /** A read-only, live view of all queues by name, including internal ones. */
   NavigableMap<String, Queue> all();
+
+  /** True if a queue sends its dead letters to a queue of this name, which need not exist. */
+  default boolean isDeadLetterTarget(String queue) {
+    return all().values().stream()
+        .map(each -> each.getSettings().getDeadLetters())
+        .anyMatch(
+            policy ->
+                policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE
+                    && policy.getTarget().equals(queue));
+  }
 
   /** A queue that is too new for this node is unknown too, but is not deleted. */
   boolean isDeleted(long queueId);

@@ -11,6 +11,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.QueueAccess;
+import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -238,10 +239,17 @@ final class AuthorizedQueues implements QueueApi {
               Need.onTopic(
                       Operation.WRITE, Objects.requireNonNullElse(queues.topicOf(target), target))
                   .shownAs("the topic of the dead-letter queue"));
-      case TO_EXCHANGE ->
-          List.of(Need.onTopic(Operation.WRITE, ResourceNames.EXCHANGE_PREFIX + target));
+      case TO_EXCHANGE -> List.of(Need.onTopic(Operation.WRITE, exchangeTopic(target)));
       default -> List.of();
     };
+  }
+
+  /** A target that is not part of a topic's name is an exchange of the default virtual host. */
+  private static String exchangeTopic(String target) {
+    String topic = ResourceNames.EXCHANGE_PREFIX + target;
+    return !target.isEmpty() && TopicName.problem(topic) == null
+        ? topic
+        : ResourceNames.exchangeTopic(ResourceNames.DEFAULT_VIRTUAL_HOST, target);
   }
 
   private QueueApi api(RequestContext context, Operation operation) {

@@ -8,7 +8,6 @@ import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.FetchBytes;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -77,14 +76,9 @@ public final class NodeQueues implements AutoCloseable {
     return known == null ? null : known.getTopic();
   }
 
-  /** True if a queue sends its dead letters to a queue of this name, which need not exist. */
+  /** See {@link dev.funes.broker.QueueLookup#isDeadLetterTarget}. */
   public boolean isDeadLetterTarget(String queue) {
-    return definitions.lookup().all().values().stream()
-        .map(each -> each.getSettings().getDeadLetters())
-        .anyMatch(
-            policy ->
-                policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE
-                    && policy.getTarget().equals(queue));
+    return definitions.lookup().isDeadLetterTarget(queue);
   }
 
   @Override

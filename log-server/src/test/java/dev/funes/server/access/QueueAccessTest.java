@@ -103,6 +103,16 @@ final class QueueAccessTest {
   }
 
   @Test
+  void theEmptyDeadLetterExchangeIsTheDefaultExchange() {
+    clients.grant("router", "ALL group routed", "ALL topic routed", "WRITE topic exchange.*");
+    clients.grant("router", "DENY WRITE topic exchange.amq.default");
+    String request =
+        "name: 'routed' settings {dead_letters {action: TO_EXCHANGE routing_key: 'jobs'}}";
+
+    assertThat(call("router", "CreateQueue", request)).contains(DENIED, "exchange.amq.default");
+  }
+
+  @Test
   void deletingNeedsAPermissionOnlyOnATopicThatGoesWithTheQueue() {
     clients.grant("cleaner", "DELETE group attached", "DELETE group owning");
 

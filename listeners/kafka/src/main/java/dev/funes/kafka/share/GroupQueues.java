@@ -49,8 +49,12 @@ final class GroupQueues {
     return new RequestContext(client.principal(), client.connection(), false, true);
   }
 
+  /**
+   * Any creator can set the attribute. A group never creates a topic, so it does not own a queue
+   * whose deletion would delete one.
+   */
   static boolean owns(String group, Queue queue) {
-    return group.equals(queue.getAttributesMap().get(OWNER));
+    return !queue.getOwnsTopic() && group.equals(queue.getAttributesMap().get(OWNER));
   }
 
   /** Also requires the operation on a queue that the group does not own. */
@@ -114,10 +118,7 @@ final class GroupQueues {
 
   private CompletableFuture<Queue> create(RequestContext context, ShareGroup group, Topic topic) {
     String name =
-        QueueNames.of(group.id(), topic).stream()
-            .filter(each -> broker.queueLookup().byName(each) == null)
-            .findFirst()
-            .orElse(null);
+        QueueNames.of(group.id(), topic).stream().filter(this::isFree).findFirst().orElse(null);
     // Checked after the name is chosen, so that concurrent members cannot create two queues.
     if (name == null || select(group.id(), topic) != null) {
       throw new BrokerException(
@@ -140,6 +141,12 @@ final class GroupQueues {
               return groups.audited(context, "CreateQueue", group.id(), "queue " + name, created);
             })
         .thenCompose(created -> requireSameTopic(context, created.getQueue(), topic));
+  }
+
+  /** A queue named like a dead-letter target would let a reader of its topic write to it. */
+  private boolean isFree(String name) {
+    return broker.queueLookup().byName(name) == null
+        && !broker.queueLookup().isDeadLetterTarget(name);
   }
 
   /** If the topic was deleted meanwhile, the broker has created another for the queue. */

@@ -11,10 +11,17 @@ import static dev.funes.kafka.share.RawMember.ranges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.client.ClientConfig;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.QueueSettings;
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.kafka.access.SecureKafka;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.testing.FunesCluster;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -252,6 +259,54 @@ final class ShareProtocolTest {
   }
 
   @Test
+  void aGroupCannotTakeTheNameOfADeadLetterTarget() throws Exception {
+    kafka.createTopics("ledger");
+    kafka.grant("reader", "READ GROUP failed", "READ TOPIC ledger");
+    try (var funes = nativeAdmin()) {
+      funes.queues().create("failed", QueueSettings.DEFAULTS);
+      funes
+          .queues()
+          .create(
+              "failing",
+              QueueSettings.DEFAULTS.withDeadLetters(DeadLetterPolicy.toQueue("failed")));
+      funes.queues().delete("failed");
+
+      new RawMember(kafka.socket("reader"), "failed", "ledger").close();
+
+      assertThat(funes.queues().list("ledger"))
+          .map(queue -> queue.info().name())
+          .containsExactly("failed.ledger");
+    }
+  }
+
+  @Test
+  void deletingAGroupNeverDeletesATopic() throws Exception {
+    ManagedChannel channel =
+        ManagedChannelBuilder.forTarget(CLUSTER.address(1)).usePlaintext().build();
+    try {
+      var _ =
+          QueueServiceGrpc.newBlockingStub(channel)
+              .createQueue(
+                  CreateQueueRequest.newBuilder()
+                      .setName("claimed")
+                      .putAttributes("kafka.share-group", "claimed")
+                      .build());
+    } finally {
+      channel.shutdownNow();
+    }
+    try (RawMember member = join("claimed")) {
+      member.heartbeat(-1, null);
+    }
+    kafka.grant("janitor", "DELETE GROUP claimed");
+
+    try (Admin janitor = Admin.create(kafka.config("janitor"))) {
+      janitor.deleteShareGroups(List.of("claimed")).all().get();
+    }
+
+    assertThat(kafka.admin().listTopics().names().get()).contains("claimed");
+  }
+
+  @Test
   void aMemberOverItsQuotaStillAcknowledgesButGetsNoRecords() throws Exception {
     start("metered", 0).close();
     for (int i = 0; i < 2; i++) {
@@ -290,6 +345,10 @@ final class ShareProtocolTest {
 
   private static RawMember join(String name) {
     return new RawMember(plaintext(), name, name);
+  }
+
+  private static dev.funes.client.Admin nativeAdmin() {
+    return dev.funes.client.Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build());
   }
 
   private static KafkaSocket plaintext() {
