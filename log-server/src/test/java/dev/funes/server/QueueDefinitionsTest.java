@@ -96,7 +96,7 @@ class QueueDefinitionsTest {
                 queue.getTopicId(),
                 3,
                 new LogSettings(16 << 20, 3_600_000, 86_400_000, -1)));
-    assertThat(error(() -> queues(3).create(request("jobs").build(), true)).code())
+    assertThat(error(() -> queues(3).create(request("jobs").build(), true, _ -> true)).code())
         .isEqualTo(ErrorCode.QUEUE_EXISTS);
 
     List<String> changes = new CopyOnWriteArrayList<>();
@@ -110,13 +110,19 @@ class QueueDefinitionsTest {
               }
             });
     Queue altered =
-        done(() -> queues(2).alter(alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500))));
+        done(
+            () ->
+                queues(2)
+                    .alter(
+                        alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500)), _ -> true));
     assertThat(altered.getQueueId()).isEqualTo(queue.getQueueId());
     assertThat(
             error(
                     () ->
                         queues(2)
-                            .alter(alter("jobs", QueueSettings.newBuilder().setOrderedByKey(true))))
+                            .alter(
+                                alter("jobs", QueueSettings.newBuilder().setOrderedByKey(true)),
+                                _ -> true))
                 .field())
         .isEqualTo("ordered_by_key");
 
@@ -138,8 +144,10 @@ class QueueDefinitionsTest {
     List<CompletableFuture<Queue>> creations = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
       creations.add(
-          queues(id).create(request("race").putAttributes("node", "" + id).build(), true));
-      creations.add(queues(id).create(request("race-" + id).setTopic("race").build(), true));
+          queues(id)
+              .create(request("race").putAttributes("node", "" + id).build(), true, _ -> true));
+      creations.add(
+          queues(id).create(request("race-" + id).setTopic("race").build(), true, _ -> true));
     }
     CompletableFuture.allOf(creations.toArray(CompletableFuture<?>[]::new))
         .exceptionally(_ -> null)
@@ -178,7 +186,8 @@ class QueueDefinitionsTest {
                         queues(2)
                             .create(
                                 request("wide").setTopic("orders").setPartitionCount(5).build(),
-                                true))
+                                true,
+                                _ -> true))
                 .message())
         .contains("partition count of 2, not 5");
     assertThat(delete(3, "orders")).as("another queue reads the topic").isFalse();
@@ -195,25 +204,37 @@ class QueueDefinitionsTest {
   @Test
   void aRejectedCreationLeavesNoTopic() {
     create(1, request("shared"));
-    assertThat(error(() -> queues(2).create(withTarget("self", "self").build(), true)).message())
+    assertThat(
+            error(() -> queues(2).create(withTarget("self", "self").build(), true, _ -> true))
+                .message())
         .contains("cannot be its own dead-letter target");
-    assertThat(error(() -> queues(2).create(withTarget("self", "missing").build(), true)).message())
+    assertThat(
+            error(() -> queues(2).create(withTarget("self", "missing").build(), true, _ -> true))
+                .message())
         .contains("queue missing, does not exist");
     assertThat(
             error(
                     () ->
                         queues(2)
-                            .create(withTarget("self", "shared").setTopic("shared").build(), true))
+                            .create(
+                                withTarget("self", "shared").setTopic("shared").build(),
+                                true,
+                                _ -> true))
                 .message())
         .contains("would receive its own dead letters");
-    assertThat(error(() -> queues(2).create(request("self").build(), false)).code())
+    CreateQueueRequest unwritable = withTarget("self", "shared").build();
+    assertThat(error(() -> queues(2).create(unwritable, true, _ -> false)).field())
+        .isEqualTo("dead_letters.target");
+    assertThat(error(() -> queues(2).create(request("self").build(), false, _ -> true)).code())
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC);
     assertThat(
             error(
                     () ->
                         queues(2)
                             .create(
-                                request("self").setPartitionCount(Integer.MAX_VALUE).build(), true))
+                                request("self").setPartitionCount(Integer.MAX_VALUE).build(),
+                                true,
+                                _ -> true))
                 .code())
         .isEqualTo(ErrorCode.LIMIT_EXCEEDED);
     CatalogChange large = CatalogChange.NONE.put(CatalogKind.TAP.key("t"), 0, new byte[1 << 20]);
@@ -269,7 +290,7 @@ class QueueDefinitionsTest {
   }
 
   private static Queue create(int node, CreateQueueRequest.Builder request) {
-    return done(() -> queues(node).create(request.build(), true));
+    return done(() -> queues(node).create(request.build(), true, _ -> true));
   }
 
   private static boolean delete(int node, String name) {

@@ -277,6 +277,11 @@ final class AuthorizedQueues implements QueueApi {
     }
 
     @Override
+    public boolean mayWrite(String topic) {
+      return guard.allows(context, Need.onTopic(Operation.WRITE, topic));
+    }
+
+    @Override
     public boolean mayRead(Queue queue) {
       return guard.allows(context, Need.onTopic(Operation.READ, queue.getTopic()));
     }

@@ -17,6 +17,10 @@ public interface QueueAccess {
     return true;
   }
 
+  default boolean mayWrite(String topic) {
+    return true;
+  }
+
   /** False if a description must leave out record keys. */
   default boolean mayRead(Queue queue) {
     return true;

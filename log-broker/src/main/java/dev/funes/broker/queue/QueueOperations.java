@@ -57,7 +57,7 @@ final class QueueOperations implements QueueApi {
     QueueRequests.check(request);
     String topic = request.getTopic().isEmpty() ? request.getName() : request.getTopic();
     return node.definitions
-        .create(request, rules.mayCreate(topic))
+        .create(request, rules.mayCreate(topic), rules::mayWrite)
         .thenApply(queue -> CreateQueueResponse.newBuilder().setQueue(queue).build());
   }
 
@@ -65,7 +65,7 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<AlterQueueResponse> alter(
       RequestContext context, AlterQueueRequest request) {
     return find(context, request.getName())
-        .thenCompose(_ -> node.definitions.alter(request))
+        .thenCompose(_ -> node.definitions.alter(request, rules::mayWrite))
         .thenApply(queue -> AlterQueueResponse.newBuilder().setQueue(queue).build());
   }
 

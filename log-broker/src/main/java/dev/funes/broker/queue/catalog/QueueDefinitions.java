@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -85,8 +86,11 @@ public final class QueueDefinitions {
    * are ready.
    *
    * @param mayCreateTopic if false, a missing topic is UNKNOWN_TOPIC
+   * @param mayWrite tests the topic of a dead-letter queue, which may be newer than the request's
+   *     authorization
    */
-  public CompletableFuture<Queue> create(CreateQueueRequest request, boolean mayCreateTopic) {
+  public CompletableFuture<Queue> create(
+      CreateQueueRequest request, boolean mayCreateTopic, Predicate<String> mayWrite) {
     return change(
         current -> {
           QueueRules.requireValid(request);
@@ -103,7 +107,7 @@ public final class QueueDefinitions {
           if (current.get(key(queue)) != null) {
             throw exists(queue);
           }
-          CatalogChange change = requireTarget(queue, current);
+          CatalogChange change = requireTarget(queue, current, mayWrite);
           Topic topic = routing.replica().view().topic(queue.getTopic());
           if (topic != null) {
             return attach(queue, request, topic, change);
@@ -200,8 +204,8 @@ public final class QueueDefinitions {
                 });
   }
 
-  /** Changes the settings that are present in the request. */
-  public CompletableFuture<Queue> alter(AlterQueueRequest request) {
+  /** Changes the settings that are present in the request. See {@link #create}. */
+  public CompletableFuture<Queue> alter(AlterQueueRequest request, Predicate<String> mayWrite) {
     return change(
         current -> {
           CatalogEntry entry = find(current, request.getName(), 0);
@@ -217,7 +221,7 @@ public final class QueueDefinitions {
           }
           CatalogChange change =
               request.getSettings().hasDeadLetters()
-                  ? requireTarget(after, current)
+                  ? requireTarget(after, current, mayWrite)
                   : CatalogChange.NONE;
           return catalog
               .change(change.put(entry.key(), entry.version(), QueueCache.encode(after)))
@@ -258,7 +262,8 @@ public final class QueueDefinitions {
   }
 
   /** Returns a change that requires the queue that receives the dead letters, if there is one. */
-  private static CatalogChange requireTarget(Queue queue, Catalog current) {
+  private static CatalogChange requireTarget(
+      Queue queue, Catalog current, Predicate<String> mayWrite) {
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE) {
       return CatalogChange.NONE;
@@ -269,7 +274,7 @@ public final class QueueDefinitions {
           field, "queue " + queue.getName() + " cannot be its own dead-letter target");
     }
     CatalogEntry target = current.get(CatalogKind.QUEUE, policy.getTarget());
-    if (target == null) {
+    if (target == null || !mayWrite.test(QueueCache.decode(target).getTopic())) {
       throw QueueRules.invalid(
           field,
           "the dead-letter target, queue "
