@@ -64,8 +64,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Uses queues through one node of three, which leads only some of their partitions. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class QueueServiceTest {
-  @RegisterExtension
-  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(600, 1_200);
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
 
   private static final Map<Integer, ManagedChannel> CHANNELS = new HashMap<>();
   private static Admin admin;

@@ -12,9 +12,9 @@ import java.util.function.Function;
 /**
  * Proposes the rows of one step until the outcome is definite or this node's leadership ends.
  *
- * <p>A step can be proposed again because its expected version never returns. Within one leadership
- * only the shard changes its rows, so a conflict after an unknown outcome means that an earlier
- * attempt was applied.
+ * <p>A step can be proposed again because its expected version never returns. A conflict after an
+ * unknown outcome does not prove that an earlier attempt was applied: a delayed step of this node's
+ * previous leadership may have taken the version.
  */
 final class StepWriter {
   private static final long RETRY_MILLIS = 20;
@@ -81,8 +81,6 @@ final class StepWriter {
   private void handle(Outcome outcome) {
     switch (outcome) {
       case Outcome.RowsChanged(long version) -> result.complete(new Applied(version));
-      case Outcome.VersionConflict(long version) when uncertain && soleWriter.getAsBoolean() ->
-          result.complete(new Applied(version));
       case Outcome.NotLeader(_, boolean unknown) -> retry(unknown);
       case Outcome.UnknownOutcome _ -> retry(true);
       case Outcome.Busy _ -> retry(false);

@@ -17,9 +17,9 @@ final class StepWriterTest {
   private static final Outcome CONFLICT = new Outcome.VersionConflict(9);
 
   @Test
-  void aConflictAfterAnUnknownOutcomeMeansApplied() {
+  void aConflictAfterAnUnknownOutcomeStaysUnknown() {
     assertThat(write(true, UNKNOWN, new Outcome.Busy(1), CONFLICT))
-        .isEqualTo(new StepWriter.Applied(9));
+        .isEqualTo(new StepWriter.Failed(true));
   }
 
   @Test
