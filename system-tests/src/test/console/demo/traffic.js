@@ -73,6 +73,8 @@ export async function runTraffic(cluster) {
   for (const [name, { partitions, configs = {} }] of Object.entries(TOPICS)) {
     await cluster.api("POST", "/topics", { name, partitionCount: partitions, configs });
   }
+  await cluster.api("POST", "/queues", { name: "receipts", topic: "payments", orderedByKey: true });
+  await cluster.amqp(declareAlerts);
   for (const [group, topics] of Object.entries(CONSUMERS)) {
     cluster.startCommand("consume", "--timeout", "2m", "--group", group, ...topics);
   }
@@ -86,7 +88,9 @@ export async function runTraffic(cluster) {
       produce(cluster, name, topic, second, 1 + (i % 3)),
     );
     // Failures are expected while a node is down.
-    const requests = [...jobs, ...batches].map((request) => request.catch((error) => console.error(error.message)));
+    const requests = [...jobs, ...batches, sendReceipts(cluster)].map((request) =>
+      request.catch((error) => console.error(error.message)),
+    );
     await Promise.all([...requests, sleep(1000)]);
   }
 }
@@ -102,6 +106,24 @@ async function produce(cluster, name, { rate, record }, second, node) {
   });
   const text = await response.text();
   if (!response.ok) throw new Error(`cannot produce to ${name}: ${JSON.parse(text).detail}`);
+}
+
+async function declareAlerts(channel) {
+  await channel.assertExchange("alerts", "topic");
+  await channel.assertQueue("alerts:on-call");
+  await channel.bindQueue("alerts:on-call", "alerts", "*.critical");
+  channel.publish("alerts", "payments.critical", Buffer.from("The card gateway is slow"));
+  await channel.waitForConfirms();
+}
+
+async function sendReceipts(cluster) {
+  const { records } = await cluster.api("POST", "/queues/receipts/receive?limit=10");
+  const settlements = records.map(({ queue: { receipt } }) =>
+    randomInt(40) === 0
+      ? { receipt, action: "reject", reason: "The customer has no address" }
+      : { receipt, action: "ack" },
+  );
+  if (settlements.length > 0) await cluster.api("POST", "/queues/receipts/settle", { settlements });
 }
 
 async function commitEnds(cluster, { group, topics }) {

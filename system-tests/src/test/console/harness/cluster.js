@@ -5,6 +5,7 @@ import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } fr
 import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { connect } from "amqplib";
 import { stringify } from "yaml";
 import { freePort } from "./ports.js";
 import { eventually, WAIT_MILLIS } from "./wait.js";
@@ -42,8 +43,8 @@ export class Cluster {
   /** Starts the nodes and waits until they are ready. `settings` are added to the configuration file. */
   async start(size, settings = {}) {
     for (let id = 1; id <= size; id++) {
-      const [port, raft, http] = [await freePort(), await freePort(), await freePort()];
-      this.#nodes.push({ id, host: "127.0.0.1", port, "raft-port": raft, "http-port": http });
+      const [port, raft, http, amqp] = [await freePort(), await freePort(), await freePort(), await freePort()];
+      this.#nodes.push({ id, host: "127.0.0.1", port, "raft-port": raft, "http-port": http, "amqp-port": amqp });
     }
     const config = { cluster: this.#name, data: join(this.directory, "node-{id}"), nodes: this.#nodes, ...settings };
     writeFileSync(join(this.directory, "cluster.yaml"), stringify(config));
@@ -54,6 +55,16 @@ export class Cluster {
   /** The origin of a node's HTTP listener. */
   url(id = 1) {
     return `http://127.0.0.1:${this.#nodes[id - 1]["http-port"]}`;
+  }
+
+  /** Calls `body` with an AMQP channel to node 1, and closes the connection afterwards. */
+  async amqp(body) {
+    const connection = await connect(`amqp://127.0.0.1:${this.#nodes[0]["amqp-port"]}`);
+    try {
+      await body(await connection.createConfirmChannel());
+    } finally {
+      await connection.close();
+    }
   }
 
   /** Starts a node that is not running, and waits until it is ready. */

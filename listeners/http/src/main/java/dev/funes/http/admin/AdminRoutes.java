@@ -7,12 +7,14 @@ import dev.funes.http.web.Route;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes for topics, groups, offsets, transactions and the cluster. */
+/** The routes for topics, groups, offsets, transactions, queues, exchanges and the cluster. */
 public final class AdminRoutes {
   static final String TOPICS = "/api/v1/topics";
   static final String TOPIC = TOPICS + "/{topic}";
   static final String GROUPS = "/api/v1/groups";
   static final String GROUP = GROUPS + "/{group}";
+  static final String QUEUES = "/api/v1/queues";
+  static final String QUEUE = QUEUES + "/{queue}";
 
   private AdminRoutes() {}
 
@@ -27,6 +29,8 @@ public final class AdminRoutes {
             new HistoryRoutes(broker).routes(),
             new ResetRoutes(broker).routes(),
             new TransactionRoutes(broker).routes(),
+            new QueueRoutes(broker).routes(),
+            new ExchangeRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())

@@ -1,6 +1,8 @@
 package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
+import dev.funes.http.web.Fields;
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The routes that explain the state of a topic, a consumer group or a node. */
+/** The routes that explain the state of a topic, a consumer group, a queue or a node. */
 record ExplanationRoutes(Broker broker) {
   record Explanation(
       String severity, String summary, List<FindingRow> findings, List<FigureRow> figures) {}
@@ -40,6 +42,7 @@ record ExplanationRoutes(Broker broker) {
     return List.of(
         route(AdminRoutes.TOPIC, (explain, request) -> explain.setTopic(request.path("topic"))),
         route(AdminRoutes.GROUP, (explain, request) -> explain.setGroup(request.path("group"))),
+        route(AdminRoutes.QUEUE, (explain, request) -> explain.setQueue(request.path("queue"))),
         route(
             "/api/v1/nodes/{node}",
             (explain, request) -> explain.setNodeId(Inputs.nodeId(request.path("node")))));

@@ -3,6 +3,7 @@ package dev.funes.http.admin;
 import dev.funes.broker.Broker;
 import dev.funes.http.admin.GroupJson.PartitionRow;
 import dev.funes.http.admin.GroupJson.Summary;
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;

@@ -1,5 +1,6 @@
 package dev.funes.http.admin;
 
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Request;
 import java.util.Comparator;
 import java.util.List;

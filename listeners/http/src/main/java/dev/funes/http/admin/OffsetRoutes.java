@@ -2,6 +2,8 @@ package dev.funes.http.admin;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.OffsetCommit;
+import dev.funes.http.web.Fields;
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;

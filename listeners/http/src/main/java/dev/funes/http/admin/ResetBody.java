@@ -1,5 +1,6 @@
 package dev.funes.http.admin;
 
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Problem;
 import dev.funes.proto.v1.ResetOffsetsRequest;
 import dev.funes.proto.v1.ResetTopic;

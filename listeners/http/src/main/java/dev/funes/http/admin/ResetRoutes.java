@@ -3,6 +3,8 @@ package dev.funes.http.admin;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.http.web.Fields;
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;

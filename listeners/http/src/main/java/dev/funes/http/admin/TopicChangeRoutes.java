@@ -6,6 +6,8 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
+import dev.funes.http.web.Fields;
+import dev.funes.http.web.Inputs;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;

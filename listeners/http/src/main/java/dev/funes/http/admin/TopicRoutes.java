@@ -5,6 +5,7 @@ import dev.funes.broker.Topology;
 import dev.funes.http.admin.TopicJson.Group;
 import dev.funes.http.admin.TopicJson.PartitionRow;
 import dev.funes.http.admin.TopicJson.Summary;
+import dev.funes.http.web.Fields;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;

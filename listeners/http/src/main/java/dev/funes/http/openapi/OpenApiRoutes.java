@@ -25,6 +25,9 @@ public final class OpenApiRoutes {
           "records.yaml",
           "groups.yaml",
           "transactions.yaml",
+          "queues.yaml",
+          "queue-records.yaml",
+          "exchanges.yaml",
           "cluster.yaml",
           "monitoring.yaml");
 

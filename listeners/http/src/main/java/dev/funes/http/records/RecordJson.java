@@ -55,6 +55,30 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
     return new RecordJson(record.offset(), record.timestampMillis(), size, fields);
   }
 
+  /** Returns the fields of a queue's record, with what the queue knows about it. */
+  static Map<String, Object> ofQueue(
+      String topic,
+      int partition,
+      dev.funes.proto.v1.Record record,
+      int truncateBytes,
+      Record queue) {
+    LogRecord plain =
+        new LogRecord(
+            record.getOffset(),
+            record.getTimestampMillis(),
+            record.hasKey() ? record.getKey().toByteArray() : null,
+            record.hasValue() ? record.getValue().toByteArray() : null,
+            record.getHeadersList().stream()
+                .map(
+                    each ->
+                        new Header(
+                            each.getName(), each.hasValue() ? each.getValue().toByteArray() : null))
+                .toList());
+    Map<String, Object> fields = of(topic, partition, plain, truncateBytes).fields();
+    fields.put("queue", queue);
+    return fields;
+  }
+
   /** Adds the bytes as text or as base64, and returns the size of that. */
   private static int put(Map<String, Object> json, String name, byte @Nullable [] bytes, int max) {
     if (bytes == null) {

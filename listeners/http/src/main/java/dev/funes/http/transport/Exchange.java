@@ -14,6 +14,7 @@ import dev.funes.listener.Client;
 import dev.funes.security.Principal;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +106,12 @@ final class Exchange {
           .handler()
           .handle(
               new Request(
-                  caller, match.parameters(), target.query(), head.headers().entries(), bytes));
+                  caller,
+                  match.parameters(),
+                  target.query(),
+                  head.headers().entries(),
+                  bytes,
+                  List.of(connection.inputEnded(), transport.stopping())));
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A request with its complete body. Methods that parse input throw {@link Problem}. */
 public final class Request {
@@ -35,18 +36,26 @@ public final class Request {
   private final Map<String, List<String>> query;
   private final List<Map.Entry<String, String>> headers;
   private final byte[] body;
+  private final List<CompletableFuture<?>> endings;
 
+  /**
+   * Creates a request.
+   *
+   * @param endings one of them completes when the client has gone or the node stops
+   */
   public Request(
       Caller caller,
       Map<String, String> pathParameters,
       Map<String, List<String>> query,
       List<Map.Entry<String, String>> headers,
-      byte[] body) {
+      byte[] body,
+      List<CompletableFuture<?>> endings) {
     this.caller = caller;
     this.pathParameters = pathParameters;
     this.query = query;
     this.headers = headers;
     this.body = body;
+    this.endings = endings;
   }
 
   public Caller caller() {
@@ -131,6 +140,19 @@ public final class Request {
   /** Parses the body as JSON, whatever its content type. Unknown fields are rejected. */
   public <T> T json(Class<T> type) {
     return Json.read(body, type);
+  }
+
+  /**
+   * Cancels the operation if the client goes or the node stops first, and then returns {@code
+   * none}.
+   */
+  public <T> CompletableFuture<T> whileConnected(CompletableFuture<T> operation, T none) {
+    // Unlike a callback on an ending, anyOf leaves nothing behind when the operation completes.
+    CompletableFuture<?>[] all =
+        Stream.concat(Stream.of(operation), endings.stream()).toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.anyOf(all)
+        .thenCompose(
+            _ -> operation.cancel(false) ? CompletableFuture.completedFuture(none) : operation);
   }
 
   /** Waits for an operation of the broker, and throws its error. */

@@ -6,6 +6,8 @@ export const navigation = [
   { label: "Overview", path: "/", icon: "overview", sections: ["", "nodes"] },
   { label: "Topics", path: "/topics", icon: "topic", sections: ["topics"] },
   { label: "Groups", path: "/groups", icon: "group", sections: ["groups"] },
+  { label: "Queues", path: "/queues", icon: "queue", sections: ["queues"] },
+  { label: "Exchanges", path: "/exchanges", icon: "exchange", sections: ["exchanges"] },
   { label: "Transactions", path: "/transactions", icon: "transaction", sections: ["transactions"] },
 ];
 
@@ -17,5 +19,9 @@ export const routes = [
   { path: "/topics/:name", tabs: true, load: () => import("./topics/page.js") },
   { path: "/groups", load: () => import("./groups/list.js") },
   { path: "/groups/:name", tabs: true, load: () => import("./groups/page.js") },
+  { path: "/queues", load: () => import("./queues/list.js") },
+  { path: "/queues/:name", tabs: true, load: () => import("./queues/page.js") },
+  { path: "/exchanges", load: () => import("./exchanges/list.js") },
+  { path: "/exchanges/:name", load: () => import("./exchanges/page.js") },
   { path: "/transactions", load: () => import("./transactions/list.js") },
 ];

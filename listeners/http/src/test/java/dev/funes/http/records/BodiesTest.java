@@ -114,7 +114,8 @@ class BodiesTest {
 
   private static NewRecord withQueryHeaders(int count) {
     Map<String, List<String>> query = Map.of("header", Collections.nCopies(count, "a="));
-    return NewRecord.ofQuery(new Request(null, Map.of(), query, List.of(), new byte[0]), 0);
+    return NewRecord.ofQuery(
+        new Request(null, Map.of(), query, List.of(), new byte[0], List.of()), 0);
   }
 
   private static void rejectsSecond(String record, String message) {
@@ -135,7 +136,8 @@ class BodiesTest {
 
   private static List<NewRecord> records(String type, byte[] body) {
     Request request =
-        new Request(null, Map.of(), Map.of(), List.of(Map.entry("Content-Type", type)), body);
+        new Request(
+            null, Map.of(), Map.of(), List.of(Map.entry("Content-Type", type)), body, List.of());
     return Bodies.records(request, NewRecord.ofQuery(request, 0));
   }
 

@@ -15,6 +15,22 @@ import org.junit.jupiter.api.Test;
 
 class RequestTest {
   @Test
+  void anOperationIsCancelledOnlyIfTheClientGoesFirst() {
+    CompletableFuture<Void> gone = new CompletableFuture<>();
+    Request request = new Request(null, Map.of(), Map.of(), List.of(), new byte[0], List.of(gone));
+    CompletableFuture<String> waiting = new CompletableFuture<>();
+    CompletableFuture<String> result = request.whileConnected(waiting, "none");
+    assertThat(result).isNotDone();
+
+    gone.complete(null);
+
+    assertThat(waiting).isCancelled();
+    assertThat(result).isCompletedWithValue("none");
+    assertThat(request.whileConnected(CompletableFuture.completedFuture("done"), "none"))
+        .isCompletedWithValue("done");
+  }
+
+  @Test
   void callRepeatsOnlyWhatHadNoEffect() {
     assertThat(call(Errors.unavailable("no leader"), Errors.retry("busy", 1))).isEqualTo("done");
     assertThatThrownBy(() -> call(Errors.unknownOutcome("lost"))).hasMessageEndingWith("lost");
@@ -23,7 +39,7 @@ class RequestTest {
 
   private static String call(BrokerError... errors) {
     Queue<BrokerError> left = new ArrayDeque<>(List.of(errors));
-    return new Request(null, Map.of(), Map.of(), List.of(), new byte[0])
+    return new Request(null, Map.of(), Map.of(), List.of(), new byte[0], List.of())
         .call(
             () ->
                 left.isEmpty()

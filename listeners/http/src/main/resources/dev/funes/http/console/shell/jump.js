@@ -1,4 +1,4 @@
-// Ctrl+K or ⌘K: goes to any topic or group by a part of its name.
+// Ctrl+K or ⌘K: goes to any topic, group or queue by a part of its name.
 import { asApiError, get } from "../app/api.js";
 import { redraw } from "../app/redraw.js";
 import { session } from "../app/session.js";
@@ -8,13 +8,13 @@ import { navigation } from "../routes.js";
 import { showModal } from "../ui/dialog.js";
 import { sentence } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
-import { groupHref, topicHref } from "../ui/links.js";
+import { groupHref, queueHref, topicHref } from "../ui/links.js";
 
 /** @typedef {{label: string, kind: string, icon: import("../ui/icons.js").IconName, href: string}} Target */
 
 const SHOWN_MAX = 12;
 const FETCHED_MAX = 50;
-const LABEL = "Go to a topic or group";
+const LABEL = "Go to a topic, group or queue";
 
 document.addEventListener("keydown", (event) => {
   if (event.key === "k" && (event.ctrlKey || event.metaKey) && session.state === "open") {
@@ -42,10 +42,11 @@ export function jumpButton() {
  * @returns {Promise<Target[]>} the best match first
  */
 async function find(search, signal) {
-  /** @type {[Api.TopicList, Api.GroupList]} */
-  const [{ topics }, { groups }] = await Promise.all([
+  /** @type {[Api.TopicList, Api.GroupList, Api.QueueList]} */
+  const [{ topics }, { groups }, { queues }] = await Promise.all([
     get("/topics", { search, limit: FETCHED_MAX }, signal),
     get("/groups", { search, limit: FETCHED_MAX }, signal),
+    get("/queues", { search, limit: FETCHED_MAX }, signal),
   ]);
   const text = search.toLowerCase();
   const rank = (/** @type {Target} */ { label }) =>
@@ -54,6 +55,7 @@ async function find(search, signal) {
   const targets = [
     topics.map(({ name }) => ({ label: name, kind: "Topic", icon: "topic", href: topicHref(name) })),
     groups.map(({ name }) => ({ label: name, kind: "Group", icon: "group", href: groupHref(name) })),
+    queues.map(({ name }) => ({ label: name, kind: "Queue", icon: "queue", href: queueHref(name) })),
     navigation
       .filter((item) => item.label.toLowerCase().includes(text))
       .map((item) => ({ ...item, kind: "Page", href: href(item.path) })),

@@ -6,7 +6,7 @@ import { badge } from "../ui/layout.js";
 /** @typedef {[name: string, size: number][]} Units from the largest to the smallest */
 
 /** @type {Units} */
-const TIME = [
+export const TIME = [
   ["days", 86_400_000],
   ["hours", 3_600_000],
   ["minutes", 60_000],
@@ -26,9 +26,13 @@ const NO_LIMIT = "-1";
 export const LONG_MAX = "9223372036854775807";
 
 /**
- * In the order of the settings tab. `noLimit` is the word for the value `noLimitValue`, which is -1 by default, and
- * `unit` the first suggestion.
- * @type {Record<string, {label: string, units?: Units, unit?: string, noLimit?: string, noLimitValue?: string, choices?: string[]} | undefined>}
+ * `noLimit` is the word for the value `noLimitValue`, which is -1 by default, and `unit` the first suggestion.
+ * @typedef {{label: string, units?: Units, unit?: string, noLimit?: string, noLimitValue?: string, choices?: string[]}} Spec
+ */
+
+/**
+ * In the order of the settings tab.
+ * @type {Record<string, Spec | undefined>}
  */
 export const CONFIGS = {
   "retention.ms": { label: "Retention time", units: TIME, unit: "days", noLimit: "forever" },
@@ -88,10 +92,10 @@ export function configText(name, value) {
  * @param {string} name
  * @param {string | null} initial
  * @param {FormData} form
+ * @param {Spec} [spec] for a setting that is not a topic config
  */
-export function configField(name, initial, form) {
-  const { units, unit: suggested, noLimit, noLimitValue = NO_LIMIT, choices } = CONFIGS[name] ?? {};
-  const label = configLabel(name);
+export function configField(name, initial, form, spec = CONFIGS[name]) {
+  const { units, unit: suggested, noLimit, noLimitValue = NO_LIMIT, choices, label = name } = spec ?? {};
   if (choices) {
     return field(
       label,
@@ -129,10 +133,11 @@ function valueOptions(values, selected) {
  * Reads a configField() as the API expects it. Returns "" while no amount is entered.
  * @param {string} name
  * @param {FormData} form
+ * @param {Spec} [spec]
  */
-export function configValue(name, form) {
+export function configValue(name, form, spec = CONFIGS[name]) {
   const text = formText(form, name);
-  const { units, noLimitValue = NO_LIMIT } = CONFIGS[name] ?? {};
+  const { units, noLimitValue = NO_LIMIT } = spec ?? {};
   if (!units) return text;
   const size = units.find(([unit]) => unit === form.get(`${name}/unit`))?.[1];
   if (size === undefined) return noLimitValue;

@@ -1,6 +1,7 @@
 import { get, request } from "../app/api.js";
 import { navigate, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
+import { queuesTab } from "../queues/list.js";
 import records from "../records/page.js";
 import { confirmAction } from "../ui/dialog.js";
 import { bytes, plural } from "../ui/format.js";
@@ -26,6 +27,9 @@ export default function topicPage(page) {
   /** @type {import("../app/poll.js").Poll<Api.Explanation>} */
   const explained = page.poll((signal) => get(path`/topics/${page.name}/explanation`, {}, signal), 5000);
 
+  /** @type {import("../app/poll.js").Poll<Api.QueueList>} */
+  const queues = page.poll((signal) => get("/queues", { topic: page.name, limit: 1 }, signal), 5000);
+
   /** @type {PageFunction} */
   const summaryTab = (tab) => {
     const view = summary(tab, explained);
@@ -45,13 +49,14 @@ export default function topicPage(page) {
       title: page.name,
       parent: { label: "Topics", href: "#/topics" },
       badges: compactedBadge(data?.cleanupPolicy),
-      actions: data ? deleteButton(page, data) : nothing,
+      actions: data ? deleteButton(page, data, queues.data?.total ?? 0) : nothing,
     });
     const items = [
       { path: "", label: "Overview", start: summaryTab },
       { path: "records", label: "Records", start: records },
       { path: "partitions", label: "Partitions", count: data?.partitionCount, start: partitionsTab },
       { path: "groups", label: "Groups", count: data?.groups.length, start: groupsTab },
+      { path: "queues", label: "Queues", count: queues.data?.total, start: queuesTab },
       { path: "settings", label: "Settings", start: settingsTab },
     ];
     const content =
@@ -77,14 +82,16 @@ function heldBack(explained) {
 /**
  * @param {import("../app/page.js").Page} page
  * @param {Api.Topic} topic
+ * @param {number} queueCount
  */
-function deleteButton(page, { name, id, recordCount, sizeBytes, groups }) {
+function deleteButton(page, { name, id, recordCount, sizeBytes, groups }, queueCount) {
   const records = recordCount === null ? "its records" : `its ${plural(recordCount, "record")} (${bytes(sizeBytes)})`;
   const readers = groups.length > 0 ? ` The topic is read by ${plural(groups.length, "group")}.` : "";
+  const queues = queueCount > 0 ? ` It also deletes its ${plural(queueCount, "queue")}.` : "";
   const confirm = () =>
     confirmAction({
       title: `Delete ${name}?`,
-      text: `This deletes the topic, ${records} and all committed offsets for it, and cannot be undone.${readers}`,
+      text: `This deletes the topic, ${records} and all committed offsets for it, and cannot be undone.${queues}${readers}`,
       submit: "Delete topic",
       typed: name,
       action: async () => {

@@ -1,4 +1,4 @@
-// The node's explanation of a topic, a group or a node: what is wrong, the figures behind it, and what to do.
+// The node's explanation of a topic, a group, a queue or a node: what is wrong, the figures behind it, and what to do.
 import { href, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { byteRate, bytes, compact, count, duration, sentence } from "./format.js";
@@ -72,7 +72,7 @@ function figure({ name, value, unit }) {
 function withCommands(text) {
   return text.split(/'(funes [^']*)'(?=[ .,;]|$)/).map((part, index) => {
     if (index % 2 === 0) return part;
-    const [, kind, name] = /^funes explain (group|topic|node) ([\w.-]+)$/.exec(part) ?? [];
+    const [, kind, name] = /^funes explain (group|topic|queue|node) ([\w.-]+)$/.exec(part) ?? [];
     return name
       ? html`<a href=${href(path`/${`${kind}s`}/${name}`)}><code>${part}</code></a>`
       : html`<code>${part}</code>`;

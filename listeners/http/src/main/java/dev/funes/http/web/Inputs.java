@@ -1,7 +1,5 @@
-package dev.funes.http.admin;
+package dev.funes.http.web;
 
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Request;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -11,17 +9,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the input of a request. Every method throws {@link Problem}. */
-final class Inputs {
+public final class Inputs {
   private Inputs() {}
 
-  static <T> T required(String field, @Nullable T value) {
+  public static <T> T required(String field, @Nullable T value) {
     if (value == null) {
       throw Problem.invalid(field, field + " is required");
     }
     return value;
   }
 
-  static long atLeast(String field, long min, @Nullable Long value) {
+  public static long atLeast(String field, long min, @Nullable Long value) {
     long given = required(field, value);
     if (given < min) {
       throw Problem.invalid(field, "%s must be %d or more, was %d".formatted(field, min, given));
@@ -29,7 +27,7 @@ final class Inputs {
     return given;
   }
 
-  static void requireCount(String field, List<?> items, int max) {
+  public static void requireCount(String field, List<?> items, int max) {
     if (items.isEmpty() || items.size() > max) {
       throw Problem.invalid(
           field, "%s must have 1 to %d entries, has %d".formatted(field, max, items.size()));
@@ -37,14 +35,14 @@ final class Inputs {
   }
 
   /** Rejects a body, because it could ask for something, such as a dry run, that is not done. */
-  static void requireNoBody(Request request) {
+  public static void requireNoBody(Request request) {
     String body = new String(request.body(), StandardCharsets.UTF_8).strip();
     if (!body.isEmpty() && !body.equals("{}")) {
       throw Problem.invalid("body", "this request must not have a body");
     }
   }
 
-  static void requireAtMostOne(Request request, String... parameters) {
+  public static void requireAtMostOne(Request request, String... parameters) {
     List<String> given =
         Stream.of(parameters).filter(name -> request.query(name).isPresent()).toList();
     if (given.size() > 1) {
@@ -52,7 +50,8 @@ final class Inputs {
     }
   }
 
-  static Optional<String> oneOf(Request request, String parameter, Collection<String> allowed) {
+  public static Optional<String> oneOf(
+      Request request, String parameter, Collection<String> allowed) {
     Optional<String> value = request.query(parameter);
     if (value.isPresent() && !allowed.contains(value.get())) {
       throw Problem.invalid(
@@ -63,11 +62,11 @@ final class Inputs {
   }
 
   /** Parses a query parameter that is 0 or more. */
-  static Optional<Long> natural(Request request, String parameter) {
+  public static Optional<Long> natural(Request request, String parameter) {
     return request.query(parameter).map(text -> Request.number(parameter, text, 0, Long.MAX_VALUE));
   }
 
-  static int nodeId(String text) {
+  public static int nodeId(String text) {
     return (int) Request.number("node", text, 1, Integer.MAX_VALUE);
   }
 }

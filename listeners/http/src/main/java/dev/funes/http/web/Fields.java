@@ -1,40 +1,37 @@
-package dev.funes.http.admin;
+package dev.funes.http.web;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
-import dev.funes.http.web.Problem;
-import dev.funes.http.web.Route;
 import java.util.Map;
 
 /** Makes the broker's errors name the fields of this API instead of those of its messages. */
-final class Fields {
+public final class Fields {
   private static final Map<String, String> EVERYWHERE =
-      Map.of(
-          "partition_count",
-          "partitionCount",
-          "shift_by",
-          "shiftBy",
-          "history_id",
-          "historyId",
-          "timestamp_millis",
-          "timeMillis",
-          "node_id",
-          "node",
-          "transactional_id",
-          "id",
-          "id_prefix",
-          "prefix",
-          "undo_id",
-          "historyId");
+      Map.ofEntries(
+          Map.entry("partition_count", "partitionCount"),
+          Map.entry("shift_by", "shiftBy"),
+          Map.entry("history_id", "historyId"),
+          Map.entry("timestamp_millis", "timeMillis"),
+          Map.entry("node_id", "node"),
+          Map.entry("transactional_id", "id"),
+          Map.entry("id_prefix", "prefix"),
+          Map.entry("undo_id", "historyId"),
+          Map.entry("lease_millis", "leaseMillis"),
+          Map.entry("deliveries_max", "deliveriesMax"),
+          Map.entry("ttl_millis", "ttlMillis"),
+          Map.entry("length_max", "lengthMax"),
+          Map.entry("ordered_by_key", "orderedByKey"),
+          Map.entry("dead_letters.target", "deadLetters"),
+          Map.entry("dead_letters.routing_key", "deadLetterRoutingKey"));
 
   private Fields() {}
 
-  static Route.Handler renamed(Route.Handler handler) {
+  public static Route.Handler renamed(Route.Handler handler) {
     return renamed(Map.of(), handler);
   }
 
   /** Also replaces the fields that are keys of {@code names}, but not within messages. */
-  static Route.Handler renamed(Map<String, String> names, Route.Handler handler) {
+  public static Route.Handler renamed(Map<String, String> names, Route.Handler handler) {
     return request -> {
       try {
         return handler.handle(request);

@@ -1,0 +1,120 @@
+package dev.funes.http.admin;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.funes.broker.Broker;
+import dev.funes.http.web.Fields;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.http.web.Route;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.DescribeExchangeRequest;
+import dev.funes.proto.v1.DescribeExchangeResponse;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeSummary;
+import dev.funes.proto.v1.ListExchangesRequest;
+import dev.funes.proto.v1.ListExchangesResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that show exchanges. The names are those of {@code funes exchange -f json}. */
+record ExchangeRoutes(Broker broker) {
+  private static final String EXCHANGES = "/api/v1/exchanges";
+
+  private static final Map<String, Listing.Key<Summary>> KEYS =
+      Map.of(
+          "name", Listing.key(Summary::name),
+          "vhost", Listing.key(Summary::vhost),
+          "type", Listing.key(Summary::type),
+          "bindingCount", Listing.key(Summary::bindingCount));
+
+  record Page(int total, List<Summary> exchanges) {}
+
+  record Summary(
+      String vhost,
+      String name,
+      String type,
+      String topic,
+      boolean durable,
+      boolean autoDelete,
+      boolean internal,
+      @Nullable String alternateExchange,
+      int bindingCount) {
+    static Summary of(ExchangeSummary summary) {
+      Exchange exchange = summary.getExchange();
+      return new Summary(
+          exchange.getVirtualHost(),
+          exchange.getName(),
+          Values.name(exchange.getType()),
+          exchange.getTopic(),
+          exchange.getDurable(),
+          exchange.getAutoDelete(),
+          exchange.getInternal(),
+          Values.when(exchange.hasAlternateExchange(), exchange.getAlternateExchange()),
+          summary.getBindingCount());
+    }
+  }
+
+  record Details(@JsonUnwrapped Summary exchange, List<BindingRow> bindings) {}
+
+  record BindingRow(
+      String destinationType,
+      String destination,
+      String resource,
+      String routingKey,
+      Map<String, String> arguments,
+      List<String> presentHeaders) {
+    static BindingRow of(Binding binding) {
+      return new BindingRow(
+          binding.getDestinationType().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          binding.getDestination(),
+          binding.getResource(),
+          binding.getRoutingKey(),
+          new TreeMap<>(binding.getArgumentsMap()),
+          binding.getPresentHeadersList());
+    }
+  }
+
+  List<Route> routes() {
+    return List.of(
+        Route.get(EXCHANGES, this::list),
+        Route.get(
+            EXCHANGES + "/{exchange}", Fields.renamed(Map.of("name", "exchange"), this::get)));
+  }
+
+  private Response list(Request request) {
+    request.allowQuery("search", "sort", "order", "offset", "limit");
+    Listing listing = Listing.of(request, KEYS.keySet(), "name");
+    ListExchangesRequest.Builder list = ListExchangesRequest.newBuilder();
+    List<Summary> found = new ArrayList<>();
+    ListExchangesResponse page;
+    do {
+      page = request.call(() -> broker.exchanges().list(request.context(), list.build()));
+      for (ExchangeSummary each : page.getExchangesList()) {
+        if (listing.matches(each.getExchange().getName())) {
+          found.add(Summary.of(each));
+        }
+        list.setAfterTopic(each.getExchange().getTopic());
+      }
+    } while (page.getMore());
+    return Response.json(new Page(found.size(), listing.sortedPage(found, KEYS)));
+  }
+
+  private Response get(Request request) {
+    request.allowQuery("vhost");
+    DescribeExchangeRequest describe =
+        DescribeExchangeRequest.newBuilder()
+            .setVirtualHost(request.query("vhost").orElse(""))
+            .setName(request.path("exchange"))
+            .build();
+    DescribeExchangeResponse found =
+        request.call(() -> broker.exchanges().describe(request.context(), describe));
+    return Response.json(
+        new Details(
+            Summary.of(found.getSummary()),
+            found.getBindingsList().stream().map(BindingRow::of).toList()));
+  }
+}

@@ -1,0 +1,130 @@
+package dev.funes.http.admin;
+
+import dev.funes.http.web.Inputs;
+import dev.funes.http.web.Problem;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.QueueSettings;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The body that creates or alters a queue. A null field is absent. */
+record QueueBody(
+    @Nullable String name,
+    @Nullable String topic,
+    @Nullable Integer partitionCount,
+    @Nullable Boolean startAtEnd,
+    @Nullable Boolean orderedByKey,
+    @Nullable Long leaseMillis,
+    @Nullable Integer deliveriesMax,
+    @Nullable Long ttlMillis,
+    @Nullable Long lengthMax,
+    @Nullable Boolean singleActiveConsumer,
+    @Nullable String filter,
+    @Nullable String deadLetters,
+    @Nullable String deadLetterRoutingKey) {
+  private static final String QUEUE_PREFIX = "queue:";
+  private static final String EXCHANGE_PREFIX = "exchange:";
+
+  CreateQueueRequest create() {
+    return CreateQueueRequest.newBuilder()
+        .setName(Inputs.required("name", name))
+        .setTopic(Objects.requireNonNullElse(topic, ""))
+        .setPartitionCount(
+            partitionCount == null
+                ? 0
+                : (int) Inputs.atLeast("partitionCount", 1, partitionCount.longValue()))
+        .setStartAtEnd(Boolean.TRUE.equals(startAtEnd))
+        .setSettings(settings())
+        .build();
+  }
+
+  AlterQueueRequest alter(String queue) {
+    requireAbsent("name", name);
+    requireAbsent("topic", topic);
+    requireAbsent("partitionCount", partitionCount);
+    requireAbsent("startAtEnd", startAtEnd);
+    requireAbsent("orderedByKey", orderedByKey);
+    QueueSettings settings = settings();
+    if (settings.equals(QueueSettings.getDefaultInstance())) {
+      throw Problem.invalid("body", "at least one setting is required");
+    }
+    return AlterQueueRequest.newBuilder().setName(queue).setSettings(settings).build();
+  }
+
+  /** Returns the value of {@code deadLetters} that selects this policy. */
+  static String format(DeadLetterPolicy policy) {
+    return switch (policy.getAction()) {
+      case ACTION_UNSPECIFIED, KEEP -> "keep";
+      case DISCARD -> "discard";
+      case TO_QUEUE -> QUEUE_PREFIX + policy.getTarget();
+      case TO_EXCHANGE -> EXCHANGE_PREFIX + policy.getTarget();
+      case UNRECOGNIZED -> "unknown";
+    };
+  }
+
+  private QueueSettings settings() {
+    QueueSettings.Builder settings = QueueSettings.newBuilder();
+    if (orderedByKey != null) {
+      settings.setOrderedByKey(orderedByKey);
+    }
+    if (leaseMillis != null) {
+      settings.setLeaseMillis(leaseMillis);
+    }
+    if (deliveriesMax != null) {
+      settings.setDeliveriesMax(deliveriesMax);
+    }
+    if (ttlMillis != null) {
+      settings.setTtlMillis(ttlMillis);
+    }
+    if (lengthMax != null) {
+      settings.setLengthMax(lengthMax);
+    }
+    if (singleActiveConsumer != null) {
+      settings.setSingleActiveConsumer(singleActiveConsumer);
+    }
+    if (filter != null) {
+      settings.setFilter(filter);
+    }
+    if (deadLetters != null) {
+      settings.setDeadLetters(policy(deadLetters));
+    }
+    if (deadLetterRoutingKey != null) {
+      if (settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
+        throw Problem.invalid(
+            "deadLetterRoutingKey",
+            "deadLetterRoutingKey requires deadLetters to be exchange:NAME");
+      }
+      settings.getDeadLettersBuilder().setRoutingKey(deadLetterRoutingKey);
+    }
+    return settings.build();
+  }
+
+  private static DeadLetterPolicy.Builder policy(String text) {
+    DeadLetterPolicy.Action action =
+        switch (text) {
+          case "keep" -> DeadLetterPolicy.Action.KEEP;
+          case "discard" -> DeadLetterPolicy.Action.DISCARD;
+          case String _ when text.startsWith(QUEUE_PREFIX) -> DeadLetterPolicy.Action.TO_QUEUE;
+          case String _ when text.startsWith(EXCHANGE_PREFIX) ->
+              DeadLetterPolicy.Action.TO_EXCHANGE;
+          default ->
+              throw Problem.invalid(
+                  "deadLetters",
+                  "deadLetters must be keep, discard, queue:NAME or exchange:NAME, was '"
+                      + text
+                      + "'");
+        };
+    int colon = text.indexOf(':');
+    return DeadLetterPolicy.newBuilder()
+        .setAction(action)
+        .setTarget(colon < 0 ? "" : text.substring(colon + 1));
+  }
+
+  private static void requireAbsent(String field, @Nullable Object value) {
+    if (value != null) {
+      throw Problem.invalid(field, field + " can only be set when a queue is created");
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.ListenerContext;
+import dev.funes.http.web.Inputs;
+import dev.funes.http.web.Problem;
+import dev.funes.http.web.Request;
+import dev.funes.http.web.Response;
+import dev.funes.proto.v1.DeadLetter;
+import dev.funes.proto.v1.ListDeadLettersRequest;
+import dev.funes.proto.v1.ListDeadLettersResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RedriveRequest;
+import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.RewindQueueRequest;
+import dev.funes.proto.v1.RewindQueueResponse;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Lists and redrives the dead letters of a queue, and rewinds it. Thread-safe. */
+record RedeliveryRoutes(ListenerContext node) {
+  private static final int LIMIT_DEFAULT = 100;
+  private static final Pattern POSITION = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
+
+  private record DeadLetterPage(List<Map<String, Object>> records, @Nullable String next) {}
+
+  private record Death(
+      String name,
+      int deliveryCount,
+      String reason,
+      String detail,
+      long deadMillis,
+      boolean removed) {}
+
+  record RedriveBody(@Nullable List<@Nullable String> positions, @Nullable Boolean discard) {}
+
+  record RewindBody(@Nullable String to, @Nullable Integer partition) {}
+
+  private record Rewound(String name, List<NextOffset> partitionList) {}
+
+  private record NextOffset(int partition, long nextOffset) {}
+
+  Response deadLetters(Request request) {
+    request.allowQuery("from", "limit", "truncate");
+    int truncate = (int) request.queryLong("truncate", 0, Integer.MAX_VALUE, RecordJson.WHOLE);
+    ListDeadLettersRequest list =
+        ListDeadLettersRequest.newBuilder()
+            .setQueue(request.path("queue"))
+            .setFrom(position("from", request.query("from").orElse("0:0")))
+            .setRecordsMax(
+                (int) request.queryLong("limit", 1, LeaseRoutes.RECORDS_MAX, LIMIT_DEFAULT))
+            .build();
+    Queue queue =
+        request.call(() -> node.broker().queues().find(request.context(), list.getQueue()));
+    Quotas.await(request, request.context().fetchThrottle());
+    ListDeadLettersResponse page =
+        request.call(() -> node.broker().queues().deadLetters(request.context(), list));
+    return Response.json(
+        new DeadLetterPage(
+            page.getDeadLettersList().stream().map(each -> json(queue, each, truncate)).toList(),
+            page.hasNext()
+                ? page.getNext().getPartition() + ":" + page.getNext().getOffset()
+                : null));
+  }
+
+  private static Map<String, Object> json(Queue queue, DeadLetter letter, int truncate) {
+    QueuePosition position = letter.getPosition();
+    String reason =
+        letter
+            .getReason()
+            .name()
+            .replace("DEAD_LETTER_REASON_", "")
+            .replace('_', '-')
+            .toLowerCase(Locale.ROOT);
+    return RecordJson.ofQueue(
+        queue.getTopic(),
+        position.getPartition(),
+        letter.hasRecord()
+            ? letter.getRecord()
+            : dev.funes.proto.v1.Record.newBuilder()
+                .setOffset(position.getOffset())
+                .setTimestampMillis(-1)
+                .build(),
+        truncate,
+        new Death(
+            queue.getName(),
+            letter.getDeliveryCount(),
+            reason,
+            letter.getDetail(),
+            letter.getDeadMillis(),
+            !letter.hasRecord()));
+  }
+
+  Response redrive(Request request) {
+    request.allowQuery();
+    RedriveBody body = request.json(RedriveBody.class);
+    RedriveRequest.Builder redrive =
+        RedriveRequest.newBuilder()
+            .setQueue(request.path("queue"))
+            .setDiscard(Boolean.TRUE.equals(body.discard()));
+    List<@Nullable String> positions = body.positions();
+    if (positions != null) {
+      // To the broker, an empty list means all dead letters.
+      Inputs.requireCount("positions", positions, LeaseRoutes.RECORDS_MAX);
+      positions.forEach(each -> redrive.addPositions(position("positions", String.valueOf(each))));
+    }
+    RedriveResponse done =
+        request.call(() -> node.broker().queues().redrive(request.context(), redrive.build()));
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", redrive.getQueue());
+    json.put(redrive.getDiscard() ? "discarded" : "redriven", done.getCount());
+    json.put("more", done.getMore());
+    return Response.json(json);
+  }
+
+  Response rewind(Request request) {
+    request.allowQuery();
+    RewindBody body = request.json(RewindBody.class);
+    String to = Inputs.required("to", body.to());
+    Integer partition = body.partition();
+    RewindQueueRequest.Builder rewind =
+        RewindQueueRequest.newBuilder().setQueue(request.path("queue"));
+    switch (Position.parse("to", to, node.clock().millis())) {
+      case Position.Offset(long offset) when partition != null ->
+          rewind.getPositionBuilder().setPartition(partition).setOffset(offset);
+      case Position.Time(long millis) when partition == null -> rewind.setTimeMillis(millis);
+      case Position.Offset _ when to.equals("start") -> rewind.clearTo();
+      case Position.Offset _ ->
+          throw Problem.invalid("partition", "partition is required with an offset");
+      case Position.Time _ ->
+          throw Problem.invalid("partition", "partition cannot be combined with a time");
+      case Position.BeforeEnd _ ->
+          throw Problem.invalid("to", "to must be start, an offset or a time, was '" + to + "'");
+    }
+    RewindQueueResponse done =
+        request.call(() -> node.broker().queues().rewind(request.context(), rewind.build()));
+    return Response.json(
+        new Rewound(
+            rewind.getQueue(),
+            done.getPositionsList().stream()
+                .map(each -> new NextOffset(each.getPartition(), each.getOffset()))
+                .toList()));
+  }
+
+  private static QueuePosition position(String field, String text) {
+    Matcher parts = POSITION.matcher(text);
+    if (!parts.matches()) {
+      throw Problem.invalid(
+          field, "%s: '%s' is not PARTITION:OFFSET, such as 0:17".formatted(field, text));
+    }
+    return QueuePosition.newBuilder()
+        .setPartition(Integer.parseInt(parts.group(1)))
+        .setOffset(Long.parseLong(parts.group(2)))
+        .build();
+  }
+}

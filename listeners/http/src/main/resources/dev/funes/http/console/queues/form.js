@@ -1,0 +1,135 @@
+// The dialogs that create a queue and change its settings.
+import { request } from "../app/api.js";
+import { navigate, path } from "../app/location.js";
+import { html, nothing } from "../lib.js";
+import { TIME, configField, configValue } from "../topics/configs.js";
+import { field, formText, openDialog } from "../ui/dialog.js";
+import { toast } from "../ui/toast.js";
+
+/** @typedef {Required<Omit<Api.QueueChange, "deadLetterRoutingKey">>} Settings */
+
+const NO_LIMIT = -1;
+const LEASE = { label: "Lease", units: TIME, unit: "seconds" };
+const TTL = { label: "Time to live", units: TIME, unit: "hours", noLimit: "forever" };
+
+/** @type {Settings} */
+const DEFAULTS = {
+  leaseMillis: 30_000,
+  deliveriesMax: 10,
+  ttlMillis: NO_LIMIT,
+  lengthMax: NO_LIMIT,
+  singleActiveConsumer: false,
+  filter: "",
+  deadLetters: "keep",
+};
+
+/** @param {string} topic "" to suggest none */
+export function createQueue(topic) {
+  void openDialog({
+    title: "Create a queue",
+    submit: "Create",
+    body: (form) =>
+      html`${field("Name", html`<input name="name" required maxlength="249" spellcheck="false" autocapitalize="off" />`)}
+        <div class="fields">
+          ${field("Topic", html`<input name="topic" value=${topic} placeholder=${formText(form, "name")} spellcheck="false" autocapitalize="off" />`, "Created if it does not exist.")}
+          ${field("Partitions", html`<input name="partitions" type="number" min="1" placeholder="1" />`, "For a topic that is created.")}
+        </div>
+        ${checkbox("orderedByKey", "Deliver the records of a key one at a time, in order", false)}
+        ${checkbox("startAtEnd", "Skip the records that the topic already has", false)}
+        <details>
+          <summary>More settings</summary>
+          <div class="stack">${settingFields(DEFAULTS, form)}</div>
+        </details>`,
+    onSubmit: async (form) => {
+      const name = formText(form, "name");
+      /** @type {Api.NewQueue} */
+      const json = {
+        name,
+        topic: formText(form, "topic"),
+        orderedByKey: form.has("orderedByKey"),
+        startAtEnd: form.has("startAtEnd"),
+        ...changes(DEFAULTS, form),
+      };
+      if (formText(form, "partitions")) json.partitionCount = Number(formText(form, "partitions"));
+      await request("POST", "/queues", { json });
+      toast(`Created the queue ${name}.`);
+      navigate(path`/queues/${name}`);
+    },
+  });
+}
+
+/**
+ * @param {import("../app/page.js").Page} page
+ * @param {Api.Queue} queue
+ */
+export function editQueue(page, queue) {
+  void openDialog({
+    title: `Settings of ${queue.name}`,
+    submit: "Save",
+    body: (form) => settingFields(queue, form),
+    onSubmit: async (form) => {
+      const json = changes(queue, form);
+      if (Object.keys(json).length === 0) return;
+      await request("PATCH", path`/queues/${queue.name}`, { json });
+      toast("Saved the settings.");
+      await page.refresh();
+    },
+  });
+}
+
+/**
+ * @param {Settings} initial
+ * @param {FormData} form
+ */
+function settingFields(initial, form) {
+  const limit = (/** @type {"deliveriesMax" | "lengthMax"} */ name, /** @type {number} */ min) =>
+    html`<input
+      name=${name}
+      type="number"
+      min=${min}
+      placeholder="unlimited"
+      value=${initial[name] === NO_LIMIT ? nothing : initial[name]}
+    />`;
+  return html`<div class="fields">
+      ${configField("leaseMillis", String(initial.leaseMillis), form, LEASE)}
+      ${configField("ttlMillis", String(initial.ttlMillis), form, TTL)}
+    </div>
+    <div class="fields">
+      ${field("Maximum deliveries", limit("deliveriesMax", 1))}
+      ${field("Maximum length per partition", limit("lengthMax", 0))}
+    </div>
+    ${field("Dead letters", html`<input name="deadLetters" required value=${initial.deadLetters} spellcheck="false" autocapitalize="off" />`, "keep, discard, queue:NAME or exchange:NAME")}
+    ${field("Filter", html`<textarea name="filter" class="mono" rows="2" spellcheck="false" placeholder="json.total > 100" .defaultValue=${initial.filter}></textarea>`)}
+    ${checkbox("singleActiveConsumer", "Only one consumer is active at a time", initial.singleActiveConsumer)}`;
+}
+
+/**
+ * Returns only the settings that the user has changed.
+ * @param {Settings} initial
+ * @param {FormData} form
+ * @returns {Api.QueueChange}
+ */
+function changes(initial, form) {
+  /** @type {Settings} */
+  const entered = {
+    leaseMillis: Number(configValue("leaseMillis", form, LEASE)),
+    ttlMillis: Number(configValue("ttlMillis", form, TTL)),
+    deliveriesMax: Number(formText(form, "deliveriesMax") || NO_LIMIT),
+    lengthMax: Number(formText(form, "lengthMax") || NO_LIMIT),
+    deadLetters: formText(form, "deadLetters"),
+    filter: formText(form, "filter"),
+    singleActiveConsumer: form.has("singleActiveConsumer"),
+  };
+  return Object.fromEntries(
+    Object.entries(entered).filter(([name, value]) => value !== initial[/** @type {keyof Settings} */ (name)]),
+  );
+}
+
+/**
+ * @param {string} name
+ * @param {string} label
+ * @param {boolean} checked
+ */
+function checkbox(name, label, checked) {
+  return html`<label class="check"><input type="checkbox" name=${name} ?checked=${checked} />${label}</label>`;
+}

@@ -1,0 +1,174 @@
+// The first tab of a queue.
+import { get } from "../app/api.js";
+import { path } from "../app/location.js";
+import { html, nothing } from "../lib.js";
+import { inline, visible } from "../records/content.js";
+import { fromBase64 } from "../records/format/bytes.js";
+import { figure } from "../ui/cells.js";
+import { command } from "../ui/copy.js";
+import { explanation } from "../ui/explanation.js";
+import { UNKNOWN, bytes, compact, count, dateTime, duration, offset, sentence } from "../ui/format.js";
+import { card, facts, stats, status } from "../ui/layout.js";
+import { nodeLink, topicLink } from "../ui/links.js";
+import { ListState } from "../ui/list.js";
+import { empty, notice } from "../ui/states.js";
+import { table } from "../ui/table.js";
+import { age, figureColumns } from "./columns.js";
+import { editQueue } from "./form.js";
+
+/** @import { Page } from "../app/page.js" */
+
+const NOTICES_MAX = 3;
+const CONSUMERS_MAX = 50;
+
+/**
+ * @param {Page} page
+ * @returns {(queue: Api.Queue) => unknown}
+ */
+export function overview(page) {
+  /** @type {import("../app/poll.js").Poll<Api.Explanation>} */
+  const explained = page.poll((signal) => get(path`/queues/${page.name}/explanation`, {}, signal), 5000);
+  const list = new ListState(page, { limit: 25 });
+  return (queue) =>
+    html`${explanation(explained)} ${queue.partitionList.flatMap(obstacle).slice(0, NOTICES_MAX)} ${totals(queue)}
+      <div class="columns">${settings(page, queue)} ${consumers(queue)}</div>
+      ${partitions(queue.partitionList, list)}`;
+}
+
+/** @param {Api.QueuePartition} partition */
+function obstacle({ partition, problem, blockingKey, blockingKey_base64: binary }) {
+  if (problem) return [notice("problem", `Partition ${partition}: ${sentence(problem)}`)];
+  const key = binary ? fromBase64(binary) : blockingKey;
+  if (key === null) return [];
+  const subject = key.length > 0 ? html`the key <code>${inline(key, "null")}</code>` : "one key";
+  return [
+    notice(
+      "warning",
+      html`The records of ${subject} fill the window of partition ${partition}, so it delivers no other key.`,
+    ),
+  ];
+}
+
+/** @param {Api.Queue} queue */
+function totals(queue) {
+  return stats([
+    { label: "Ready", value: compact(queue.ready), note: `${compact(queue.ackedTotal)} acknowledged` },
+    { label: "Leased", value: compact(queue.leased), note: `${compact(queue.deliveredTotal)} delivered` },
+    { label: "Delayed", value: compact(queue.delayed), note: "not due yet" },
+    {
+      label: "Dead letters",
+      value: compact(queue.dead),
+      note: `${compact(queue.deadTotal)} in total`,
+      tone: queue.dead > 0 ? "warning" : undefined,
+    },
+    { label: "Oldest", value: age(queue.oldestAgeMillis), note: "ready or leased record" },
+    {
+      label: "Retained",
+      value: bytes(queue.retainedBytes),
+      note: queue.lostTotal > 0 ? `${compact(queue.lostTotal)} removed unsettled` : "per replica",
+      tone: queue.lostTotal > 0 ? "problem" : undefined,
+    },
+  ]);
+}
+
+/**
+ * @param {Page} page
+ * @param {Api.Queue} queue
+ */
+function settings(page, queue) {
+  const { amqpName, vhost, deadLetterRoutingKey: routingKey } = queue;
+  /** @type {[string, unknown][]} */
+  const amqp = amqpName
+    ? [
+        ["AMQP name", visible(amqpName)],
+        ["Virtual host", visible(vhost ?? "")],
+      ]
+    : [];
+  const edit = html`<button
+    type="button"
+    class="button small"
+    aria-label="Edit settings"
+    @click=${() => editQueue(page, queue)}
+  >
+    Edit
+  </button>`;
+  return card(
+    { title: "Settings", actions: edit },
+    html`<div class="padded">
+      ${facts([
+        ["Topic", topicLink(queue.topic)],
+        ...amqp,
+        ["Lease", duration(queue.leaseMillis)],
+        ["Maximum deliveries", queue.deliveriesMax < 0 ? "unlimited" : count(queue.deliveriesMax)],
+        ["Time to live", queue.ttlMillis < 0 ? "forever" : duration(queue.ttlMillis)],
+        ["Maximum length", queue.lengthMax < 0 ? "unlimited" : `${count(queue.lengthMax)} per partition`],
+        [
+          "Dead letters",
+          visible(queue.deadLetters + (routingKey === null ? "" : `, with the routing key ${routingKey}`)),
+        ],
+        ["Order", queue.orderedByKey ? "by key" : "none"],
+        ["Active consumers", queue.singleActiveConsumer ? "one" : "all"],
+        ["Filter", queue.filter ? html`<code>${visible(queue.filter)}</code>` : "none"],
+        ["Created", dateTime(queue.createdMillis)],
+      ])}
+    </div>`,
+  );
+}
+
+/** @param {Api.Queue} queue */
+function consumers({ name, consumers: all }) {
+  if (all.length === 0) {
+    // After "--", a name that starts with a hyphen is not read as an option.
+    const example = command(`funes queue consume ${name.startsWith("-") ? "-- " : ""}${name}`);
+    return card(
+      { title: "Consumers" },
+      empty({ icon: "group", title: "No consumer is subscribed", text: "To start one:", content: example }),
+    );
+  }
+  return card(
+    { title: "Consumers", note: all.length > CONSUMERS_MAX ? `The ${CONSUMERS_MAX} with the most leases` : nothing },
+    table({
+      label: "Consumers",
+      rows: all.length > CONSUMERS_MAX ? [...all].sort((a, b) => b.leased - a.leased).slice(0, CONSUMERS_MAX) : all,
+      key: (row) => row.id,
+      columns: [
+        { title: "Consumer", cell: ({ id }) => html`<span class="name" title=${id}>${id}</span>` },
+        { title: "State", cell: ({ active }) => (active ? status("Active", "ok") : status("Standby", "neutral")) },
+        { title: "Leased", numeric: true, cell: (row) => figure(row.leased) },
+      ],
+    }),
+  );
+}
+
+/**
+ * @param {Api.QueuePartition[]} all
+ * @param {ListState} list
+ */
+function partitions(all, list) {
+  /** @type {import("../ui/table.js").Column<Api.QueuePartition>[]} */
+  const figures = [
+    { title: "Next offset", numeric: true, optional: true, cell: (row) => offset(row.nextOffset) },
+    { title: "End offset", numeric: true, optional: true, cell: (row) => offset(row.endOffset) },
+    ...figureColumns,
+  ];
+  return card(
+    { title: "Partitions" },
+    html`${table({
+      label: "Partitions",
+      rows: all.slice(list.offset, list.offset + list.limit),
+      key: (row) => row.partition,
+      columns: [
+        { title: "Partition", cell: (row) => row.partition },
+        {
+          title: "Leader",
+          cell: ({ leader }) => (leader === null ? status("No response", "problem") : nodeLink(leader)),
+        },
+        ...figures.map((column) => ({
+          ...column,
+          cell: (/** @type {Api.QueuePartition} */ row) => (row.leader === null ? UNKNOWN : column.cell(row)),
+        })),
+      ],
+    })}
+    ${list.pager(all.length)}`,
+  );
+}

@@ -1,0 +1,79 @@
+paths:
+  /api/v1/exchanges:
+    get:
+      operationId: listExchanges
+      tags: [exchanges]
+      summary: Lists the exchanges of all virtual hosts
+      description: >-
+        Omits exchanges whose topics the principal may not describe.
+      parameters:
+        - {$ref: "#/components/parameters/Search"}
+        - {name: sort, in: query, schema: {type: string, enum: [name, vhost, type, bindingCount], default: name}, description: "The field to sort by."}
+        - {$ref: "#/components/parameters/Order"}
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page of exchanges.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ExchangeList"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/exchanges/{exchange}:
+    parameters:
+      - {name: exchange, in: path, required: true, schema: {type: string}, description: "The name of an exchange, percent-encoded like the name of a group."}
+    get:
+      operationId: getExchange
+      tags: [exchanges]
+      summary: Describes an exchange
+      parameters:
+        - {name: vhost, in: query, schema: {type: string, default: /}, description: "The virtual host."}
+      responses:
+        "200":
+          description: The exchange with its bindings.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Exchange"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+components:
+  schemas:
+    ExchangeList:
+      type: object
+      required: [total, exchanges]
+      properties:
+        total: {type: integer, description: "The number of exchanges before paging."}
+        exchanges: {type: array, items: {$ref: "#/components/schemas/ExchangeSummary"}}
+    ExchangeSummary:
+      type: object
+      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount]
+      properties:
+        vhost: {type: string}
+        name: {type: string}
+        type: {type: string, enum: [direct, fanout, topic, headers]}
+        topic: {type: string, description: "The topic that keeps what is published to the exchange."}
+        durable: {type: boolean}
+        autoDelete: {type: boolean}
+        internal: {type: boolean, description: "Only other exchanges may publish to it."}
+        alternateExchange: {type: [string, "null"], description: "Receives the messages that no binding matches."}
+        bindingCount: {type: integer}
+    Exchange:
+      type: object
+      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount, bindings]
+      properties:
+        vhost: {type: string}
+        name: {type: string}
+        type: {type: string, enum: [direct, fanout, topic, headers]}
+        topic: {$ref: "#/components/schemas/ExchangeSummary/properties/topic"}
+        durable: {type: boolean}
+        autoDelete: {type: boolean}
+        internal: {$ref: "#/components/schemas/ExchangeSummary/properties/internal"}
+        alternateExchange: {$ref: "#/components/schemas/ExchangeSummary/properties/alternateExchange"}
+        bindingCount: {type: integer}
+        bindings: {type: array, items: {$ref: "#/components/schemas/Binding"}, description: "At most 1,000 of those whose destinations the principal may describe."}
+    Binding:
+      type: object
+      required: [destinationType, destination, resource, routingKey, arguments, presentHeaders]
+      properties:
+        destinationType: {type: string, enum: [queue, exclusive-queue, exchange]}
+        destination: {type: string, description: "The name that the AMQP client gave the destination."}
+        resource: {type: string, description: "The name of the queue in this API, or the exchange's topic."}
+        routingKey: {type: string}
+        arguments: {type: object, additionalProperties: {type: string}, description: "For a headers exchange: the headers to match, and x-match."}
+        presentHeaders: {type: array, items: {type: string}, description: "For a headers exchange: the headers that match with any value."}

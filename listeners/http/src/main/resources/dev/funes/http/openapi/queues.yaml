@@ -1,0 +1,271 @@
+paths:
+  /api/v1/queues:
+    get:
+      operationId: listQueues
+      tags: [queues]
+      summary: Lists the queues
+      description: >-
+        The search also matches the name under which an AMQP client declared a queue.
+      parameters:
+        - {$ref: "#/components/parameters/Search"}
+        - {name: topic, in: query, schema: {type: string}, description: "Selects the queues that read this topic."}
+        - {name: sort, in: query, schema: {type: string, enum: [name, ready, leased, delayed, dead, oldestAgeMillis, consumerCount], default: name}, description: "The field to sort by."}
+        - {$ref: "#/components/parameters/Order"}
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page of queues.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueueList"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: createQueue
+      tags: [queues]
+      summary: Creates a queue
+      description: >-
+        Also creates the topic if it does not exist.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewQueue"}
+            example: {name: jobs, leaseMillis: 60000}
+      responses:
+        "201":
+          description: The new queue.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueueDefinition"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/queues/{queue}:
+    parameters:
+      - {$ref: "#/components/parameters/Queue"}
+    get:
+      operationId: getQueue
+      tags: [queues]
+      summary: Describes a queue
+      responses:
+        "200":
+          description: The queue with its partitions and consumers.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Queue"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: alterQueue
+      tags: [queues]
+      summary: Changes the settings that the body has
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/QueueChange"}
+            example: {deliveriesMax: 3, deadLetters: "queue:failed"}
+      responses:
+        "200":
+          description: The changed queue.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueueDefinition"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteQueue
+      tags: [queues]
+      summary: Deletes a queue
+      description: >-
+        Also deletes the topic, if it was created for the queue and no other queue reads it.
+      parameters:
+        - {name: id, in: query, schema: {type: integer, format: int64, minimum: 1}, description: "Fails with UNKNOWN_QUEUE unless the queue has this id."}
+      responses:
+        "200":
+          description: The queue is deleted.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueueDeleted"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/queues/{queue}/purge:
+    parameters:
+      - {$ref: "#/components/parameters/Queue"}
+    post:
+      operationId: purgeQueue
+      tags: [queues]
+      summary: Skips every ready or delayed record
+      description: >-
+        Leased records and dead letters remain, and the topic keeps its records.
+      responses:
+        "200":
+          description: The number of skipped records.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QueuePurged"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/queues/{queue}/explanation:
+    parameters:
+      - {$ref: "#/components/parameters/Queue"}
+    get:
+      operationId: explainQueue
+      tags: [queues]
+      summary: Explains why the records of a queue wait
+      responses:
+        "200":
+          description: The explanation.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Explanation"}}}
+        default: {$ref: "#/components/responses/Problem"}
+
+components:
+  parameters:
+    Queue: {name: queue, in: path, required: true, schema: {type: string}, description: The name of a queue.}
+  schemas:
+    QueueDefinition:
+      type: object
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName]
+      properties:
+        name: {type: string}
+        id: {type: integer, format: int64, description: "Never reused."}
+        topic: {type: string}
+        ownsTopic: {type: boolean, description: "True if the topic was created for the queue."}
+        createdMillis: {type: integer, format: int64}
+        orderedByKey: {type: boolean, description: "A record is not leased while an earlier one with its key is unsettled."}
+        leaseMillis: {type: integer, format: int64, description: "How long a consumer may hold a record, 100 ms to 12 hours. Default: 30 s."}
+        deliveriesMax: {type: integer, description: "Deliveries after which a record becomes a dead letter; -1 for no limit. Default: 10."}
+        ttlMillis: {type: integer, format: int64, description: "Age at which a record that is not leased becomes a dead letter; -1, the default, for no limit."}
+        lengthMax: {type: integer, format: int64, description: "Ready records in a partition beyond which the oldest become dead letters; -1, the default, for no limit."}
+        singleActiveConsumer: {type: boolean, description: "Only the consumer that subscribed first gets records."}
+        filter: {type: string, description: "The queue skips records that do not match this expression. Empty selects all."}
+        deadLetters: {type: string, description: "keep (the default), discard, queue:NAME or exchange:NAME."}
+        deadLetterRoutingKey: {type: [string, "null"], description: "With exchange:NAME, replaces the record's routing key."}
+        attributes: {type: object, additionalProperties: {type: string}, description: "What the protocol that declared the queue knows about it."}
+        vhost: {type: [string, "null"], description: "The virtual host, if an AMQP client declared the queue."}
+        amqpName: {type: [string, "null"], description: "The name under which an AMQP client declared the queue."}
+    NewQueue:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: "The rules for topic names apply."}
+        topic: {type: string, description: "Default: the queue's name."}
+        partitionCount: {type: integer, minimum: 1, description: "For a topic that is created. Default: 1."}
+        startAtEnd: {type: boolean, description: "Skips the records that the topic already has."}
+        orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
+        deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
+        ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
+        filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
+        deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
+    QueueChange:
+      type: object
+      properties:
+        leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
+        deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
+        ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
+        filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
+        deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
+    QueueList:
+      type: object
+      required: [total, queues]
+      properties:
+        total: {type: integer, description: "The number of queues before paging."}
+        queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
+    QueueSummary:
+      type: object
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete]
+      properties:
+        name: {type: string}
+        id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
+        topic: {type: string}
+        ownsTopic: {$ref: "#/components/schemas/QueueDefinition/properties/ownsTopic"}
+        createdMillis: {type: integer, format: int64}
+        orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
+        deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
+        ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
+        filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
+        deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
+        attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
+        vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
+        amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
+        ready: {type: integer, format: int64, description: "Includes the records that the queue has not read yet."}
+        leased: {type: integer, format: int64}
+        delayed: {type: integer, format: int64}
+        dead: {type: integer, format: int64}
+        oldestAgeMillis: {type: integer, format: int64, description: "The age of the oldest ready or leased record; 0 if there is none."}
+        deliveredTotal: {type: integer, format: int64}
+        ackedTotal: {type: integer, format: int64}
+        deadTotal: {type: integer, format: int64}
+        lostTotal: {type: integer, format: int64, description: "Unsettled records that were removed from the topic."}
+        retainedBytes: {type: integer, format: int64, description: "The size of the log from the oldest unsettled or dead record on."}
+        consumerCount: {type: integer, description: "Subscribed consumers. Callers of receive do not count."}
+        incomplete: {type: boolean, description: "True if the figures lack a partition that did not respond."}
+    Queue:
+      type: object
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      properties:
+        name: {type: string}
+        id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
+        topic: {type: string}
+        ownsTopic: {$ref: "#/components/schemas/QueueDefinition/properties/ownsTopic"}
+        createdMillis: {type: integer, format: int64}
+        orderedByKey: {$ref: "#/components/schemas/QueueDefinition/properties/orderedByKey"}
+        leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
+        deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
+        ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
+        singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
+        filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
+        deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
+        attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
+        vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
+        amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
+        ready: {$ref: "#/components/schemas/QueueSummary/properties/ready"}
+        leased: {type: integer, format: int64}
+        delayed: {type: integer, format: int64}
+        dead: {type: integer, format: int64}
+        oldestAgeMillis: {$ref: "#/components/schemas/QueueSummary/properties/oldestAgeMillis"}
+        deliveredTotal: {type: integer, format: int64}
+        ackedTotal: {type: integer, format: int64}
+        deadTotal: {type: integer, format: int64}
+        lostTotal: {$ref: "#/components/schemas/QueueSummary/properties/lostTotal"}
+        retainedBytes: {$ref: "#/components/schemas/QueueSummary/properties/retainedBytes"}
+        consumerCount: {$ref: "#/components/schemas/QueueSummary/properties/consumerCount"}
+        incomplete: {$ref: "#/components/schemas/QueueSummary/properties/incomplete"}
+        partitionList: {type: array, items: {$ref: "#/components/schemas/QueuePartition"}}
+        consumers: {type: array, items: {$ref: "#/components/schemas/QueueConsumer"}, description: "At most 1,000."}
+    QueuePartition:
+      type: object
+      required: [partition, leader, nextOffset, endOffset, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, blockingKey, problem]
+      properties:
+        partition: {type: integer}
+        leader: {type: [integer, "null"], description: "A node id; null if the partition did not respond. Its figures are then 0."}
+        nextOffset: {type: integer, format: int64, description: "The first offset that the queue has not read."}
+        endOffset: {type: integer, format: int64}
+        ready: {$ref: "#/components/schemas/QueueSummary/properties/ready"}
+        leased: {type: integer, format: int64}
+        delayed: {type: integer, format: int64}
+        dead: {type: integer, format: int64}
+        oldestAgeMillis: {$ref: "#/components/schemas/QueueSummary/properties/oldestAgeMillis"}
+        deliveredTotal: {type: integer, format: int64}
+        ackedTotal: {type: integer, format: int64}
+        deadTotal: {type: integer, format: int64}
+        lostTotal: {$ref: "#/components/schemas/QueueSummary/properties/lostTotal"}
+        retainedBytes: {$ref: "#/components/schemas/QueueSummary/properties/retainedBytes"}
+        blockingKey: {type: [string, "null"], description: "The key whose records fill the partition's window. Empty without READ on the topic."}
+        blockingKey_base64: {type: string, contentEncoding: base64, description: "Present if that key is not valid UTF-8."}
+        problem: {type: [string, "null"], description: "Why the figures are missing, or why the partition delivers nothing."}
+    QueueConsumer:
+      type: object
+      required: [id, leased, active]
+      properties:
+        id: {type: string}
+        leased: {type: integer, format: int64}
+        active: {type: boolean, description: "False while another consumer is the single active one."}
+    QueueDeleted:
+      type: object
+      required: [name, topicDeleted]
+      properties:
+        name: {type: string}
+        topicDeleted: {type: boolean}
+    QueuePurged:
+      type: object
+      required: [name, purged]
+      properties:
+        name: {type: string}
+        purged: {type: integer, format: int64}

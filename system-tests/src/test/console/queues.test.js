@@ -1,0 +1,96 @@
+import assert from "node:assert/strict";
+import { eventually, pageTest } from "./harness/index.js";
+
+const MARKUP = "<img src=x onerror=alert(1)>/?#%";
+
+const button = (scope, name) => scope.getByRole("button", { name, exact: true });
+
+async function confirm(page, name, submit) {
+  const dialog = page.getByRole("dialog");
+  if (name) await dialog.getByLabel(`Type ${name} to confirm`).fill(name);
+  await button(dialog, submit).click();
+  await dialog.waitFor({ state: "detached" });
+}
+
+pageTest(
+  "a queue is created, changed, emptied of its dead letters, purged and deleted",
+  async ({ page, cluster, open }) => {
+    const expect = (fields) =>
+      eventually(async () => {
+        const queue = await cluster.api("GET", "/queues/ui-jobs");
+        assert.deepEqual(Object.fromEntries(Object.keys(fields).map((name) => [name, queue[name]])), fields);
+      });
+    const dialog = page.getByRole("dialog");
+    await open("/queues");
+    await button(page, "Create queue").click();
+    await dialog.getByLabel("Name", { exact: true }).fill("ui-jobs");
+    await dialog.getByLabel("in order").check();
+    await button(dialog, "Create").click();
+
+    await button(page, "Edit settings").click();
+    await dialog.getByLabel("Lease", { exact: true }).fill("600");
+    await dialog.getByLabel("Maximum deliveries").fill("");
+    await confirm(page, "", "Save");
+    await page.getByRole("region", { name: "Settings" }).getByText("10 min", { exact: true }).waitFor();
+    await expect({ orderedByKey: true, leaseMillis: 600_000, deliveriesMax: -1, ttlMillis: -1 });
+
+    const records = ["a", "b", "c"].map((key) => ({ key, value: `${key}${MARKUP}` }));
+    await cluster.api(
+      "POST",
+      "/topics/ui-jobs/records",
+      { records },
+      { "content-type": "application/vnd.funes.records+json" },
+    );
+    const received = await cluster.api("POST", "/queues/ui-jobs/receive?limit=3&waitMillis=20000");
+    const settlements = received.records.map(({ queue: { receipt } }) => ({
+      receipt,
+      action: "reject",
+      reason: MARKUP,
+    }));
+    await cluster.api("POST", "/queues/ui-jobs/settle", { settlements });
+
+    await page.getByRole("link", { name: "Dead letters" }).click();
+    await button(page, "Show 0:1").click();
+    await dialog.getByText(`Rejected: ${MARKUP}`).waitFor();
+    await dialog.getByRole("region", { name: "Value" }).getByText(`b${MARKUP}`).waitFor();
+    await button(dialog, "Close").click();
+    await button(page, "Redrive 0:0").click();
+    await button(page, "Show 0:0").waitFor({ state: "detached" });
+    await button(page, "Discard 0:1").click();
+    await confirm(page, "", "Discard");
+    await expect({ ready: 1, dead: 1 });
+    await button(page, "Redrive all").click();
+    await confirm(page, "", "Redrive all");
+    await page.getByText("No dead letters").waitFor();
+
+    await open("/topics/ui-jobs/queues");
+    await page.getByRole("table", { name: "Queues" }).getByRole("link", { name: "ui-jobs" }).click();
+    await button(page, "Purge").click();
+    await confirm(page, "ui-jobs", "Purge queue");
+    await page.getByText("Purged 2 records.").waitFor();
+    await button(page, "Delete queue").click();
+    await confirm(page, "ui-jobs", "Delete queue");
+    await page.getByText("Deleted the queue ui-jobs and its topic.").waitFor();
+  },
+);
+
+pageTest("the names of an AMQP client lead from an exchange to a queue and its consumer", ({ page, cluster, open }) =>
+  cluster.amqp(async (channel) => {
+    const [exchange, queue] = [`exchange ${MARKUP}`, `queue ${MARKUP}`];
+    await channel.assertExchange(exchange, "topic");
+    await channel.assertQueue(queue);
+    await channel.bindQueue(queue, exchange, "<b>.#");
+    await channel.consume(queue, () => {});
+
+    await open("/exchanges");
+    await page.getByRole("link", { name: exchange }).click();
+    await page.getByRole("row", { name: "<b>.#" }).getByRole("link", { name: queue }).click();
+    await page.getByText(`AMQP: ${queue}`).waitFor();
+    await page.getByRole("table", { name: "Consumers" }).getByText("Active").waitFor();
+    await open(`/queues?search=${encodeURIComponent(queue)}`);
+    await page.getByRole("link", { name: queue }).waitFor();
+
+    await channel.deleteQueue(queue);
+    await channel.deleteExchange(exchange);
+  }),
+);
