@@ -18,11 +18,7 @@ import { createQueue } from "./form.js";
 /** @type {import("../ui/table.js").Column<Api.QueueSummary>[]} */
 const COLUMNS = [
   { title: "Queue", sort: "name", cell: nameCell },
-  {
-    title: "Topic",
-    optional: true,
-    cell: (queue) => (queue.topic === queue.name ? html`<span class="muted">same name</span>` : topicLink(queue.topic)),
-  },
+  { title: "Topic", optional: true, cell: (queue) => topicLink(queue.topic) },
   ...figureColumns,
   {
     title: "Consumers",
@@ -82,6 +78,6 @@ function queuesCard(page, topic) {
 function nameCell({ name, amqpName, vhost, incomplete }) {
   const alias = amqpName === name ? null : amqpName;
   return html`<a class="name" href=${queueHref(name)} title=${name}>${alias ? visible(alias) : name}</a>
-    ${alias ? html`<span class="name muted optional">AMQP name${vhost === "/" ? "" : [" in ", visible(vhost ?? "")]}</span>` : nothing}
+    ${alias ? html`<span class="name muted optional">AMQP${vhost === "/" ? "" : [" in ", visible(vhost ?? "")]}</span>` : nothing}
     ${incomplete ? badge("Incomplete", "warning") : nothing}`;
 }
