@@ -6,11 +6,19 @@ import static dev.funes.http.admin.Api.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
+import dev.funes.cluster.CatalogChange;
 import dev.funes.http.TestHttp;
+import dev.funes.http.transport.NodeProbe;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.StoredBinding;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +50,8 @@ class AdminAccessTest {
               List.of(
                   AccessRule.allow("alice", Operation.READ, ResourceType.TOPIC, "orders"),
                   AccessRule.allow("alice", Operation.READ, ResourceType.GROUP, "shipping"),
+                  AccessRule.allow(
+                      "alice", Operation.DESCRIBE, ResourceType.TOPIC, "exchange.logs"),
                   AccessRule.allow("maker", Operation.CREATE, ResourceType.TOPIC, "made"),
                   AccessRule.allow("operator", Operation.DESCRIBE, ResourceType.CLUSTER, "*")));
     }
@@ -141,6 +151,60 @@ class AdminAccessTest {
   void aTopicCanBeCreatedWithoutPermissionToDescribeIt() {
     assertThat(row(as("maker").post("/topics", "{'name':'made'}"), "name", "configs"))
         .isEqualTo("made []");
+  }
+
+  @Test
+  void exchangesShowOnlyTheBindingsThatAPrincipalMayDescribe() {
+    declare("/", "logs", "shipping", "secret");
+    declare("a/b", "<x> y", "secret");
+
+    assertThat(
+            rows(admin.get("/exchanges").get("exchanges"), "vhost", "name", "type", "bindingCount"))
+        .containsExactly("a/b <x> y topic 1", "/ logs topic 2");
+    assertThat(
+            rows(
+                admin.get("/exchanges/%3Cx%3E%20y?vhost=a/b").get("bindings"),
+                "destinationType",
+                "destination",
+                "routingKey"))
+        .containsExactly("queue secret a.#");
+    assertThat(row(admin.get("/exchanges?search=LOG"), "total")).isEqualTo("1");
+    assertThat(rows(alice.get("/exchanges").get("exchanges"), "name", "bindingCount"))
+        .containsExactly("logs 1");
+    assertThat(rows(alice.get("/exchanges/logs").get("bindings"), "destination"))
+        .containsExactly("shipping");
+    assertThat(alice.problem("GET", "/exchanges/%3Cx%3E%20y?vhost=a/b", "")).startsWith("403");
+  }
+
+  /** Writes the catalog entries of a topic exchange that is bound to these queues. */
+  private static void declare(String host, String name, String... queues) {
+    Exchange exchange =
+        Exchange.newBuilder()
+            .setVirtualHost(host)
+            .setName(name)
+            .setType(ExchangeType.EXCHANGE_TYPE_TOPIC)
+            .setTopic(ResourceNames.exchangeTopic(host, name))
+            .build();
+    CatalogChange change =
+        CatalogChange.NONE.put(
+            ExchangeEntries.key(exchange), CatalogChange.ANY, exchange.toByteArray());
+    for (String queue : queues) {
+      StoredBinding binding =
+          StoredBinding.newBuilder()
+              .setSourceTopic(exchange.getTopic())
+              .setBinding(
+                  Binding.newBuilder()
+                      .setDestinationType(Binding.DestinationType.QUEUE)
+                      .setDestination(queue)
+                      .setResource(queue)
+                      .setRoutingKey("a.#"))
+              .build();
+      change = change.put(ExchangeEntries.key(binding), CatalogChange.ANY, binding.toByteArray());
+    }
+    CatalogChange all = change;
+    eventually()
+        .ignoreExceptions()
+        .untilAsserted(() -> NodeProbe.of(CLUSTER).broker().catalog().change(all).join());
   }
 
   private static Api as(String user) {

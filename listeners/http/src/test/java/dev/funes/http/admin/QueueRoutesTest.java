@@ -6,20 +6,13 @@ import static dev.funes.http.admin.Api.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
-import dev.funes.cluster.CatalogChange;
 import dev.funes.http.TestHttp;
-import dev.funes.http.transport.NodeProbe;
-import dev.funes.proto.v1.Binding;
-import dev.funes.proto.v1.Exchange;
-import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.Queue;
-import dev.funes.proto.v1.StoredBinding;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Alice may consume the queue mine, and describe the queue watched and the exchange logs. */
+/** Alice may consume the queue mine, and describe the queue watched. */
 class QueueRoutesTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity();
@@ -50,9 +43,7 @@ class QueueRoutesTest {
                   AccessRule.allow("alice", Operation.READ, ResourceType.TOPIC, "mine"),
                   AccessRule.allow("alice", Operation.READ, ResourceType.GROUP, "mine"),
                   AccessRule.allow("alice", Operation.DESCRIBE, ResourceType.TOPIC, "watched"),
-                  AccessRule.allow("alice", Operation.DESCRIBE, ResourceType.GROUP, "watched"),
-                  AccessRule.allow(
-                      "alice", Operation.DESCRIBE, ResourceType.TOPIC, "exchange.logs")));
+                  AccessRule.allow("alice", Operation.DESCRIBE, ResourceType.GROUP, "watched")));
     }
   }
 
@@ -284,29 +275,6 @@ class QueueRoutesTest {
   }
 
   @Test
-  void exchangesShowOnlyTheBindingsThatAPrincipalMayDescribe() {
-    declare("/", "logs", "mine", "secret");
-    declare("a/b", "<x> y", "secret");
-
-    assertThat(
-            rows(api.get("/exchanges").get("exchanges"), "vhost", "name", "type", "bindingCount"))
-        .containsExactly("a/b <x> y topic 1", "/ logs topic 2");
-    assertThat(
-            rows(
-                api.get("/exchanges/%3Cx%3E%20y?vhost=a/b").get("bindings"),
-                "destinationType",
-                "destination",
-                "routingKey"))
-        .containsExactly("queue secret a.#");
-    assertThat(row(api.get("/exchanges?search=LOG"), "total")).isEqualTo("1");
-    assertThat(rows(alice.get("/exchanges").get("exchanges"), "name", "bindingCount"))
-        .containsExactly("logs 1");
-    assertThat(rows(alice.get("/exchanges/logs").get("bindings"), "destination"))
-        .containsExactly("mine");
-    assertThat(alice.problem("GET", "/exchanges/%3Cx%3E%20y?vhost=a/b", "")).startsWith("403");
-  }
-
-  @Test
   void anAmqpNameCountsOnlyIfItMapsToTheQueue() {
     Queue.Builder queue =
         Queue.newBuilder()
@@ -318,37 +286,6 @@ class QueueRoutesTest {
                 .amqpName())
         .isEqualTo("a b");
     assertThat(QueueJson.Definition.of(queue.setName("other").build()).amqpName()).isNull();
-  }
-
-  /** Writes the catalog entries of a topic exchange that is bound to these queues. */
-  private static void declare(String host, String name, String... queues) {
-    Exchange exchange =
-        Exchange.newBuilder()
-            .setVirtualHost(host)
-            .setName(name)
-            .setType(ExchangeType.EXCHANGE_TYPE_TOPIC)
-            .setTopic(ResourceNames.exchangeTopic(host, name))
-            .build();
-    CatalogChange change =
-        CatalogChange.NONE.put(
-            ExchangeEntries.key(exchange), CatalogChange.ANY, exchange.toByteArray());
-    for (String queue : queues) {
-      StoredBinding binding =
-          StoredBinding.newBuilder()
-              .setSourceTopic(exchange.getTopic())
-              .setBinding(
-                  Binding.newBuilder()
-                      .setDestinationType(Binding.DestinationType.QUEUE)
-                      .setDestination(queue)
-                      .setResource(queue)
-                      .setRoutingKey("a.#"))
-              .build();
-      change = change.put(ExchangeEntries.key(binding), CatalogChange.ANY, binding.toByteArray());
-    }
-    CatalogChange all = change;
-    eventually()
-        .ignoreExceptions()
-        .untilAsserted(() -> NodeProbe.of(CLUSTER).broker().catalog().change(all).join());
   }
 
   /** Creates a queue that has one record for each key. */
