@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,13 +76,7 @@ class GatewayClusterTest {
       setup.api.declareExchange(exchange("failover", EXCHANGE_TYPE_FANOUT)).join();
       setup.api.bind(toQueue("failover", "failover", "")).join();
     }
-    var replica = CLUSTER.node(1).replica();
-    var group = replica.placement().raftGroupOf(replica.view().topic("failover").partition(0));
-    int leader =
-        await()
-            .atMost(Duration.ofSeconds(60))
-            .until(() -> replica.leader(group), Objects::nonNull)
-            .value();
+    int leader = leaderOf("failover");
     List<String> values = IntStream.range(0, 2_000).mapToObj(Integer::toString).toList();
     try (TestClient client = new TestClient(CLUSTER, leader % 3 + 1)) {
       List<CompletableFuture<Boolean>> results = new ArrayList<>();
@@ -102,6 +98,42 @@ class GatewayClusterTest {
     } finally {
       CLUSTER.restart(leader);
     }
+  }
+
+  @Test
+  void anAutoDeleteQueueKeepsAConsumerThatTheNewLeaderDoesNotKnowYet() {
+    try (TestClient client = new TestClient(CLUSTER, 1)) {
+      client
+          .api
+          .declareQueue(new QueueSpec("moved", false, false, true, QueueArguments.NONE))
+          .join();
+      // Without credit, a consumer makes no call until its next renewal.
+      Subscription leaves = client.api.subscribe("moved", false, new TestClient.Sink()).join();
+      client.api.subscribe("moved", false, new TestClient.Sink()).join();
+      var transfer =
+          TransferLeaderRequest.newBuilder()
+              .setRaftGroup(groupOf("moved").value())
+              .setNodeId(leaderOf("moved") % 3 + 1)
+              .build();
+      Futures.retry(() -> client.broker.cluster().transferLeader(client.context, transfer)).join();
+
+      leaves.cancel().join();
+
+      assertThat(client.broker.queueLookup().byName("moved")).isNotNull();
+      client.api.deleteQueue("moved", false, false).join();
+    }
+  }
+
+  private static RaftGroupId groupOf(String topic) {
+    var replica = CLUSTER.node(1).replica();
+    return replica.placement().raftGroupOf(replica.view().topic(topic).partition(0));
+  }
+
+  private static int leaderOf(String topic) {
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> CLUSTER.node(1).replica().leader(groupOf(topic)), Objects::nonNull)
+        .value();
   }
 
   private static void onEach(

@@ -72,6 +72,11 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   }
 
   @Override
+  public CompletableFuture<Void> requireFeatureLevel() {
+    return routing.features().require(FeatureLevel.QUEUES, "a queue or exchange");
+  }
+
+  @Override
   public void addListener(Consumer<CatalogUpdate> listener) {
     replica
         .metadata()
@@ -91,7 +96,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   public CompletableFuture<CatalogResult> change(CatalogChange change) {
     // The executor keeps calls to other nodes from being cancelled together with a client's call.
     return CompletableFuture.runAsync(() -> CatalogMessages.requireValid(change), executor)
-        .thenCompose(_ -> routing.features().require(FeatureLevel.QUEUES, "a queue or exchange"))
+        .thenCompose(_ -> requireFeatureLevel())
         .thenComposeAsync(
             _ -> attempt(change, System.nanoTime() + RETRY_NANOS_MAX, false), executor)
         .thenComposeAsync(result -> visible(change, result).thenApply(_ -> result), executor);
@@ -205,10 +210,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   @Override
   public CompletableFuture<ChangeCatalogResponse> propose(ChangeCatalogRequest request) {
     CatalogChange change = CatalogMessages.change(request);
-    return routing
-        .features()
-        .require(FeatureLevel.QUEUES, "a queue or exchange")
-        .thenCompose(_ -> propose(change));
+    return requireFeatureLevel().thenCompose(_ -> propose(change));
   }
 
   @Override

@@ -97,6 +97,7 @@ final class QueueDescriptions {
             .setIncomplete(partitions.values().stream().anyMatch(QueueDescriptions::isMissing))
             // Every consumer registers in every Raft group, and first in that of partition 0.
             .setConsumerCount(found.isEmpty() ? 0 : found.getFirst().getConsumerCount())
+            .setConsumersIncomplete(!found.isEmpty() && found.getFirst().getConsumersIncomplete())
             .setUnusedMillis(found.stream().mapToLong(Parts::getUnusedMillis).min().orElse(0));
     return DescribeQueueResponse.newBuilder()
         .setSummary(summary)

@@ -47,7 +47,7 @@ final class Holder implements Subscription, QueueSink {
   Holder(QueueHandle queue, @Nullable MessageSink sink, Executor executor, Consumer<Holder> onEnd) {
     this.queue = queue;
     this.sink = sink;
-    this.settler = new Settler(queue::settle, executor, this::release);
+    this.settler = new Settler(queue::settle, Futures::retry, executor, this::release);
     this.onEnd = onEnd;
   }
 
@@ -182,6 +182,7 @@ final class Holder implements Subscription, QueueSink {
       }
       left = result;
     }
+    settler.stop();
     var _ =
         session
             .thenCompose(QueueSession::leave)

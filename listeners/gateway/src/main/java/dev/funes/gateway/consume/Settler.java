@@ -18,10 +18,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settles the leases of one holder. It has one request in flight, and what arrives meanwhile
- * becomes the next one. Thread-safe.
+ * becomes the next one. A request that fails because the cluster is unavailable is reported, and
+ * still repeated: otherwise its messages would stay leased to a holder that has forgotten them.
+ * Thread-safe.
  */
 final class Settler {
   private static final int REQUEST_SETTLEMENTS_MAX = 10_000;
@@ -29,6 +33,7 @@ final class Settler {
   private record Request(List<Settlement> settlements, CompletableFuture<Void> settled) {}
 
   private final Function<List<Settlement>, CompletableFuture<SettleResponse>> settle;
+  private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> retry;
   private final Executor executor;
   private final IntConsumer onSettled;
 
@@ -37,14 +42,19 @@ final class Settler {
   private CompletableFuture<Void> last = completedFuture(null);
   private boolean busy;
 
+  private volatile boolean stopped;
+
   /**
-   * @param onSettled receives the number of settlements of each request that has ended
+   * @param retry repeats an attempt for as long as a caller should wait
+   * @param onSettled receives the number of settlements that have ended
    */
   Settler(
       Function<List<Settlement>, CompletableFuture<SettleResponse>> settle,
+      Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> retry,
       Executor executor,
       IntConsumer onSettled) {
     this.settle = settle;
+    this.retry = retry;
     this.executor = executor;
     this.onSettled = onSettled;
   }
@@ -75,6 +85,17 @@ final class Settler {
     return Futures.ended(last);
   }
 
+  /** The holder is leaving, which releases its leases, so failed requests are not repeated. */
+  void stop() {
+    stopped = true;
+  }
+
+  private boolean isRepeated(@Nullable Throwable failure) {
+    return failure != null
+        && !stopped
+        && GatewayException.from(failure).kind() == GatewayException.Kind.UNAVAILABLE;
+  }
+
   private void sendLater() {
     try {
       executor.execute(this::send);
@@ -94,11 +115,16 @@ final class Settler {
     }
     AtomicReference<List<Settlement>> open = new AtomicReference<>(request.settlements());
     var _ =
-        Futures.ignoring(ErrorCode.UNKNOWN_QUEUE, Futures.retry(() -> attempt(open)))
+        Futures.ignoring(ErrorCode.UNKNOWN_QUEUE, retry.apply(() -> attempt(open)))
             .whenComplete(
                 (_, failure) -> {
+                  List<Settlement> repeated =
+                      isRepeated(failure) ? Objects.requireNonNull(open.get()) : List.of();
+                  for (Settlement settlement : repeated) {
+                    var _ = add(settlement);
+                  }
                   sendLater();
-                  onSettled.accept(request.settlements().size());
+                  onSettled.accept(request.settlements().size() - repeated.size());
                   if (failure == null) {
                     request.settled().complete(null);
                   } else {

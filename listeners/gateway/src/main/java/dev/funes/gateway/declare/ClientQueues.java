@@ -89,8 +89,7 @@ public final class ClientQueues {
     return open(name)
         .thenCompose(
             queue ->
-                queue
-                    .status()
+                (ifUnused ? queue.certainStatus() : queue.status())
                     .thenCompose(
                         status -> {
                           if (ifUnused && status.consumers() > 0) {

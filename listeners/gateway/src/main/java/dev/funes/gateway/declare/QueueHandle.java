@@ -28,6 +28,13 @@ public sealed interface QueueHandle permits StoredQueue, TapQueue {
   /** Counts every message that was confirmed before the call. */
   CompletableFuture<QueueStatus> status();
 
+  /**
+   * Like {@link #status}, but reports no consumers only if that is certain, which can take time.
+   */
+  default CompletableFuture<QueueStatus> certainStatus() {
+    return status();
+  }
+
   /** Counts as a use of a queue that expires when it is unused. */
   default CompletableFuture<Void> renew() {
     return completedFuture(null);

@@ -12,10 +12,16 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.route.DeclaredQueue;
+import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
 import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -80,7 +86,9 @@ public final class Removals {
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
     return Futures.ignoring(
             ErrorCode.UNKNOWN_QUEUE,
-            Futures.retry(() -> broker.queues().delete(context, request.build())))
+            deadLettersForwarded(queue)
+                .thenCompose(
+                    _ -> Futures.retry(() -> broker.queues().delete(context, request.build()))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -92,6 +100,39 @@ public final class Removals {
     return definitions
         .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
         .thenCompose(_ -> deleteAbandoned(sources));
+  }
+
+  /**
+   * Waits for the dead letters of a queue to reach their exchange, if that exists. Never fails, and
+   * gives up in the end, because the exchange's queues may keep rejecting one.
+   */
+  private CompletableFuture<Void> deadLettersForwarded(Queue queue) {
+    ExchangeName target = DeclaredQueue.of(queue).deadLetterExchange().orElse(null);
+    if (target == null) {
+      return completedFuture(null);
+    }
+    CompletableFuture<Boolean> exists =
+        target.name().isEmpty()
+            ? completedFuture(true)
+            : definitions.find(target.virtualHost(), target.name()).thenApply(Optional::isPresent);
+    return Futures.ended(
+        exists.thenCompose(
+            found ->
+                found ? Futures.retry(() -> requireNoDeadLetters(queue)) : completedFuture(null)));
+  }
+
+  private CompletableFuture<Void> requireNoDeadLetters(Queue queue) {
+    return broker
+        .queues()
+        .describe(node, DescribeQueueRequest.newBuilder().setName(queue.getName()).build())
+        .thenApply(DescribeQueueResponse::getSummary)
+        .thenAccept(
+            summary -> {
+              if (summary.getIncomplete() || summary.getFigures().getDead() > 0) {
+                throw new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE, "dead letters are still being forwarded");
+              }
+            });
   }
 
   private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {

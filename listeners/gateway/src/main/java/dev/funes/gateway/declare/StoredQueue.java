@@ -97,6 +97,11 @@ final class StoredQueue implements QueueHandle {
     return call(() -> describe().thenApply(this::status));
   }
 
+  @Override
+  public CompletableFuture<QueueStatus> certainStatus() {
+    return call(() -> describe().thenApply(this::certainStatus));
+  }
+
   /** Asking for records is a use, even without leasing any. It requires READ. */
   @Override
   public CompletableFuture<Void> renew() {
@@ -136,7 +141,7 @@ final class StoredQueue implements QueueHandle {
     if (!declared.isAutoDelete()) {
       return completedFuture(null);
     }
-    return status()
+    return certainStatus()
         .thenCompose(
             status ->
                 status.consumers() > 0
@@ -180,6 +185,15 @@ final class StoredQueue implements QueueHandle {
           "a partition of " + caller.queue(name()) + " did not respond");
     }
     return new QueueStatus(name(), summary.getFigures().getReady(), summary.getConsumerCount());
+  }
+
+  private QueueStatus certainStatus(QueueSummary summary) {
+    if (summary.getConsumersIncomplete() && summary.getConsumerCount() == 0) {
+      throw new GatewayException(
+          GatewayException.Kind.UNAVAILABLE,
+          "the new leader of " + caller.queue(name()) + " does not know its consumers yet");
+    }
+    return status(summary);
   }
 
   /** Retries, and replaces the broker's name for the queue with the client's. */

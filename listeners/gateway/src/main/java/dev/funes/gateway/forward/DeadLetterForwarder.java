@@ -3,6 +3,7 @@ package dev.funes.gateway.forward;
 import static dev.funes.gateway.forward.Calls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.QueueLookup;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
@@ -179,7 +180,7 @@ final class DeadLetterForwarder implements Workers.Task {
         .forward(
             exchange.virtualHost(),
             message,
-            queue -> cycles.contains(queue) && skipped.add(queue),
+            queue -> returnsTo(cycles, queue) && skipped.add(queue),
             true)
         .thenApply(
             routed ->
@@ -189,13 +190,23 @@ final class DeadLetterForwarder implements Workers.Task {
   }
 
   private CompletableFuture<DeadLetterResult> append(Queue target, DeadMessage dead) {
-    if (dead.cycles().contains(target.getName())) {
+    if (returnsTo(dead.cycles(), target.getName())) {
       return completedFuture(DeadLetterResult.CYCLE);
     }
     Message message = dead.message();
     return node.dispatcher()
         .append(target.getTopic(), message.key(), message.value(), dead.recordHeaders())
         .thenApply(_ -> DeadLetterResult.FORWARDED);
+  }
+
+  /** A copy for a queue reaches every queue that reads the same topic. */
+  private boolean returnsTo(Set<String> cycles, String target) {
+    QueueLookup queues = node.broker().queueLookup();
+    Queue queue = queues.byName(target);
+    return queue != null
+        && queues.ofTopic(queue.getTopicId()).stream()
+            .map(Queue::getName)
+            .anyMatch(cycles::contains);
   }
 
   private void warn(DeclaredQueue source, String cause) {

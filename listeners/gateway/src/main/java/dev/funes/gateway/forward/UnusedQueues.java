@@ -81,7 +81,8 @@ final class UnusedQueues {
   }
 
   private CompletableFuture<Void> decide(QueueSummary summary) {
-    if (summary.getIncomplete()) {
+    if (summary.getIncomplete()
+        || (summary.getConsumersIncomplete() && summary.getConsumerCount() == 0)) {
       return CompletableFuture.completedFuture(null);
     }
     Queue queue = summary.getQueue();

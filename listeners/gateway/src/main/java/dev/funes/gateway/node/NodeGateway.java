@@ -1,6 +1,5 @@
 package dev.funes.gateway.node;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
@@ -95,7 +94,8 @@ final class NodeGateway implements Gateway, NodeService.Running {
                 GatewayException.Kind.INVALID, "the virtual host must not be empty");
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
-          return completedFuture(client(new Caller(broker, context, virtualHost)));
+          return Futures.retry(broker.catalog()::requireFeatureLevel)
+              .thenApply(_ -> client(new Caller(broker, context, virtualHost)));
         });
   }
 

@@ -16,6 +16,7 @@ import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
 import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.gateway.tap.TapAddress;
+import dev.funes.record.MessageHeaders;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
@@ -181,12 +182,16 @@ public final class ClientPublisher {
   }
 
   private Dispatcher.Dispatched dispatch(Message message, Outgoing record, Targets targets) {
+    if (!targets.taps().isEmpty()) {
+      requireNoDelay(message);
+    }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
     return charge(record, dispatcher.dispatch(listener(), sender, record, topic, targets));
   }
 
   private CompletableFuture<Dispatcher.Dispatched> reply(
       ReplyAddress to, Message message, Outgoing record) {
+    requireNoDelay(message);
     // A requester creates its reply topic just before its first request.
     return caller
         .require(Operation.WRITE, Resource.topic(to.topic()))
@@ -209,6 +214,15 @@ public final class ClientPublisher {
       var _ = dispatched.committed().whenComplete((_, _) -> quota.end(more));
     }
     return dispatched;
+  }
+
+  private static void requireNoDelay(Message message) {
+    if (message.headers().stream()
+        .anyMatch(header -> header.name().equals(MessageHeaders.DELIVER_AT))) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID,
+          "a message with x-delay must not be routed to a reply address or to an exclusive queue without arguments, which cannot delay it");
+    }
   }
 
   private static List<String> keys(Message message, List<String> more) {

@@ -20,6 +20,7 @@ import dev.funes.client.RequestHeaders;
 import dev.funes.client.Requester;
 import dev.funes.client.TopicSettings;
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
@@ -42,6 +43,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +109,40 @@ class ForwardingTest {
     client.api.deleteQueue("ring.watch", false, false).join();
     client.publish("", "ring.self", "dropped");
     await(() -> assertThat(client.count("gateway.dead.letters", "result", "cycle")).isPositive());
+  }
+
+  @Test
+  void aQueueForwardsItsDeadLettersBeforeItIsDeleted() {
+    client.queue("heir", QueueArguments.NONE);
+    client.queue("brief", deadLetters(NONE, "", "heir"));
+    var message = new Message("", "brief", null, new byte[100_000], List.of());
+    int count = 50; // More than one page of dead letters.
+    Futures.all(Stream.generate(() -> client.api.publish(message, List.of())).limit(count).toList())
+        .join();
+    var consumer = client.consume("brief");
+    await(() -> assertThat(consumer.received).hasSize(count));
+
+    client.api.settle(List.copyOf(consumer.received), Disposition.REJECT).join();
+    client.api.deleteQueue("brief", false, false).join();
+
+    assertThat(client.api.checkQueue("heir").join().ready()).isEqualTo(count);
+  }
+
+  @Test
+  void aDeadLetterDoesNotReturnThroughAnotherQueueOfItsTopic() {
+    client.queue("shared", deadLetters(OptionalLong.of(1), "", "shared.other"));
+    create(CreateQueueRequest.newBuilder().setName("shared.other").setTopic("shared"));
+    double cycles = client.count("gateway.dead.letters", "result", "cycle");
+
+    client.publish("", "shared", "once");
+
+    await(
+        () ->
+            assertThat(
+                    client.count("gateway.dead.letters", "result", "cycle") > cycles
+                        || figures("shared").getDeadTotal() > 1)
+                .isTrue());
+    assertThat(figures("shared").getDeadTotal()).isEqualTo(1);
   }
 
   @Test

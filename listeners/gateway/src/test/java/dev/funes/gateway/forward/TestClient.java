@@ -134,7 +134,7 @@ final class TestClient {
   /** Collects the messages of one subscription. */
   final class Consumer implements MessageSink {
     final CompletableFuture<GatewayException> failure = new CompletableFuture<>();
-    private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
     String queue;
 
     Message next(Disposition disposition) throws InterruptedException {

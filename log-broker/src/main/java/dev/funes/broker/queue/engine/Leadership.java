@@ -22,9 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class Leadership {
   private static final long RETRY_MILLIS = 100;
 
+  /** Every holder is renewed at least twice in this time. */
+  private static final long REGISTRATION_MILLIS = Holders.TIMEOUT_MILLIS / 2;
+
   private final EngineContext context;
   private final DataGroup group;
   private final int number;
+  private final long startMillis;
   private final Map<Long, LiveShard> shards = new ConcurrentHashMap<>();
   private final AtomicBoolean ended = new AtomicBoolean();
 
@@ -32,11 +36,13 @@ final class Leadership {
   private final Map<Object, CompletableFuture<Void>> barriers = new ConcurrentHashMap<>();
 
   private volatile boolean ready;
+  private volatile long readyElapsedMillis;
 
   Leadership(EngineContext context, DataGroup group) {
     this.context = context;
     this.group = group;
     this.number = group.leadership();
+    this.startMillis = context.clock().millis();
   }
 
   DataGroup group() {
@@ -69,6 +75,12 @@ final class Leadership {
     return ready;
   }
 
+  /** True while consumers that an earlier leader knew may not have registered with this one. */
+  boolean awaitsConsumers(Queue queue) {
+    return queue.getCreatedMillis() <= startMillis
+        && context.elapsedMillis().getAsLong() - readyElapsedMillis < REGISTRATION_MILLIS;
+  }
+
   /** Waits until the replica is up to date, and then loads every queue. */
   void start() {
     if (!isCurrent()) {
@@ -79,6 +91,7 @@ final class Leadership {
             .whenCompleteAsync(
                 (_, failure) -> {
                   if (failure == null) {
+                    readyElapsedMillis = context.elapsedMillis().getAsLong();
                     ready = true;
                     shards().forEach(LiveShard::wake);
                     context.queues().all().values().forEach(this::refresh);

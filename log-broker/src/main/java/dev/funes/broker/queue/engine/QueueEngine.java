@@ -240,7 +240,9 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                     .thenApplyAsync(
                         described -> {
                           DescribePartsResponse.Parts.Builder response =
-                              described.consumers().toBuilder();
+                              described.consumers().toBuilder()
+                                  .setConsumersIncomplete(
+                                      leadership.awaitsConsumers(shard.queue()));
                           for (PartFigures part : described.parts()) {
                             QueuePartition.Builder partition = shard.figures().read(part);
                             Optional.ofNullable(described.blockingKeys().get(part.partition()))
