@@ -196,6 +196,36 @@ class ConsumingTest {
   }
 
   @Test
+  void aRequeuedMessageIsTheNextOne() throws Exception {
+    List<String> bodies = List.of("a", "b", "c", "d", "e");
+    send(channel, queue, bodies.toArray(String[]::new));
+    channel.basicQos(1);
+    Inbox inbox = new Inbox(channel, queue, false);
+
+    for (String body : bodies) {
+      channel.basicReject(inbox.next().getEnvelope().getDeliveryTag(), true);
+      var again = inbox.next();
+      assertThat(text(again.getBody())).isEqualTo(body);
+      inbox.ack(again);
+    }
+  }
+
+  @Test
+  void theNextActiveConsumerStartsWithWhatTheLastOneLeft() throws Exception {
+    String ordered = queue(channel, Map.of("x-single-active-consumer", true));
+    Channel first = broker.channel();
+    first.basicQos(2);
+    Inbox active = new Inbox(first, ordered, false);
+    Inbox waiting = new Inbox(channel, ordered, false);
+    send(channel, ordered, "a", "b", "c", "d");
+    assertThat(active.bodies(2)).containsExactly("a", "b");
+
+    first.close();
+
+    assertThat(waiting.bodies(4)).containsExactly("a", "b", "c", "d");
+  }
+
+  @Test
   void aSingleActiveConsumerIsReplacedWhenItLeaves() throws Exception {
     String single = queue(channel, Map.of("x-single-active-consumer", true));
     Inbox first = new Inbox(channel, single, true);

@@ -74,6 +74,25 @@ class OtherProtocolsTest {
   }
 
   @Test
+  void nativeAndAmqpConsumersShareAQueue() throws Exception {
+    channel.basicQos(1);
+    Inbox inbox = new Inbox(channel, queue, false);
+    Amqp.send(channel, queue, "a", "b");
+    assertThat(inbox.bodies(1)).containsExactly("a");
+
+    try (QueueConsumer consumer = QueueConsumer.open(config, queue)) {
+      QueueRecord second = consumer.receive(PATIENCE).orElseThrow();
+      assertThat(text(second.value())).isEqualTo("b");
+      second.ack().join();
+      channel.close();
+
+      QueueRecord requeued = consumer.receive(PATIENCE).orElseThrow();
+      assertThat(text(requeued.value())).isEqualTo("a");
+      assertThat(requeued.deliveryCount()).isEqualTo(2);
+    }
+  }
+
+  @Test
   void anAmqpClientReadsANativeRecord() throws Exception {
     List<Header> headers = List.of(header("n", "42"), header("funes-message-id", "m1"));
     try (Producer producer = Producer.open(config)) {

@@ -6,7 +6,6 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.Disposition;
-import dev.funes.gateway.Received;
 import dev.funes.gateway.Taken;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,18 +94,25 @@ final class ChannelMethods {
     failed = true;
   }
 
-  /** Ends the consumers, and requeues what is unacknowledged. Never fails. */
+  /**
+   * Requeues what is unacknowledged, and only then ends the consumers, so that the next single
+   * active consumer starts with those messages. Never fails.
+   */
   CompletableFuture<Void> release() {
-    return CompletableFuture.allOf(consumers.cancelAll(), publishes.idle())
-        .thenComposeAsync(
-            _ -> {
-              if (transaction != null) {
-                discard(transaction);
-              }
-              settle(unacked.removeAll(), Disposition.REQUEUE);
-              return settlements.idle();
-            },
-            session.loop());
+    CompletableFuture<Void> cancelled =
+        consumers
+            .stop()
+            .thenComposeAsync(
+                _ -> {
+                  if (transaction != null) {
+                    discard(transaction);
+                  }
+                  settle(unacked.removeAll(), Disposition.REQUEUE);
+                  return settlements.idle();
+                },
+                session.loop())
+            .thenComposeAsync(_ -> consumers.cancelAll(), session.loop());
+    return CompletableFuture.allOf(cancelled, publishes.idle());
   }
 
   Consumers consumers() {
@@ -148,9 +154,20 @@ final class ChannelMethods {
   }
 
   private void settle(List<Unacked.Entry> entries, Disposition disposition) {
-    // The settlement is passed on before the new credit, so a requeued message is the next one.
+    if (disposition == Disposition.REQUEUE) {
+      var _ = settleFirst(entries, disposition);
+      return;
+    }
     entries.forEach(entry -> settlements.add(entry.message(), disposition));
     entries.forEach(consumers::settled);
+  }
+
+  /** Gives new credit only after the result, so that no later message overtakes a requeued one. */
+  private CompletableFuture<Void> settleFirst(
+      List<Unacked.Entry> entries, Disposition disposition) {
+    return settlements
+        .settle(entries.stream().map(Unacked.Entry::message).toList(), disposition)
+        .whenCompleteAsync((_, _) -> entries.forEach(consumers::settled), session.loop());
   }
 
   private CompletableFuture<Void> get(String queue, boolean noAck) {
@@ -238,11 +255,7 @@ final class ChannelMethods {
         () -> {
           List<CompletableFuture<Void>> settled = new ArrayList<>();
           open.acknowledged.forEach(
-              (disposition, entries) -> {
-                List<Received> messages = entries.stream().map(Unacked.Entry::message).toList();
-                settled.add(settlements.settle(messages, disposition));
-                entries.forEach(consumers::settled);
-              });
+              (disposition, entries) -> settled.add(settleFirst(entries, disposition)));
           open.clear();
           var all = CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
           return responder.ok(all, false, Method.TX_COMMIT_OK);

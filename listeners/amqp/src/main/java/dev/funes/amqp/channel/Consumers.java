@@ -6,6 +6,7 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Subscription;
 import java.util.ArrayDeque;
@@ -17,6 +18,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,7 @@ final class Consumers {
   private int channelRoom = Unacked.COUNT_MAX;
   private int channelPrefetch = Unacked.COUNT_MAX;
   private boolean refillScheduled;
+  private boolean stopped;
   private long tick;
 
   Consumers(
@@ -117,7 +120,18 @@ final class Consumers {
         _ -> WireWriter.of(Method.BASIC_CANCEL_OK).string(tag));
   }
 
-  /** Never fails. Messages that were on their way have arrived when it completes. */
+  /**
+   * Stops the deliveries of a channel that is closing. Never fails. Messages that were on their way
+   * have arrived when it completes.
+   */
+  CompletableFuture<Void> stop() {
+    stopped = true;
+    waiting.forEach(this::giveBack);
+    waiting.clear();
+    return Futures.ended(Futures.all(subscriptions().map(Subscription::withdraw).toList()));
+  }
+
+  /** Never fails. */
   CompletableFuture<Void> cancelAll() {
     return CompletableFuture.allOf(
         List.copyOf(byTag.values()).stream().map(this::remove).toArray(CompletableFuture[]::new));
@@ -140,10 +154,7 @@ final class Consumers {
 
   /** The client has read earlier deliveries. */
   void onReady() {
-    byTag.values().stream()
-        .map(QueueConsumer::subscription)
-        .filter(Objects::nonNull)
-        .forEach(Subscription::onReady);
+    subscriptions().forEach(Subscription::onReady);
   }
 
   void tick() {
@@ -215,8 +226,12 @@ final class Consumers {
     return subscription == null ? Session.DONE : subscription.cancel();
   }
 
+  private Stream<Subscription> subscriptions() {
+    return byTag.values().stream().map(QueueConsumer::subscription).filter(Objects::nonNull);
+  }
+
   private boolean isActive(QueueConsumer consumer) {
-    return consumer.equals(byTag.get(consumer.tag));
+    return !stopped && consumer.equals(byTag.get(consumer.tag));
   }
 
   private CompletableFuture<Void> withdrawCredit() {
@@ -234,7 +249,7 @@ final class Consumers {
 
   private void refill() {
     refillScheduled = false;
-    if (!session.output().isOpen()) {
+    if (stopped || !session.output().isOpen()) {
       return;
     }
     while (channelRoom > 0 && !waiting.isEmpty()) {

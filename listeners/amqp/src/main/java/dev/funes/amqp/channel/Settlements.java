@@ -43,16 +43,18 @@ final class Settlements {
       case REJECT -> session.meters().count(AmqpMeters.Event.REJECTED, messages.size());
       case RETURN -> {}
     }
-    return session.gateway().settle(messages, disposition);
+    if (callsInFlight++ == 0) {
+      idle = new CompletableFuture<>();
+    }
+    CompletableFuture<Void> result = session.gateway().settle(messages, disposition);
+    var _ = result.whenCompleteAsync((_, _) -> done(), session.loop());
+    return result;
   }
 
   private void flush() {
     collected.forEach(
         (disposition, messages) -> {
-          if (callsInFlight++ == 0) {
-            idle = new CompletableFuture<>();
-          }
-          var _ = settle(messages, disposition).whenCompleteAsync((_, _) -> done(), session.loop());
+          var _ = settle(messages, disposition);
         });
     collected.clear();
   }
