@@ -30,9 +30,9 @@
     <module>log-server</module>
     <module>listeners/common</module>
     <module>listeners/kafka</module>
-    <module>listeners/http</module>
     <module>listeners/gateway</module>
     <module>listeners/amqp</module>
+    <module>listeners/http</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
     <module>system-tests</module>

@@ -87,18 +87,19 @@ final class QueueFindings {
     if (summary.getConsumerCount() > 0 || figures.getReady() == 0 || summary.getIncomplete()) {
       return;
     }
+    boolean unused = summary.getUnusedMillis() >= UNUSED_MILLIS;
     findings
         .add(
-            summary.getUnusedMillis() >= UNUSED_MILLIS
-                ? Severity.SEVERITY_PROBLEM
-                : Severity.SEVERITY_WARNING,
+            unused ? Severity.SEVERITY_PROBLEM : Severity.SEVERITY_WARNING,
             "no-consumers",
             "The queue has no consumers for its %s."
                 .formatted(Words.count(figures.getReady(), "ready record")))
         .with(Figures.millis("unused for", summary.getUnusedMillis()))
         .advice(
-            "Start a consumer. If the queue is no longer used, run 'funes queue delete %s'."
-                .formatted(argument));
+            unused
+                ? "Start a consumer. If the queue is no longer used, run 'funes queue delete %s'."
+                    .formatted(argument)
+                : "Start a consumer, unless clients poll the queue; they do not count as consumers.");
   }
 
   /**

@@ -41,14 +41,18 @@ public final class AmqpMeters {
               .tag("event", event.name().toLowerCase(Locale.ROOT))
               .register(registry));
     }
+    errors(ReplyCode.INTERNAL_ERROR); // So that the metric exists before the first error.
   }
 
   public void countError(ReplyCode code) {
-    Counter.builder("amqp.errors")
+    errors(code).increment();
+  }
+
+  private Counter errors(ReplyCode code) {
+    return Counter.builder("amqp.errors")
         .description("Channels and connections closed with an error")
         .tag("code", code.name())
-        .register(registry)
-        .increment();
+        .register(registry);
   }
 
   void count(Event event, int count) {

@@ -48,6 +48,7 @@ class MonitoringTest {
   static final FunesCluster CLUSTER =
       FunesCluster.ofNodes(3)
           .withListener("http")
+          .withListener("amqp")
           .withSecurity()
           .with(ReplicaLimits.DEFAULTS.withCheckpoints(256 << 10, 600_000));
 
@@ -113,21 +114,15 @@ class MonitoringTest {
 
   @Test
   void theReferenceListsExactlyTheExportedMetrics() throws IOException {
-    List<DocumentedMetric> documented =
-        MonitoringFiles.documentedMetrics().stream()
-            .filter(each -> !isOfGateway(each.name()))
-            .toList();
-    List<String> mentioned =
-        find("(funes_\\w*[a-z])\\b", MonitoringFiles.reference()).stream()
-            .filter(name -> !isOfGateway(name))
-            .toList();
+    List<DocumentedMetric> documented = MonitoringFiles.documentedMetrics();
+    List<String> mentioned = find("(funes_\\w*[a-z])\\b", MonitoringFiles.reference());
 
     eventually(
         () -> {
           Scrape scrape = Scrape.parse(scrapeAll("admin"));
           assertThat(scrape.types().keySet()).containsAll(mentioned);
           assertThat(scrape.types().keySet())
-              .filteredOn(name -> !name.startsWith("funes_jvm_") && !isOfGateway(name))
+              .filteredOn(name -> !name.startsWith("funes_jvm_"))
               .map(name -> describe(name, scrape))
               .containsExactlyInAnyOrderElementsOf(documented);
         });
@@ -225,11 +220,6 @@ class MonitoringTest {
     TestHttp http = TestHttp.overTls(CLUSTER, node);
     eventually(
         () -> assertThat(http.get("/readyz").ok().get("status").asText()).isEqualTo("ready"));
-  }
-
-  /** This module's tests run without the gateway and its protocols. */
-  private static boolean isOfGateway(String metric) {
-    return metric.matches("funes_(gateway|taps|amqp)_.*");
   }
 
   private static DocumentedMetric describe(String name, Scrape scrape) {
