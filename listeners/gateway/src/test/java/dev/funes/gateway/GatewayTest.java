@@ -36,6 +36,7 @@ import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ListExchangesRequest;
+import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
@@ -254,6 +255,25 @@ class GatewayTest {
     api.deleteQueue("auto", false, false).join();
     assertThat(sink.failure.join().kind()).isEqualTo(Kind.NOT_FOUND);
     assertThat(client.publish("", "auto", "x").join()).isFalse();
+  }
+
+  @Test
+  void aCancelledSingleActiveConsumerKeepsItsTurnWhileItHoldsMessages() throws Exception {
+    var settings = QueueSettings.newBuilder().setSingleActiveConsumer(true);
+    var create = CreateQueueRequest.newBuilder().setName("single").setSettings(settings);
+    client.broker.queues().create(client.context, create.build()).join();
+    Stream.of("a", "b").forEach(value -> client.publish("", "single", value).join());
+    Sink active = new Sink();
+    Subscription first = api.subscribe("single", false, active).join();
+    first.grant(1);
+    List<Received> held = active.take(1);
+    Sink next = new Sink();
+    api.subscribe("single", false, next).join().grant(2);
+
+    first.cancel().join();
+    api.settle(held, Disposition.REQUEUE).join();
+
+    assertThat(next.take(2).stream().map(TestClient::text)).containsExactly("a", "b");
   }
 
   @Test

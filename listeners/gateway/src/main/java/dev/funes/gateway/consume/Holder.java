@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * keeps the session until they are settled, because leaving would release them. Thread-safe.
  */
 final class Holder implements Subscription, QueueSink {
+  private static final long HAND_OVER_SECONDS_MAX = 10;
+
   private final QueueHandle queue;
   private final @Nullable MessageSink sink;
   private final Settler settler;
@@ -39,6 +42,7 @@ final class Holder implements Subscription, QueueSink {
   private boolean stopped;
   private boolean failed;
   private @Nullable CompletableFuture<Void> cancelled;
+  private @Nullable CompletableFuture<Void> allSettled;
   private @Nullable CompletableFuture<Void> left;
 
   /**
@@ -99,15 +103,7 @@ final class Holder implements Subscription, QueueSink {
       cancelled = result;
     }
     var _ =
-        Futures.ended(session.thenCompose(QueueSession::unsubscribe))
-            .thenCompose(
-                _ -> {
-                  synchronized (this) {
-                    stopped = true;
-                  }
-                  release(0);
-                  return sink == null ? completedFuture(null) : queue.consumerLeft();
-                })
+        (sink != null && queue.hasSingleActiveConsumer() ? handOver() : unsubscribe())
             .whenComplete((_, _) -> result.complete(null));
     return result;
   }
@@ -126,7 +122,7 @@ final class Holder implements Subscription, QueueSink {
   public void fail(BrokerError error) {
     boolean isListening;
     synchronized (this) {
-      isListening = !stopped && !failed;
+      isListening = cancelled == null && !failed;
       failed = true;
     }
     onEnd.accept(this);
@@ -155,6 +151,39 @@ final class Holder implements Subscription, QueueSink {
     return settler.flushed().thenCompose(_ -> cancel()).thenCompose(_ -> leave());
   }
 
+  /**
+   * Keeps the next single active consumer waiting until this one's messages are settled, because
+   * clients cancel before they close. The result does not wait for that.
+   */
+  private CompletableFuture<Void> handOver() {
+    return Futures.ended(withdraw())
+        .thenCompose(
+            _ -> {
+              CompletableFuture<Void> settled = new CompletableFuture<>();
+              synchronized (this) {
+                allSettled = settled;
+              }
+              release(0);
+              CompletableFuture<Void> done =
+                  settled
+                      .completeOnTimeout(null, HAND_OVER_SECONDS_MAX, TimeUnit.SECONDS)
+                      .thenCompose(_ -> unsubscribe());
+              return settled.isDone() ? done : completedFuture(null);
+            });
+  }
+
+  private CompletableFuture<Void> unsubscribe() {
+    return Futures.ended(session.thenCompose(QueueSession::unsubscribe))
+        .thenCompose(
+            _ -> {
+              synchronized (this) {
+                stopped = true;
+              }
+              release(0);
+              return sink == null ? completedFuture(null) : queue.consumerLeft();
+            });
+  }
+
   private List<Received> leases(List<Delivery> deliveries) {
     synchronized (this) {
       unsettled += deliveries.size();
@@ -165,13 +194,22 @@ final class Holder implements Subscription, QueueSink {
   }
 
   private void release(int count) {
+    CompletableFuture<Void> waiting;
+    boolean leaves;
     synchronized (this) {
       unsettled -= count;
-      if (!stopped || unsettled > 0) {
+      if (unsettled > 0) {
         return;
       }
+      waiting = allSettled;
+      leaves = stopped;
     }
-    var _ = leave();
+    if (waiting != null) {
+      waiting.complete(null);
+    }
+    if (leaves) {
+      var _ = leave();
+    }
   }
 
   private CompletableFuture<Void> leave() {

@@ -18,6 +18,10 @@ public sealed interface QueueHandle permits StoredQueue, TapQueue {
   /** The name that the client uses. */
   String name();
 
+  default boolean hasSingleActiveConsumer() {
+    return false;
+  }
+
   CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive);
 
   /** Opens a session that takes messages one at a time, and does not count as a consumer. */

@@ -72,6 +72,11 @@ final class StoredQueue implements QueueHandle {
   }
 
   @Override
+  public boolean hasSingleActiveConsumer() {
+    return declared.queue().getSettings().getSingleActiveConsumer();
+  }
+
+  @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
     // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
     OpenConsumer.Builder open = newHolder().setExclusive(exclusive);
