@@ -93,6 +93,8 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
             state = State.CLOSING;
             var _ =
                 release(SHUTDOWN_MILLIS_MAX)
+                    .copy()
+                    .completeOnTimeout(null, SHUTDOWN_MILLIS_MAX, TimeUnit.MILLISECONDS)
                     .thenRunAsync(() -> sendClose(reason, 0), this::execute);
           }
         });
