@@ -62,7 +62,7 @@ final class UpgradeCommand implements Callable<Integer> {
       if (format.value() == OutputFormat.TABLE) {
         nodes(cluster).print(out);
       }
-      requireFeatureLevels(cluster);
+      requireUpgradedNodes(cluster);
       ClusterUpgrade upgrade = admin.upgradeCluster(true);
       boolean isNeeded = upgrade.featureLevel() > upgrade.previousFeatureLevel();
       if (isNeeded && !dryRun) {
@@ -78,11 +78,16 @@ final class UpgradeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** A node that predates feature levels cannot even reject the call. */
-  private static void requireFeatureLevels(ClusterDetails cluster) {
+  /** An old node that gets the call would find nothing to raise, or not know the call at all. */
+  private static void requireUpgradedNodes(ClusterDetails cluster) {
+    int newest =
+        cluster.nodes().stream().mapToInt(node -> node.supportedFeatureLevel()).max().orElse(0);
     List<Integer> old =
         cluster.nodes().stream()
-            .filter(node -> node.description().reachable() && node.supportedFeatureLevel() == 0)
+            .filter(
+                node ->
+                    node.description().reachable()
+                        && node.supportedFeatureLevel() < Math.max(1, newest))
             .map(node -> node.description().address().nodeId())
             .toList();
     if (!old.isEmpty()) {
