@@ -1,6 +1,5 @@
 package dev.funes.gateway.node;
 
-
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
