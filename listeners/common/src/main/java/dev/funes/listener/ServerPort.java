@@ -9,10 +9,13 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,6 +30,10 @@ public final class ServerPort implements AutoCloseable {
   private static final int CLOSE_MILLIS_MAX = 2_000;
 
   private final EventLoopGroup loops;
+
+  /** An event loop that is shut down while it runs a task can end without closing its channels. */
+  private final ChannelGroup channels =
+      new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, /* stayClosed= */ true);
 
   private ServerPort(String listener) {
     loops =
@@ -60,11 +67,13 @@ public final class ServerPort implements AutoCloseable {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
+                    port.channels.add(channel);
                     acceptor.accept(channel);
                   }
                 });
     for (String host : address.bindHosts()) {
       ChannelFuture bound = bootstrap.bind(host, address.port()).awaitUninterruptibly();
+      port.channels.add(bound.channel());
       if (!bound.isSuccess()) {
         port.close();
         throw new IOException(
@@ -80,6 +89,7 @@ public final class ServerPort implements AutoCloseable {
   /** Closes the port and all its connections. */
   @Override
   public void close() {
+    channels.close().awaitUninterruptibly(CLOSE_MILLIS_MAX);
     loops
         .shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(CLOSE_MILLIS_MAX);
