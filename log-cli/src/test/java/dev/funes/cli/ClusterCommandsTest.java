@@ -157,8 +157,8 @@ class ClusterCommandsTest {
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
         .endsWith("the cluster is already at feature level 4\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":3,\"featureLevel\":3,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":3");
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":4,\"featureLevel\":4,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":4");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }
