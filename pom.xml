@@ -25,6 +25,7 @@
     <module>third-party/ratis-server</module>
     <module>log-replication</module>
     <module>log-filter</module>
+    <module>log-schema</module>
     <module>log-client</module>
     <module>log-broker</module>
     <module>log-server</module>
@@ -32,6 +33,9 @@
     <module>listeners/kafka</module>
     <module>listeners/gateway</module>
     <module>listeners/amqp</module>
+    <module>listeners/aws</module>
+    <module>listeners/mqtt</module>
+    <module>listeners/stomp</module>
     <module>listeners/http</module>
     <module>log-cli</module>
     <module>benchmarks/jmh</module>
@@ -58,7 +62,9 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <avro.version>1.12.2</avro.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <errorprone.version>2.50.0</errorprone.version>
@@ -67,6 +73,7 @@
     <grpc.protoc.version>1.83.1</grpc.protoc.version>
     <guava.version>33.6.0-android</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <hivemq-client.version>1.4.2</hivemq-client.version>
     <jackson.version>2.22.4</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -86,6 +93,7 @@
     <micrometer.version>1.18.0</micrometer.version>
     <nimbus.version>10.10</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <paho.version>1.2.5</paho.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The version that Micrometer is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
@@ -98,6 +106,7 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <snappy.version>1.1.10.12</snappy.version>
     <uplot.version>1.6.30</uplot.version>
+    <wire.version>7.2.2</wire.version>
     <zstd.version>1.5.7-28</zstd.version>
   </properties>
 
@@ -170,6 +179,11 @@
       </dependency>
       <dependency>
         <groupId>dev.funes</groupId>
+        <artifactId>log-schema</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
         <artifactId>log-security</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -211,6 +225,21 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>listener-amqp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-aws</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-mqtt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>listener-stomp</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -415,6 +444,112 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-codec-http</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-mqtt</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-stomp</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.hivemq</groupId>
+        <artifactId>hivemq-mqtt-client</artifactId>
+        <version>${hivemq-client.version}</version>
+        <exclusions>
+          <!-- It runs on the listener's version of Netty. -->
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.paho</groupId>
+        <artifactId>org.eclipse.paho.client.mqttv3</artifactId>
+        <version>${paho.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sqs</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sns</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+        <exclusions>
+          <!-- Only container files need it. -->
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId>
+        <artifactId>wire-schema-jvm</artifactId>
+        <version>${wire.version}</version>
+        <exclusions>
+          <!-- Only its code generators need these. -->
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>kotlinpoet-jvm</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>kotlinpoet</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.squareup</groupId>
+            <artifactId>javapoet</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.palantir.javapoet</groupId>
+            <artifactId>javapoet</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.rabbitmq</groupId>

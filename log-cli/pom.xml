@@ -36,6 +36,10 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>log-server</artifactId>
     </dependency>
     <dependency>
@@ -51,6 +55,21 @@
     <dependency>
       <groupId>dev.funes</groupId>
       <artifactId>listener-amqp</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-aws</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-mqtt</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>listener-stomp</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

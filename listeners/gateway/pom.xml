@@ -27,6 +27,10 @@
       <artifactId>log-broker</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.funes</groupId>
       <artifactId>log-server</artifactId>
       <scope>test</scope>

@@ -27,6 +27,12 @@ public final class FeatureLevel {
   /** Adds the catalog and the rows of queues. */
   public static final int QUEUES = 4;
 
+  /** Adds access keys, and the stored sessions and retained messages of subscribers. */
+  public static final int PROTOCOLS = 4;
+
+  /** Adds the schema registry, and topics that have a schema. */
+  public static final int SCHEMAS = 4;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = QUEUES;
 

@@ -18,7 +18,8 @@ final class ConfiguredNodes {
   private static final int PORT_MAX = 65_535;
 
   /** The optional listeners. Each has the keys NAME-port and NAME-advertised-host and -port. */
-  private static final List<String> LISTENERS = List.of("kafka", "http", "amqp");
+  private static final List<String> LISTENERS =
+      List.of("kafka", "http", "amqp", "aws", "mqtt", "stomp");
 
   private static final String ALLOWED_HOSTS = "http-allowed-hosts";
 

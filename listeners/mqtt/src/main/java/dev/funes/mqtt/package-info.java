@@ -1,0 +1,5 @@
+/** The listener for MQTT clients. */
+@NullMarked
+package dev.funes.mqtt;
+
+import org.jspecify.annotations.NullMarked;
