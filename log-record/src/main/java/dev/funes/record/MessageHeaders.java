@@ -17,6 +17,12 @@ public final class MessageHeaders {
   /** The identifier that the publisher gave the message. */
   public static final String MESSAGE_ID = "funes-message-id";
 
+  /**
+   * Identifies a message, so that the gateway stores it at most once in a partition within five
+   * minutes. A listener prefixes it with its protocol and with whatever scopes the client's ids.
+   */
+  public static final String DEDUP_ID = "funes-dedup-id";
+
   /** The media type of the record's value. */
   public static final String CONTENT_TYPE = "content-type";
 

@@ -44,10 +44,16 @@ public interface GatewayClient {
    * of one client in the order of the calls, each at most once; results complete in any order. Some
    * copies may be stored although the result fails with UNAVAILABLE.
    *
+   * <p>A partition drops a message with a {@link dev.funes.record.MessageHeaders#DEDUP_ID} that it
+   * has stored in the last five minutes, through any node. The call then succeeds.
+   *
    * @param moreRoutingKeys keys by which the message is routed besides its own
    * @return false if the message reached no queue
    */
   CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys);
+
+  /** Like {@link #publish}, and returns where the message, or its first version, is stored. */
+  CompletableFuture<Published> publishAndLocate(Message message, List<String> moreRoutingKeys);
 
   /**
    * Completes when the client may publish more, within the limits on bytes in flight and its

@@ -10,6 +10,7 @@ import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Published;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.Received;
@@ -111,6 +112,13 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys) {
     return closing ? isClosed() : Futures.call(() -> publisher.publish(message, moreRoutingKeys));
+  }
+
+  @Override
+  public CompletableFuture<Published> publishAndLocate(
+      Message message, List<String> moreRoutingKeys) {
+    return publish(message, moreRoutingKeys)
+        .thenApply(routed -> new Published(routed, Optional.empty()));
   }
 
   @Override
