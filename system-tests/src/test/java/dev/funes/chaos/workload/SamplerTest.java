@@ -1,5 +1,6 @@
 package dev.funes.chaos.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,13 +9,42 @@ import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.RunClock;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SamplerTest {
+  private static final long NATIVE_BYTES = 32 << 20;
+
   @TempDir Path dir;
+
+  /** Holds native memory until its standard input ends. */
+  static final class Holder {
+    private Holder() {}
+
+    public static void main(String[] args) throws IOException {
+      Arena.global().allocate(NATIVE_BYTES).fill((byte) 1);
+      System.out.println("ready");
+      System.in.transferTo(OutputStream.nullOutputStream());
+    }
+  }
+
+  /** The sampler subtracts the committed heap from resident memory, so all of it is touched. */
+  private static Process startHolder() throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:+UseG1GC",
+            "-XX:+AlwaysPreTouch",
+            "-Xms16m",
+            "-Xmx16m",
+            "-cp",
+            "target/test-classes",
+            Holder.class.getName())
+        .start();
+  }
 
   @Test
   void itSeesWhatAProcessUses() throws IOException {
@@ -22,20 +52,24 @@ final class SamplerTest {
     Path data = Files.createDirectories(dir.resolve("data/below"));
     Files.write(data.resolve("file"), new byte[1000]);
     History.begin(dir, Runs.info(Runs.settings("t"), 1));
+    Process holder = startHolder();
     try (NemesisLog log = NemesisLog.open(dir, RunClock.started())) {
-      Sampler.sample(log, 2, ProcessHandle.current().pid(), dir.resolve("data"), true);
+      assertThat(holder.inputReader(UTF_8).readLine()).isEqualTo("ready");
+      Sampler.sample(log, 2, holder.pid(), dir.resolve("data"), true);
       Sampler.sample(log, 3, Long.MAX_VALUE, dir.resolve("nowhere"), false);
+    } finally {
+      holder.destroyForcibly();
     }
 
     History history = History.load(dir);
 
-    Op.Sample own = history.all(Op.Sample.class).getFirst();
-    assertThat(own.node()).isEqualTo(2);
-    assertThat(own.heapBytes()).isPositive();
-    assertThat(own.descriptors()).isPositive();
-    assertThat(own.threads()).isPositive();
-    assertThat(own.nativeBytes()).isGreaterThan(10 << 20);
-    assertThat(own.diskBytes()).isEqualTo(1000);
+    Op.Sample held = history.all(Op.Sample.class).getFirst();
+    assertThat(held.node()).isEqualTo(2);
+    assertThat(held.heapBytes()).isPositive();
+    assertThat(held.descriptors()).isPositive();
+    assertThat(held.threads()).isPositive();
+    assertThat(held.nativeBytes()).isGreaterThan(NATIVE_BYTES);
+    assertThat(held.diskBytes()).isEqualTo(1000);
     assertThat(history.all(Op.Sample.class).getLast().threads()).isEqualTo(-1);
   }
 }
