@@ -17,8 +17,9 @@ replication-factor: 3
 
 # The initial nodes. Add others later with "funes server --join" and "funes cluster add-node".
 # Funes clients connect to port, and Kafka clients to the optional kafka-port. The optional
-# http-port serves the console, the HTTP API and the metrics. Add "amqp-port: 5672" for RabbitMQ
-# clients. Raft traffic between nodes uses raft-port.
+# http-port serves the console, the HTTP API and the metrics. Other protocols have their own
+# ports: amqp-port (usually 5672), aws-port (9324), mqtt-port (1883) and stomp-port (61613). Raft
+# traffic between nodes uses raft-port.
 nodes:
   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
   - {id: 2, host: funes-2.example.net, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}

@@ -103,7 +103,8 @@ class ReadmeTourTest {
               + (port + 3)
               + " --http-port "
               + httpPort()
-              + " --amqp-port 0 --data \"$TMPDIR/data\" &");
+              + " --amqp-port 0 --aws-port 0 --mqtt-port 0 --stomp-port 0"
+              + " --data \"$TMPDIR/data\" &");
       runNext("export PATH");
       shell.run("funes cluster status --wait-healthy --timeout 2m");
     }

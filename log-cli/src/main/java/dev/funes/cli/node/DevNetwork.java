@@ -1,5 +1,6 @@
 package dev.funes.cli.node;
 
+import dev.funes.cli.node.DevListenerPorts.ListenerOptions;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
@@ -15,8 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -25,24 +26,9 @@ import picocli.CommandLine.Spec;
 /** The options of {@code funes dev} that say where the nodes listen. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class DevNetwork {
-  static final String KAFKA = "kafka";
-  static final String HTTP = "http";
-  static final String AMQP = "amqp";
-
   private static final int NODES_MAX = DevCluster.NODES_MAX;
   private static final int DEFAULT_PORT = 7070;
-  private static final int KAFKA_PORT_DEFAULT = 9092;
-  private static final int HTTP_PORT_DEFAULT = 7090;
-  private static final int AMQP_PORT_DEFAULT = 5672;
   private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
-
-  /**
-   * The options of one optional listener.
-   *
-   * @param port null if the option is absent
-   */
-  record ListenerOptions(
-      String name, int defaultPort, @Nullable Integer port, @Nullable Integer advertisedPort) {}
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -63,32 +49,7 @@ final class DevNetwork {
               + " 7070.")
   private int port;
 
-  @Option(
-      names = "--kafka-port",
-      paramLabel = "PORT",
-      description =
-          "Kafka port of the first node. The other nodes use the following ports. 0 disables the Kafka listener. Default: "
-              + KAFKA_PORT_DEFAULT
-              + ", or free ports if those are in use.")
-  private @Nullable Integer kafkaPort;
-
-  @Option(
-      names = "--http-port",
-      paramLabel = "PORT",
-      description =
-          "Port of the first node for the console, the HTTP API and the metrics. The other nodes use the following ports. 0 disables the HTTP listener. Default: "
-              + HTTP_PORT_DEFAULT
-              + ", or free ports if those are in use.")
-  private @Nullable Integer httpPort;
-
-  @Option(
-      names = "--amqp-port",
-      paramLabel = "PORT",
-      description =
-          "AMQP 0-9-1 port of the first node, for RabbitMQ clients. The other nodes use the following ports. 0 disables the AMQP listener. Default: "
-              + AMQP_PORT_DEFAULT
-              + ", or free ports if those are in use.")
-  private @Nullable Integer amqpPort;
+  @Mixin private DevListenerPorts listenerPorts;
 
   @Option(
       names = "--bind",
@@ -113,26 +74,9 @@ final class DevNetwork {
               + " other nodes advertise the following ports. Default: --port.")
   private @Nullable Integer advertisedPort;
 
-  @Option(
-      names = "--kafka-advertised-port",
-      paramLabel = "PORT",
-      description = "Like --advertised-port, for Kafka clients. Default: --kafka-port.")
-  private @Nullable Integer kafkaAdvertisedPort;
-
-  @Option(
-      names = "--http-advertised-port",
-      paramLabel = "PORT",
-      description = "Like --advertised-port, for HTTP clients. Default: --http-port.")
-  private @Nullable Integer httpAdvertisedPort;
-
   /** Returns the listeners that are not disabled. */
   List<ListenerOptions> listeners() {
-    return Stream.of(
-            new ListenerOptions(KAFKA, KAFKA_PORT_DEFAULT, kafkaPort, kafkaAdvertisedPort),
-            new ListenerOptions(HTTP, HTTP_PORT_DEFAULT, httpPort, httpAdvertisedPort),
-            new ListenerOptions(AMQP, AMQP_PORT_DEFAULT, amqpPort, null))
-        .filter(listener -> !Objects.equals(listener.port(), 0))
-        .toList();
+    return listenerPorts.enabled();
   }
 
   DevCluster start(Path directory, @Nullable DevSecurity security) throws IOException {

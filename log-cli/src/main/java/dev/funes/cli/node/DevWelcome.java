@@ -1,6 +1,6 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.node.DevNetwork.ListenerOptions;
+import dev.funes.cli.node.DevListenerPorts.ListenerOptions;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevSecurity;
 import java.io.IOException;
@@ -37,8 +37,8 @@ final class DevWelcome {
         security == null
             ? DevProfile.export(local(addresses.getFirst()), environment)
             : DevProfile.export(security, environment);
-    List<String> kafka = addresses(DevNetwork.KAFKA);
-    List<String> http = addresses(DevNetwork.HTTP);
+    List<String> kafka = addresses(DevListenerPorts.KAFKA);
+    List<String> http = addresses(DevListenerPorts.HTTP);
     String securityLines = security == null ? "" : DevProfile.write(security, addresses, kafka);
     return """
         %d node%s up: %s
@@ -56,10 +56,7 @@ final class DevWelcome {
             addresses.size(),
             addresses.size() == 1 ? " is" : "s are",
             String.join(", ", addresses),
-            kafkaLine(kafka)
-                + amqpLine(addresses(DevNetwork.AMQP))
-                + consoleLine(http)
-                + securityLines,
+            kafkaLine(kafka) + urlLines() + securityLines,
             directory,
             temporary ? " (deleted on exit; use --data DIR to keep the data)" : "",
             export.isEmpty() ? "" : export + "\n  ",
@@ -69,27 +66,30 @@ final class DevWelcome {
   private String kafkaLine(List<String> servers) {
     return servers.isEmpty()
         ? ""
-        : "Kafka bootstrap servers: " + String.join(",", servers) + note(DevNetwork.KAFKA) + "\n";
+        : "Kafka bootstrap servers: "
+            + String.join(",", servers)
+            + note(DevListenerPorts.KAFKA)
+            + "\n";
   }
 
-  private String amqpLine(List<String> servers) {
-    return servers.isEmpty()
-        ? ""
-        : "RabbitMQ clients: %s://%s%s\n"
-            .formatted(
-                security == null ? "amqp" : "amqps",
-                local(servers.getFirst()),
-                note(DevNetwork.AMQP));
+  private String urlLines() {
+    return urlLine("RabbitMQ clients", DevListenerPorts.AMQP, "amqp", "amqps")
+        + urlLine("SQS and SNS endpoint", DevListenerPorts.AWS, "http", "https")
+        + urlLine("MQTT clients", DevListenerPorts.MQTT, "mqtt", "mqtts")
+        + urlLine("STOMP clients", DevListenerPorts.STOMP, "stomp", "stomp+ssl")
+        + urlLine("Console and HTTP API", DevListenerPorts.HTTP, "http", "https");
   }
 
-  private String consoleLine(List<String> servers) {
+  private String urlLine(String label, String listener, String scheme, String secureScheme) {
+    List<String> servers = addresses(listener);
     return servers.isEmpty()
         ? ""
-        : "Console and HTTP API: %s://%s%s\n"
+        : "%s: %s://%s%s\n"
             .formatted(
-                security == null ? "http" : "https",
+                label,
+                security == null ? scheme : secureScheme,
                 local(servers.getFirst()),
-                note(DevNetwork.HTTP));
+                note(listener));
   }
 
   /** Returns no address if the listener is disabled. */

@@ -31,13 +31,19 @@ class DevNetworkTest {
   void theNodesUseConsecutivePortsFromTheOption() throws IOException {
     assertThat(ports("http", "--http-port=8080")).containsExactly(8080, 8081, 8082);
     assertThat(ports("amqp", "--amqp-port=5700")).containsExactly(5700, 5701, 5702);
+    assertThat(ports("aws", "--aws-port=5700")).containsExactly(5700, 5701, 5702);
+    assertThat(ports("mqtt", "--mqtt-port=5700")).containsExactly(5700, 5701, 5702);
+    assertThat(ports("stomp", "--stomp-port=5700")).containsExactly(5700, 5701, 5702);
   }
 
   @Test
   void zeroDisablesAListener() throws IOException {
-    assertThat(parse("--http-port=0", "--amqp-port=0").addresses(true).listeners())
+    assertThat(
+            parse("--http-port=0", "--amqp-port=0", "--aws-port=0", "--stomp-port=0")
+                .addresses(true)
+                .listeners())
         .extracting(DevListener::name)
-        .containsExactly("kafka");
+        .containsExactly("kafka", "mqtt");
   }
 
   @Test
