@@ -1,0 +1,10 @@
+package dev.funes.schema;
+
+/** A schema is malformed, exceeds a limit or uses an unsupported feature. */
+public final class InvalidSchemaException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  InvalidSchemaException(String message) {
+    super(Messages.line(message), null, false, false);
+  }
+}

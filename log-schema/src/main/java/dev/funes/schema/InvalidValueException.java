@@ -1,0 +1,48 @@
+package dev.funes.schema;
+
+/**
+ * A value does not match its schema or exceeds a limit. The message is one short line, such as
+ * {@code field items[2].price: expected a number}.
+ */
+public final class InvalidValueException extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final String field;
+  private final String reason;
+
+  InvalidValueException(String reason) {
+    this("", reason);
+  }
+
+  InvalidValueException(String field, String reason) {
+    super(null, null, false, false);
+    this.field = field;
+    this.reason = reason;
+  }
+
+  /** The path of the field, or an empty string if the problem concerns the whole value. */
+  public String field() {
+    return Messages.line(field);
+  }
+
+  /** The cause, without the field. */
+  public String reason() {
+    return Messages.line(reason);
+  }
+
+  @Override
+  public String getMessage() {
+    return field.isEmpty() ? reason() : "field " + field() + ": " + reason();
+  }
+
+  /** The same problem, as seen from the parent of the field {@code name}. */
+  InvalidValueException in(String name) {
+    String separator = field.isEmpty() || field.startsWith("[") ? "" : ".";
+    return new InvalidValueException(Messages.brief(name) + separator + field, reason);
+  }
+
+  /** The same problem, as seen from the array that has the item {@code index}. */
+  InvalidValueException at(long index) {
+    return in("[" + index + "]");
+  }
+}

@@ -1,0 +1,101 @@
+package dev.funes.schema;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parsed schema. It is immutable, and any thread may call it. No method opens a file or a URL.
+ * All work is bounded by {@link SchemaLimits}, but may take too long for an event loop.
+ *
+ * <p>A value is the remaining bytes of a buffer, without a {@link Frame}. No method changes the
+ * position of the buffer. Methods that take a value throw {@link InvalidValueException}.
+ */
+@SuppressWarnings("DoNotCallSuggester")
+public interface Schema {
+  /**
+   * Parses a schema. A Protobuf schema is source text or a base64 {@code FileDescriptorProto}.
+   *
+   * @param references the direct references by name (an Avro type, a {@code $ref}, an import or a
+   *     {@code schemaLocation}), each parsed with its own references
+   * @throws InvalidSchemaException naming the cause
+   */
+  static Schema parse(SchemaType type, String text, Map<String, Schema> references) {
+    throw new UnsupportedOperationException();
+  }
+
+  /**
+   * Decodes a schema file by its byte order mark or XML declaration, or else as UTF-8.
+   *
+   * @throws InvalidSchemaException if the bytes are not text in that encoding
+   */
+  static String textOf(byte[] file) {
+    throw new UnsupportedOperationException();
+  }
+
+  SchemaType type();
+
+  /**
+   * The text to store and serve: without a byte order mark, with LF line endings, and for Protobuf
+   * always source text. Parsing it gives the same {@link #canonical} form.
+   */
+  String text();
+
+  /** The direct references. */
+  Map<String, Schema> references();
+
+  /**
+   * A form for lookups, equal for texts that differ only in layout, comments and other spelling. It
+   * does not identify the references, so compare those too.
+   */
+  String canonical();
+
+  /**
+   * Why this schema cannot read every value of {@code writer}: one sentence for each breaking
+   * change, or none. Backward compatibility is {@code newer.problemsReading(older)}, and forward
+   * compatibility is the reverse. The sentences call the schemas "the reader" and "the writer".
+   */
+  List<String> problemsReading(Schema writer);
+
+  /** Checks a value. */
+  void validate(ByteBuffer value);
+
+  /**
+   * Decodes a value to the tree of its {@linkplain #toJson JSON form}: {@code Map<String, ?>},
+   * {@code List}, {@code String}, {@code Boolean}, {@code Long}, {@code Double}, {@code BigDecimal}
+   * (decimals, and integers beyond a long) and null. Bytes are base64 strings.
+   */
+  @Nullable Object decode(ByteBuffer value);
+
+  /** Decodes a value to JSON on one line. */
+  String toJson(ByteBuffer value);
+
+  /** Encodes and validates a value given as UTF-8 JSON. For XSD, the input is the XML itself. */
+  byte[] fromJson(byte[] json);
+
+  /** Protobuf only: the base64 {@code FileDescriptorProto}. Other types give their text. */
+  default String serialized() {
+    return text();
+  }
+
+  /**
+   * Protobuf only: this schema with another message type than its first one.
+   *
+   * @param name the name of the type, with or without the package
+   * @throws InvalidValueException if there is no such type
+   */
+  default Schema message(String name) {
+    throw new InvalidValueException("only Protobuf schemas have message types");
+  }
+
+  /** Like {@link #message(String)}, by the position of the type at each level of nesting. */
+  default Schema message(List<Integer> indexes) {
+    throw new InvalidValueException("only Protobuf schemas have message types");
+  }
+
+  /** The position of the Protobuf message type, or an empty list for other formats. */
+  default List<Integer> messageIndexes() {
+    return List.of();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.funes.schema;
+
+/** The limits of schemas and of the values that they describe. */
+public final class SchemaLimits {
+  /** The size of one schema text in UTF-8. */
+  public static final int SCHEMA_BYTES_MAX = 256 << 10;
+
+  /** The number of schemas that one schema refers to, directly or not. */
+  public static final int REFERENCES_MAX = 100;
+
+  /** The size of a schema together with all that it refers to. */
+  public static final int TOTAL_BYTES_MAX = 1 << 20;
+
+  /** The nesting of a schema text and of a value. */
+  public static final int DEPTH_MAX = 64;
+
+  /** The size of a value. */
+  public static final int VALUE_BYTES_MAX = 16 << 20;
+
+  /** The fields and items of one value. */
+  public static final int ITEMS_MAX = 500_000;
+
+  /** The characters of a number. */
+  public static final int NUMBER_CHARS_MAX = 1000;
+
+  private SchemaLimits() {}
+}
