@@ -11,6 +11,15 @@ public final class MessageHeaders {
   /** The exchange that the record was published to. Only records that were routed have it. */
   public static final String EXCHANGE = "funes-exchange";
 
+  /** The QoS with which topic subscribers get the record at most: 0, 1 or 2. The default is 1. */
+  public static final String QOS = "funes-qos";
+
+  /**
+   * If {@code true}, a record of {@code exchange.amq.topic} becomes the retained message of its
+   * routing key. An empty value deletes the retained message.
+   */
+  public static final String RETAIN = "funes-retain";
+
   /** The routing key. A record without this header is routed by its key. */
   public static final String ROUTING_KEY = "funes-routing-key";
 

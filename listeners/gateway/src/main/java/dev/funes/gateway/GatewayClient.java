@@ -72,6 +72,13 @@ public interface GatewayClient {
   /** Adds a consumer of direct replies, without credit. Its queue name is the reply address. */
   CompletableFuture<Subscription> subscribeToReplies(MessageSink sink);
 
+  /**
+   * Opens a session for topic subscriptions, which delivers nothing until it is resumed. Fails with
+   * ACCESS_DENIED if the name belongs to another principal. Only the virtual host {@code /} has
+   * named sessions, wills and retained messages.
+   */
+  CompletableFuture<TopicSession> openSession(SessionSpec spec, TopicSink sink);
+
   /** Takes one message, which the caller must settle. Empty if none is ready. */
   CompletableFuture<Optional<Taken>> get(String queue);
 

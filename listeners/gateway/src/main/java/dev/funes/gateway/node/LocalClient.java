@@ -14,8 +14,11 @@ import dev.funes.gateway.Published;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
 import dev.funes.gateway.Received;
+import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.Subscription;
 import dev.funes.gateway.Taken;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.consume.ClientConsumers;
 import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
@@ -140,6 +143,11 @@ final class LocalClient implements GatewayClient {
   public CompletableFuture<Subscription> subscribeToReplies(MessageSink sink) {
     return run(
         () -> exclusive.openReplies().thenCompose(tap -> consumers.subscribe(tap, true, sink)));
+  }
+
+  @Override
+  public CompletableFuture<TopicSession> openSession(SessionSpec spec, TopicSink sink) {
+    return failedFuture(new GatewayException(GatewayException.Kind.UNSUPPORTED, "no sessions"));
   }
 
   @Override
