@@ -46,6 +46,8 @@ public interface Broker {
 
   ExchangeApi exchanges();
 
+  SchemaApi schemas();
+
   ClusterApi cluster();
 
   TopologyApi topology();

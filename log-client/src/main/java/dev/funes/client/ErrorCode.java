@@ -106,5 +106,23 @@ public enum ErrorCode {
    */
   QUEUE_IN_USE,
   /** The exchange does not exist. */
-  UNKNOWN_EXCHANGE
+  UNKNOWN_EXCHANGE,
+  /** A record does not match the schema of its topic. Nothing of its batch was written. */
+  INVALID_RECORD,
+  /** The subject does not exist. */
+  UNKNOWN_SUBJECT,
+  /** The subject has no such version. */
+  UNKNOWN_SCHEMA_VERSION,
+  /** No schema has this id, or the subject does not have this schema. */
+  UNKNOWN_SCHEMA,
+  /** The schema cannot be parsed, exceeds a limit, or has a reference that does not exist. */
+  INVALID_SCHEMA,
+  /** The schema violates the compatibility mode of its subject. */
+  INCOMPATIBLE_SCHEMA,
+  /** The subject or version is already soft-deleted. */
+  SCHEMA_SOFT_DELETED,
+  /** A permanent delete requires a soft delete first. */
+  SCHEMA_NOT_SOFT_DELETED,
+  /** Another schema refers to the version, or a topic needs the subject. */
+  SCHEMA_IN_USE
 }

@@ -6,6 +6,8 @@ public enum CatalogKind {
   EXCHANGE(2),
   BINDING(3),
   TAP(4),
+  /** An entry of the schema registry. */
+  SCHEMA(10),
   /** The configs of a Kafka share group. */
   SHARE_GROUP(5);
 

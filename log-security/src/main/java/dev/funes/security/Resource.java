@@ -1,6 +1,6 @@
 package dev.funes.security;
 
-/** A topic, a consumer group, a transactional id, or the cluster. */
+/** A topic, a consumer group, a transactional id, a subject, or the cluster. */
 public record Resource(ResourceType type, String name) {
   public static final Resource CLUSTER = new Resource(ResourceType.CLUSTER, "cluster");
 
@@ -10,6 +10,10 @@ public record Resource(ResourceType type, String name) {
 
   public static Resource transactionalId(String id) {
     return new Resource(ResourceType.TRANSACTIONAL_ID, id);
+  }
+
+  public static Resource subject(String name) {
+    return new Resource(ResourceType.SUBJECT, name);
   }
 
   public static Resource group(String name) {

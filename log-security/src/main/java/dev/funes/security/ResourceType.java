@@ -6,5 +6,7 @@ public enum ResourceType {
   TOPIC,
   GROUP,
   /** The name under which a producer runs transactions. */
-  TRANSACTIONAL_ID
+  TRANSACTIONAL_ID,
+  /** A subject of the schema registry. */
+  SUBJECT
 }

@@ -25,6 +25,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
@@ -57,6 +58,7 @@ import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
@@ -322,6 +324,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ExchangeApi exchanges() {
     return new ExchangeOperations(catalog(), authorizer());
+  }
+
+  @Override
+  public SchemaApi schemas() {
+    return new SchemaOperations();
   }
 
   @Override

@@ -52,7 +52,8 @@ final class ValueCodec {
               ResourceType.CLUSTER,
               ResourceType.TOPIC,
               ResourceType.GROUP,
-              ResourceType.TRANSACTIONAL_ID));
+              ResourceType.TRANSACTIONAL_ID,
+              ResourceType.SUBJECT));
 
   private static final Codes<Acl.Pattern> PATTERNS =
       new Codes<>("pattern", List.of(Acl.Pattern.LITERAL, Acl.Pattern.PREFIX));

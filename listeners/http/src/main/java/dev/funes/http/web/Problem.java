@@ -111,6 +111,9 @@ public final class Problem extends RuntimeException {
   private static int status(ErrorCode code) {
     return switch (code) {
       case INVALID_ARGUMENT, CORRUPT_BATCH, LIMIT_EXCEEDED -> 400;
+      case INVALID_RECORD, INVALID_SCHEMA -> 400;
+      case UNKNOWN_SUBJECT, UNKNOWN_SCHEMA_VERSION, UNKNOWN_SCHEMA -> 404;
+      case INCOMPATIBLE_SCHEMA, SCHEMA_SOFT_DELETED, SCHEMA_NOT_SOFT_DELETED, SCHEMA_IN_USE -> 409;
       case UNAUTHENTICATED -> 401;
       case PERMISSION_DENIED -> 403;
       case UNKNOWN_TOPIC,

@@ -107,6 +107,7 @@ public final class GrpcListener implements Listener {
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),
             new ExchangeService(broker.exchanges(), unary),
+            new SchemaService(broker.schemas(), unary),
             new ClusterService(broker.cluster(), unary),
             new ActivityService(broker.activity(), unary),
             new DiagnosticsService(broker.diagnostics(), unary),

@@ -14,6 +14,7 @@ import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
@@ -134,6 +135,20 @@ public enum RpcAccess {
                   "RedriveParts",
                   "PurgeParts",
                   "RewindParts"),
+              CLIENTS.to(
+                  SchemaServiceGrpc.SERVICE_NAME,
+                  "RegisterSchema",
+                  "LookUpSchema",
+                  "CheckSchema",
+                  "GetSchema",
+                  "GetSubjectVersion",
+                  "ListSubjects",
+                  "DescribeSubject",
+                  "DeleteSchemas",
+                  "GetCompatibility",
+                  "SetCompatibility",
+                  "DecodeValues",
+                  "EncodeValues"),
               CLIENTS.to(ExchangeServiceGrpc.SERVICE_NAME, "ListExchanges", "DescribeExchange"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
