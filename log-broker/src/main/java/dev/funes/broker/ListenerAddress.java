@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.cluster.HostPort;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Where one listener of a node accepts connections.
@@ -11,23 +12,41 @@ import java.util.List;
  * @param advertised the address that clients are told to connect to
  * @param otherHosts further names of the node, for a listener that checks the name that a client
  *     used
+ * @param settings what only this listener reads; see {@link #setting}
  */
 public record ListenerAddress(
     String listener,
     List<String> bindHosts,
     int port,
     HostPort advertised,
-    List<String> otherHosts) {
+    List<String> otherHosts,
+    Map<String, List<String>> settings) {
   public ListenerAddress {
     if (bindHosts.isEmpty()) {
       throw new IllegalArgumentException("bindHosts must not be empty");
     }
     bindHosts = List.copyOf(bindHosts);
     otherHosts = List.copyOf(otherHosts);
+    settings = Map.copyOf(settings);
+  }
+
+  /** Creates an address without settings. */
+  public ListenerAddress(
+      String listener,
+      List<String> bindHosts,
+      int port,
+      HostPort advertised,
+      List<String> otherHosts) {
+    this(listener, bindHosts, port, advertised, otherHosts, Map.of());
   }
 
   /** Creates an address without further names. */
   public ListenerAddress(String listener, List<String> bindHosts, int port, HostPort advertised) {
     this(listener, bindHosts, port, advertised, List.of());
+  }
+
+  /** Returns the list that the node's configuration has as {@code LISTENER-NAME}; may be empty. */
+  public List<String> setting(String name) {
+    return settings.getOrDefault(name, List.of());
   }
 }

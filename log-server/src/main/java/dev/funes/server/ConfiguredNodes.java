@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ final class ConfiguredNodes {
   private static final List<String> LISTENERS =
       List.of("kafka", "http", "amqp", "aws", "mqtt", "stomp");
 
-  private static final String ALLOWED_HOSTS = "http-allowed-hosts";
+  /** The listeners that browsers can reach. Each has the key NAME-allowed-hosts. */
+  private static final Set<String> HOST_CHECKING = Set.of("http", "aws", "mqtt", "stomp");
 
   /**
    * One entry of the list.
@@ -129,10 +131,11 @@ final class ConfiguredNodes {
   private static Optional<ListenerAddress> listener(
       ConfigSection section, String name, String bindHost, String host, String clientHost) {
     String prefix = name + "-";
-    boolean isHttp = name.equals("http");
+    String hostsKey = prefix + "allowed-hosts";
+    boolean checksHost = HOST_CHECKING.contains(name);
+    Map<String, List<String>> settings = ListenerSettings.read(section, name);
     if (!section.has(prefix + "port")) {
-      String key =
-          isHttp && section.has(ALLOWED_HOSTS) ? ALLOWED_HOSTS : advertisedKey(section, prefix);
+      String key = checksHost && section.has(hostsKey) ? hostsKey : advertisedKey(section, prefix);
       if (section.has(key)) {
         throw section.problem(key, "requires '" + prefix + "port'");
       }
@@ -145,19 +148,15 @@ final class ConfiguredNodes {
             List.of(bindHost),
             port,
             advertised(section, prefix, new HostPort(clientHost, port)),
-            isHttp ? httpHosts(section, host, clientHost) : List.of()));
+            checksHost ? otherHosts(section, hostsKey, host, clientHost) : List.of(),
+            settings));
   }
 
-  private static List<String> httpHosts(ConfigSection section, String host, String clientHost) {
-    List<String> allowed = section.has(ALLOWED_HOSTS) ? section.texts(ALLOWED_HOSTS) : List.of();
-    for (int i = 0; i < allowed.size(); i++) {
-      if (!HostPort.isHost(allowed.get(i))) {
-        throw section.problem(
-            ALLOWED_HOSTS,
-            "must list host names without a scheme, port or wildcard; entry %d is not one"
-                .formatted(i + 1));
-      }
-    }
+  private static List<String> otherHosts(
+      ConfigSection section, String key, String host, String clientHost) {
+    List<String> allowed =
+        ListenerSettings.list(
+            section, key, HostPort::isHost, "host names without a scheme, port or wildcard");
     return Stream.concat(Stream.of(host, clientHost), allowed.stream()).distinct().toList();
   }
 

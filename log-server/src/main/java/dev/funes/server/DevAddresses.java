@@ -62,7 +62,9 @@ public record DevAddresses(
                   listener.name(),
                   bindHosts(node),
                   port,
-                  advertised(node, port, listener.advertisedFirstPort()));
+                  advertised(node, port, listener.advertisedFirstPort()),
+                  List.of(),
+                  listener.settings());
             })
         .toList();
   }

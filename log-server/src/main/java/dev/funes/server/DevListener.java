@@ -1,5 +1,8 @@
 package dev.funes.server;
 
+import dev.funes.broker.ListenerAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -10,5 +13,15 @@ import java.util.function.IntUnaryOperator;
  *     port for a node.
  * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
  *     ports. 0 advertises the ports that the nodes listen on.
+ * @param settings see {@link ListenerAddress#setting}
  */
-public record DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {}
+public record DevListener(
+    String name,
+    IntUnaryOperator portOfNode,
+    int advertisedFirstPort,
+    Map<String, List<String>> settings) {
+  /** Creates a listener without settings. */
+  public DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {
+    this(name, portOfNode, advertisedFirstPort, Map.of());
+  }
+}

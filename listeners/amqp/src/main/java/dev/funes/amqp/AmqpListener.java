@@ -20,7 +20,9 @@ public final class AmqpListener implements Listener {
   @Override
   public Optional<Running> start(ListenerContext node) throws IOException {
     Optional<ListenerAddress> address = node.address(NAME);
-    return address.isEmpty() ? Optional.empty() : Optional.of(new AmqpServer(node, address.get()));
+    return address.isEmpty()
+        ? Optional.empty()
+        : Optional.of(AmqpServer.start(node, address.get()));
   }
 
   @Override

@@ -90,9 +90,14 @@ public final class Client {
   /** Closes the channel, and logs the reason if it was open. */
   public void close(String reason) {
     if (channel.isActive()) {
-      log.closed(connection.host(), "", reason, null);
+      log(reason, null);
     }
     var _ = channel.close();
+  }
+
+  /** Logs why the connection is about to be closed. The reason must be printable. */
+  public void log(String reason, @Nullable Throwable cause) {
+    log.closed(connection.host(), "", reason, cause);
   }
 
   void overdue(String reason) {

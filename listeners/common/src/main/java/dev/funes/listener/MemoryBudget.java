@@ -13,6 +13,11 @@ import java.util.Set;
  * everyone else. Thread-safe.
  */
 public final class MemoryBudget {
+  /** The reason for an eviction. */
+  static final String EXCEEDED =
+      "all connections together exceed their memory limit, which follows from"
+          + " in-flight-bytes-max and fetch-bytes-max";
+
   /** Among connections that are all making progress, size decides. */
   private static final double AGE_NANOS_MIN = 1e7;
 

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +62,7 @@ public final class FunesCluster
   private ApiLimits apiLimits = ApiLimits.DEFAULTS;
   private ReplicaLimits limits = ReplicaLimits.DEFAULTS;
   private UnaryOperator<RaftSettings> raft = UnaryOperator.identity();
-  private List<String> listeners = List.of();
+  private Map<String, Map<String, List<String>>> listeners = Map.of();
   private long initialRebalanceDelayMillis = NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS;
   private @Nullable TlsMode tlsMode;
   private @Nullable TokenSettings tokens;
@@ -142,7 +143,18 @@ public final class FunesCluster
    * @param name such as {@code kafka}; the listener's module must be on the class path
    */
   public FunesCluster withListener(String name) {
-    List<String> all = Stream.concat(listeners.stream(), Stream.of(name)).distinct().toList();
+    return withListener(name, listeners.getOrDefault(name, Map.of()));
+  }
+
+  /**
+   * Like {@link #withListener(String)}, with settings of the listener.
+   *
+   * @param settings by their keys in the configuration file without the listener's name, such as
+   *     {@code allowed-origins} for {@code mqtt-allowed-origins}
+   */
+  public FunesCluster withListener(String name, Map<String, List<String>> settings) {
+    Map<String, Map<String, List<String>>> all = new LinkedHashMap<>(listeners);
+    all.put(name, Map.copyOf(settings));
     return copy(copy -> copy.listeners = all);
   }
 
@@ -329,7 +341,7 @@ public final class FunesCluster
               limits,
               (message, cause) -> LOG.error("fatal error in a node: {}", message, cause),
               new DevAddresses(
-                  null, null, 0, listeners.stream().map(FunesCluster::onFreePorts).toList()),
+                  null, null, 0, listeners.keySet().stream().map(this::onFreePorts).toList()),
               raft,
               initialRebalanceDelayMillis,
               security);
@@ -379,9 +391,13 @@ public final class FunesCluster
     return endpoints;
   }
 
-  private static DevListener onFreePorts(String name) {
+  private DevListener onFreePorts(String name) {
     Map<Integer, Integer> ports = new ConcurrentHashMap<>();
-    return new DevListener(name, id -> ports.computeIfAbsent(id, _ -> freePort()), 0);
+    return new DevListener(
+        name,
+        id -> ports.computeIfAbsent(id, _ -> freePort()),
+        0,
+        listeners.getOrDefault(name, Map.of()));
   }
 
   private static int freePort() {

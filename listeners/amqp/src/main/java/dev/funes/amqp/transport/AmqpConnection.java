@@ -15,15 +15,13 @@ import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.listener.Client;
 import dev.funes.listener.MemoryBudget;
+import dev.funes.listener.ProtocolConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +29,7 @@ import org.jspecify.annotations.Nullable;
  * One client connection. It stops reading while its channels have too many waiting commands, or
  * while the client does not read its responses. All state belongs to the socket's event loop.
  */
-final class AmqpConnection extends ChannelInboundHandlerAdapter {
-  static final int TICK_MILLIS = 1_000;
-
-  /** How long the client has to respond to {@code connection.close}. */
-  private static final int CLOSE_SECONDS_MAX = 3;
-
+final class AmqpConnection extends ProtocolConnection {
   /** How long the commands that arrived before the end of the connection may take. */
   private static final int DRAIN_MILLIS_MAX = 60_000;
 
@@ -53,62 +46,39 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
     DEAF
   }
 
-  private final Transport transport;
-  private final Client client;
+  private final AmqpServer server;
   private final SocketChannel socket;
   private final Output output;
   private final Heartbeats heartbeats;
   private final Handshake handshake;
-  private final MemoryBudget.Share memory;
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Input input = new Input();
   private State state = State.GREETING;
   private boolean inHandshakeStep;
   private boolean closeSent;
   private @Nullable Channels channels;
 
-  AmqpConnection(Transport transport, Client client) {
-    this.transport = transport;
-    this.client = client;
+  AmqpConnection(AmqpServer server, Client client, MemoryBudget memory) {
+    super(client, memory);
+    this.server = server;
     this.socket = client.channel();
     this.output = new Output(socket, Handshake.FIRST_FRAME_BYTES_MAX, () -> execute(() -> {}));
     this.heartbeats = new Heartbeats(output);
-    this.handshake = new Handshake(transport, client, output, heartbeats, this::execute);
-    this.memory = transport.memory().open(() -> execute(this::evict));
-  }
-
-  /** Completes when the socket is closed and the connection holds nothing. */
-  CompletableFuture<Void> ended() {
-    return ended;
-  }
-
-  /** Confirms what it can in a short time, and then closes the connection. Any thread. */
-  void shutDown() {
-    AmqpException reason = ReplyCode.CONNECTION_FORCED.error("the node is shutting down");
-    execute(
-        () -> {
-          if (state == State.GREETING) {
-            closeSocket();
-          } else if (state == State.RUNNING) {
-            state = State.CLOSING;
-            var _ =
-                release(SHUTDOWN_MILLIS_MAX)
-                    .copy()
-                    .completeOnTimeout(null, SHUTDOWN_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .thenRunAsync(() -> sendClose(reason, 0), this::execute);
-          }
-        });
+    this.handshake = new Handshake(server, client, output, heartbeats, this);
   }
 
   @Override
-  public void handlerAdded(ChannelHandlerContext context) {
-    // All connections tick at the same moment, so idle ones wake the event loop once a second.
-    int delay = TICK_MILLIS - Math.floorMod(System.nanoTime() / 1_000_000, TICK_MILLIS);
-    var ticks =
-        socket
-            .eventLoop()
-            .scheduleAtFixedRate(() -> run(this::tick), delay, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    var _ = socket.closeFuture().addListener(_ -> ticks.cancel(false));
+  protected void shutDown() {
+    AmqpException reason = ReplyCode.CONNECTION_FORCED.error("the node is shutting down");
+    if (state == State.GREETING) {
+      closeSocket();
+    } else if (state == State.RUNNING) {
+      state = State.CLOSING;
+      var _ =
+          release(SHUTDOWN_MILLIS_MAX)
+              .copy()
+              .completeOnTimeout(null, SHUTDOWN_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .thenRunAsync(() -> sendClose(reason, 0), this);
+    }
   }
 
   @Override
@@ -118,49 +88,19 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
   }
 
   @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    crash(cause);
+  protected boolean proceed() {
+    if (channels != null && output.hasRecovered()) {
+      channels.resume();
+    }
+    readInput();
+    return isReading();
   }
 
-  /** Publishes and acknowledgements that arrived before the socket closed still take effect. */
   @Override
-  public void handlerRemoved(ChannelHandlerContext context) {
-    state = State.DEAF;
-    run(() -> {});
-    var _ =
-        release(DRAIN_MILLIS_MAX)
-            .whenComplete(
-                (_, _) -> {
-                  memory.close();
-                  client.connection().close();
-                  ended.complete(null);
-                });
-  }
-
-  /** Runs a task on the event loop, and then continues with the input. Any thread. */
-  private void execute(Runnable task) {
-    try {
-      socket.eventLoop().execute(() -> run(task));
-    } catch (RejectedExecutionException e) {
-      // The listener has stopped and closed this connection.
-    }
-  }
-
-  private void run(Runnable task) {
-    try {
-      task.run();
-      if (channels != null && output.hasRecovered()) {
-        channels.resume();
-      }
-      readInput();
-      socket.config().setAutoRead(isReading());
-      memory.set(
-          input.capacityBytes()
-              + output.unreadBytes()
-              + (channels == null ? 0 : channels.heapBytes()));
-    } catch (RuntimeException | Error e) {
-      crash(e);
-    }
+  protected long heldBytes() {
+    return input.capacityBytes()
+        + output.unreadBytes()
+        + (channels == null ? 0 : channels.heapBytes());
   }
 
   private boolean isReading() {
@@ -187,7 +127,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
       handshake.sendStart();
     } else {
       state = State.DEAF;
-      log("it did not send the protocol header of AMQP 0-9-1", null);
+      client.log("it did not send the protocol header of AMQP 0-9-1", null);
       var _ = socket.writeAndFlush(Input.protocolHeader()).addListener(ChannelFutureListener.CLOSE);
     }
   }
@@ -230,7 +170,7 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
   private void acceptMethod(Method method, WireReader in) {
     if (method == Method.CONNECTION_CLOSE) {
       state = State.CLOSING;
-      var _ = release(DRAIN_MILLIS_MAX).thenRunAsync(this::confirmClose, this::execute);
+      var _ = release(DRAIN_MILLIS_MAX).thenRunAsync(this::confirmClose, this);
     } else if (state == State.CLOSING) {
       if (method == Method.CONNECTION_CLOSE_OK) {
         closeSocket();
@@ -263,7 +203,8 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void tick() {
+  @Override
+  protected void tick() {
     if (channels != null) {
       channels.tick();
     }
@@ -278,10 +219,9 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void evict() {
-    client.close(
-        "all connections together exceed their memory limit, which follows from"
-            + " in-flight-bytes-max and fetch-bytes-max");
+  @Override
+  protected void evict() {
+    super.evict();
     abortChannels();
   }
 
@@ -290,8 +230,8 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
       abortChannels();
       return;
     }
-    log(error.text(), null);
-    transport.meters().countError(error.code());
+    client.log(error.text(), null);
+    server.meters().countError(error.code());
     sendClose(error, methodId);
     abortChannels();
     var _ = release(DRAIN_MILLIS_MAX);
@@ -313,33 +253,21 @@ final class AmqpConnection extends ChannelInboundHandlerAdapter {
     closeSoon();
   }
 
-  /** The client closes the socket first, because closing it with unread input could lose frames. */
-  private void closeSoon() {
-    var _ = socket.eventLoop().schedule(this::closeSocket, CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-  }
-
-  private void closeSocket() {
-    var _ = socket.close();
-  }
-
   private void abortChannels() {
     if (channels != null) {
       channels.abort();
     }
   }
 
+  /** Publishes and acknowledgements that arrived before the socket closed still take effect. */
+  @Override
+  protected CompletableFuture<Void> release() {
+    state = State.DEAF;
+    run(() -> {});
+    return release(DRAIN_MILLIS_MAX);
+  }
+
   private CompletableFuture<Void> release(int drainMillisMax) {
     return channels == null ? completedFuture(null) : channels.close(drainMillisMax);
-  }
-
-  private void crash(Throwable cause) {
-    if (!(cause instanceof IOException)) {
-      log("internal error", cause);
-    }
-    closeSocket();
-  }
-
-  private void log(String reason, @Nullable Throwable cause) {
-    transport.log().closed(client.connection().host(), "", reason, cause);
   }
 }

@@ -18,6 +18,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.listener.Client;
+import dev.funes.listener.Logins;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,25 +49,26 @@ final class Handshake {
           "per_consumer_qos",
           "publisher_confirms");
 
-  private final Transport transport;
+  private final AmqpServer server;
   private final Client client;
   private final Output output;
   private final Heartbeats heartbeats;
   private final Executor loop;
   private final Logins logins;
+  private final Mechanisms mechanisms;
   private Method expected = Method.CONNECTION_START_OK;
   private ClientTraits traits = ClientTraits.of(Map.of());
-  private Logins.@Nullable Login login;
+  private Mechanisms.@Nullable Login login;
   private int channelMax;
 
-  Handshake(
-      Transport transport, Client client, Output output, Heartbeats heartbeats, Executor loop) {
-    this.transport = transport;
+  Handshake(AmqpServer server, Client client, Output output, Heartbeats heartbeats, Executor loop) {
+    this.server = server;
     this.client = client;
     this.output = output;
     this.heartbeats = heartbeats;
     this.loop = loop;
-    this.logins = new Logins(transport.broker(), client);
+    this.logins = new Logins(server.broker(), client);
+    this.mechanisms = new Mechanisms(logins, client);
   }
 
   void sendStart() {
@@ -85,7 +87,7 @@ final class Handshake {
             .uint8(0)
             .uint8(9)
             .table(properties)
-            .longBytes(String.join(" ", logins.mechanisms()).getBytes(UTF_8))
+            .longBytes(String.join(" ", mechanisms.names()).getBytes(UTF_8))
             .longBytes("en_US".getBytes(UTF_8)));
   }
 
@@ -112,9 +114,7 @@ final class Handshake {
   }
 
   boolean isRevoked() {
-    return login != null
-        && client.tls() != null
-        && transport.broker().authenticator().isRevoked(login.principal());
+    return login != null && logins.isRevoked(login.principal());
   }
 
   private CompletableFuture<Void> logIn(WireReader in) {
@@ -122,7 +122,7 @@ final class Handshake {
     String mechanism = in.string();
     byte[] response = in.longBytes();
     return completedFuture(mechanism)
-        .thenCompose(_ -> logins.verify(mechanism, response))
+        .thenCompose(_ -> mechanisms.verify(mechanism, response))
         .exceptionally(failure -> rejectLogin(mechanism, failure))
         .thenAcceptAsync(
             verified -> {
@@ -138,7 +138,7 @@ final class Handshake {
             loop);
   }
 
-  private static Logins.Login rejectLogin(String mechanism, Throwable failure) {
+  private static Mechanisms.Login rejectLogin(String mechanism, Throwable failure) {
     AmqpException error = Failures.of(failure);
     if (error.code() != ReplyCode.CONNECTION_FORCED) {
       throw error;
@@ -169,13 +169,13 @@ final class Handshake {
   }
 
   private CompletableFuture<Session> open(String requested) {
-    Logins.Login user = Objects.requireNonNull(login);
+    Mechanisms.Login user = Objects.requireNonNull(login);
     BrokerError limit = client.admit(user.principal());
     if (limit != null) {
       throw ReplyCode.NOT_ALLOWED.error(limit.message());
     }
     String virtualHost = requested.isEmpty() ? "/" : requested;
-    return transport
+    return server
         .gateway()
         .connect(RequestContext.ofClient(user.principal(), client.connection()), virtualHost)
         .exceptionally(Handshake::rejectVirtualHost)
@@ -188,9 +188,9 @@ final class Handshake {
                     user.user(),
                     virtualHost,
                     traits,
-                    transport.broker().limits(),
-                    transport.meters(),
-                    transport.clock()));
+                    server.broker().limits(),
+                    server.meters(),
+                    server.clock()));
   }
 
   private static GatewayClient rejectVirtualHost(Throwable failure) {

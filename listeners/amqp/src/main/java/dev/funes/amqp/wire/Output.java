@@ -1,40 +1,12 @@
 package dev.funes.amqp.wire;
 
-import io.netty.buffer.ByteBuf;
+import dev.funes.listener.SocketOutput;
 import io.netty.channel.Channel;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the frames of a connection. Frames that are written in one turn of the event loop share a
- * flush. Only the event loop calls it, except where a method says otherwise.
- */
-public final class Output {
-  /** Consumers get no further deliveries while the client has not read this much. */
-  private static final int UNREAD_BYTES_MAX = 512 << 10;
-
-  /**
-   * Commands wait while the client has not read this many bytes of responses. Deliveries do not
-   * count, because a client with one thread may be unable to read them until it has written.
-   */
-  private static final int RESPONSE_BYTES_MAX = 1 << 20;
-
-  private static final int BUFFER_BYTES_MAX = 64 << 10;
-
-  private final Channel socket;
-  private final Runnable drained;
-  private final AtomicLong unreadBytes = new AtomicLong();
-  private final AtomicBoolean deliveriesWait = new AtomicBoolean();
-  private long responseBytes;
-  private boolean responsesWait;
+/** Writes the AMQP frames of a connection. */
+public final class Output extends SocketOutput {
   private volatile int frameBytesMax;
-  private @Nullable ByteBuf buffer;
-  private int bufferedResponseBytes;
-  private boolean flushScheduled;
-  private boolean closing;
-  private boolean muted;
-  private long writtenNanos = System.nanoTime();
 
   /**
    * Creates the output of a socket.
@@ -42,9 +14,8 @@ public final class Output {
    * @param drained runs on the event loop after bytes have been written to the socket
    */
   public Output(Channel socket, int frameBytesMax, Runnable drained) {
-    this.socket = socket;
+    super(socket, drained);
     this.frameBytesMax = frameBytesMax;
-    this.drained = drained;
   }
 
   public int frameBytesMax() {
@@ -55,17 +26,9 @@ public final class Output {
     frameBytesMax = bytesMax;
   }
 
-  /** The connection is closing, so consumers must get no more messages. */
-  public void stopDeliveries() {
-    closing = true;
-  }
-
   /** Sends {@code connection.close} or its response. Other frames are dropped after that. */
   public void sendLast(WireWriter method) {
-    muted = false;
-    send(0, method);
-    muted = true;
-    closing = true;
+    writeLast(buffer -> Frame.write(buffer, Frame.METHOD, 0, method));
   }
 
   public void send(int channel, WireWriter method) {
@@ -86,47 +49,6 @@ public final class Output {
     write(0, Frame.HEARTBEAT, new WireWriter(), null, new byte[0], true);
   }
 
-  /** Counts bytes that are on their way to this output; negative to undo it. Any thread. */
-  public void expect(long bytes) {
-    unreadBytes.addAndGet(bytes);
-  }
-
-  /** Any thread. */
-  public boolean acceptsDeliveries() {
-    if (unreadBytes.get() >= UNREAD_BYTES_MAX) {
-      deliveriesWait.set(true);
-    }
-    // Read again, because the event loop may have drained the output before it saw the flag.
-    return unreadBytes.get() < UNREAD_BYTES_MAX;
-  }
-
-  public boolean acceptsResponses() {
-    responsesWait |= responseBytes >= RESPONSE_BYTES_MAX;
-    return responseBytes < RESPONSE_BYTES_MAX;
-  }
-
-  /** Returns true once when the output accepts again what it has turned away. */
-  public boolean hasRecovered() {
-    boolean responses = responsesWait && responseBytes < RESPONSE_BYTES_MAX;
-    responsesWait &= !responses;
-    boolean deliveries = unreadBytes.get() < UNREAD_BYTES_MAX && deliveriesWait.getAndSet(false);
-    return responses || deliveries;
-  }
-
-  /** False once messages can no longer reach the client. */
-  public boolean isOpen() {
-    return !closing && socket.isActive();
-  }
-
-  public long unreadBytes() {
-    return unreadBytes.get();
-  }
-
-  /** When the last frame was sent, by {@link System#nanoTime}. */
-  public long writtenNanos() {
-    return writtenNanos;
-  }
-
   private void write(
       int channel,
       int type,
@@ -134,57 +56,15 @@ public final class Output {
       @Nullable WireWriter header,
       byte[] body,
       boolean isResponse) {
-    if (!socket.isActive() || muted) {
-      return;
-    }
-    if (!flushScheduled) {
-      socket.eventLoop().execute(this::flush);
-      flushScheduled = true;
-    }
-    if (buffer == null) {
-      buffer = socket.alloc().ioBuffer(body.length + 256);
-    }
-    int start = buffer.writerIndex();
-    Frame.write(buffer, type, channel, first);
-    if (header != null) {
-      Frame.write(buffer, Frame.HEADER, channel, header);
-      Frame.writeBody(buffer, channel, body, frameBytesMax);
-    }
-    int bytes = buffer.writerIndex() - start;
-    unreadBytes.addAndGet(bytes);
-    if (isResponse) {
-      responseBytes += bytes;
-      bufferedResponseBytes += bytes;
-    }
-    if (buffer.readableBytes() >= BUFFER_BYTES_MAX - bytes) {
-      writeBuffer();
-    }
-  }
-
-  private void flush() {
-    flushScheduled = false;
-    writtenNanos = System.nanoTime();
-    writeBuffer();
-    socket.flush();
-  }
-
-  private void writeBuffer() {
-    ByteBuf full = buffer;
-    if (full == null) {
-      return;
-    }
-    int bytes = full.readableBytes();
-    int responses = bufferedResponseBytes;
-    buffer = null;
-    bufferedResponseBytes = 0;
-    var _ =
-        socket
-            .write(full)
-            .addListener(
-                _ -> {
-                  unreadBytes.addAndGet(-bytes);
-                  responseBytes -= responses;
-                  drained.run();
-                });
+    write(
+        body.length,
+        isResponse,
+        buffer -> {
+          Frame.write(buffer, type, channel, first);
+          if (header != null) {
+            Frame.write(buffer, Frame.HEADER, channel, header);
+            Frame.writeBody(buffer, channel, body, frameBytesMax);
+          }
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.http.session;
 
+import dev.funes.listener.Authority;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

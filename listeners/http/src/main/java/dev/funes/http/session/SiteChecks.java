@@ -3,28 +3,19 @@ package dev.funes.http.session;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Route;
+import dev.funes.listener.Authority;
+import dev.funes.listener.KnownHosts;
 import io.netty.handler.codec.http.HttpHeaders;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Keeps other web sites from using the API through a visitor's browser, also with security off. The
  * check of the Host header defeats DNS rebinding. Thread-safe.
  */
 public final class SiteChecks {
-  private final Set<String> hosts;
+  private final KnownHosts hosts;
 
   public SiteChecks(ListenerAddress address) {
-    hosts =
-        Stream.of(
-                List.of("localhost", address.advertised().host()),
-                address.bindHosts(),
-                address.otherHosts())
-            .flatMap(List::stream)
-            .map(Authority::normalize)
-            .collect(Collectors.toUnmodifiableSet());
+    hosts = new KnownHosts(address);
   }
 
   /** Throws {@link Problem} if the request may come from another site. */
@@ -45,7 +36,7 @@ public final class SiteChecks {
                 () ->
                     Problem.invalid(
                         "Host", "the Host header must be a host with an optional port"));
-    if (!authority.isIpAddress() && !hosts.contains(authority.host())) {
+    if (!hosts.contains(authority)) {
       throw new Problem(
           403,
           "HOST_NOT_ALLOWED",

@@ -1,4 +1,4 @@
-package dev.funes.http.session;
+package dev.funes.listener;
 
 import java.util.Locale;
 import java.util.Objects;
@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  * @param host as {@link #normalize} returns it; an IPv6 address keeps its brackets
  * @param port empty if it is the default of the scheme
  */
-record Authority(String host, String port) {
+public record Authority(String host, String port) {
   private static final Pattern FORMAT =
       Pattern.compile("([\\w.-]{1,255}|\\[[0-9a-fA-F:.]{2,45}\\])(?::(\\d{1,5}))?");
   private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
-  static Optional<Authority> parse(String text) {
+  public static Optional<Authority> parse(String text) {
     Matcher parts = FORMAT.matcher(text);
     return parts.matches()
         ? Optional.of(
@@ -27,12 +27,12 @@ record Authority(String host, String port) {
   }
 
   /** Converts a host name to lower case, and removes a final dot. */
-  static String normalize(String host) {
+  public static String normalize(String host) {
     return (host.endsWith(".") ? host.substring(0, host.length() - 1) : host)
         .toLowerCase(Locale.ROOT);
   }
 
-  boolean isIpAddress() {
+  public boolean isIpAddress() {
     return host.startsWith("[") || IPV4.matcher(host).matches();
   }
 }

@@ -6,19 +6,16 @@ import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.Field;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
-import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
 import dev.funes.listener.Client;
+import dev.funes.listener.Logins;
 import dev.funes.security.Principal;
-import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** The SASL mechanisms of one connection. A plaintext client is anonymous, whatever it sends. */
-final class Logins {
+final class Mechanisms {
   /**
    * An authenticated client.
    *
@@ -30,21 +27,21 @@ final class Logins {
   private static final String AMQPLAIN = "AMQPLAIN";
   private static final String EXTERNAL = "EXTERNAL";
 
-  private final Broker broker;
+  private final Logins logins;
   private final Client client;
 
-  Logins(Broker broker, Client client) {
-    this.broker = broker;
+  Mechanisms(Logins logins, Client client) {
+    this.logins = logins;
     this.client = client;
   }
 
-  List<String> mechanisms() {
+  List<String> names() {
     return client.hasCertificate() ? List.of(PLAIN, AMQPLAIN, EXTERNAL) : List.of(PLAIN, AMQPLAIN);
   }
 
   /** Throws, or fails the future, with a {@link BrokerException} if the login is rejected. */
   CompletableFuture<Login> verify(String mechanism, byte[] response) {
-    if (!mechanisms().contains(mechanism)) {
+    if (!names().contains(mechanism)) {
       throw ReplyCode.COMMAND_INVALID.error("unknown authentication mechanism '" + mechanism + "'");
     }
     return switch (mechanism) {
@@ -57,10 +54,11 @@ final class Logins {
   private CompletableFuture<Login> plain(byte[] response) {
     String[] parts = new String(response, UTF_8).split("\0", -1);
     if (parts.length != 3) {
-      throw rejection(PLAIN, "", "the PLAIN message is malformed");
+      throw logins.rejection(PLAIN, "", "the PLAIN message is malformed");
     }
     if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
-      throw rejection(PLAIN, parts[1], "the authorization id must be empty or equal the user name");
+      throw logins.rejection(
+          PLAIN, parts[1], "the authorization id must be empty or equal the user name");
     }
     return password(PLAIN, parts[1], parts[2]);
   }
@@ -75,33 +73,20 @@ final class Logins {
     Field user = fields.get("LOGIN");
     Field password = fields.get("PASSWORD");
     if (user == null || password == null) {
-      throw rejection(AMQPLAIN, "", "the AMQPLAIN message is malformed");
+      throw logins.rejection(AMQPLAIN, "", "the AMQPLAIN message is malformed");
     }
     return password(AMQPLAIN, user.asString(), password.asString());
   }
 
   private CompletableFuture<Login> password(String mechanism, String user, String password) {
-    if (client.tls() == null) {
-      return CompletableFuture.completedFuture(new Login(Principal.ANONYMOUS, user));
-    }
-    return broker
-        .authenticator()
-        .password(client.connection(), mechanism, user, password)
-        .thenApply(principal -> new Login(principal, principal.name()));
+    return logins
+        .password(mechanism, user, password)
+        .thenApply(
+            principal -> new Login(principal, client.tls() == null ? user : principal.name()));
   }
 
   private Login external() {
-    SslHandler tls = Objects.requireNonNull(client.tls());
-    Principal principal =
-        broker
-            .authenticator()
-            .certificate(client.connection(), tls.engine().getSession())
-            .orElseThrow(() -> rejection(EXTERNAL, "", "no client certificate was presented"));
+    Principal principal = logins.certificate();
     return new Login(principal, principal.name());
-  }
-
-  private BrokerException rejection(String mechanism, String user, String reason) {
-    broker.audit().rejected(client.connection(), mechanism, user, reason);
-    return new BrokerException(Errors.unauthenticated(reason));
   }
 }

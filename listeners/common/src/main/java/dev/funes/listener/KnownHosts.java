@@ -1,0 +1,31 @@
+package dev.funes.listener;
+
+import dev.funes.broker.ListenerAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The names under which clients may reach a listener. A browser that uses another name may be the
+ * victim of DNS rebinding. Thread-safe.
+ */
+public final class KnownHosts {
+  private final Set<String> names;
+
+  public KnownHosts(ListenerAddress address) {
+    names =
+        Stream.of(
+                List.of("localhost", address.advertised().host()),
+                address.bindHosts(),
+                address.otherHosts())
+            .flatMap(List::stream)
+            .map(Authority::normalize)
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Every IP address is known, because rebinding needs a name. */
+  public boolean contains(Authority authority) {
+    return authority.isIpAddress() || names.contains(authority.host());
+  }
+}

@@ -1,0 +1,86 @@
+package dev.funes.listener;
+
+import dev.funes.broker.Listener;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.quota.BrokerLimits;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the long-lived connections of a messaging protocol on one port. Thread-safe. */
+public final class ProtocolServer implements Listener.Running {
+  /** Leaves space for the largest transaction, whatever the configuration. */
+  private static final long BUDGET_BYTES_MIN = 48 << 20;
+
+  private static final int CLOSE_MILLIS_MAX = 2_000;
+
+  private final @Nullable WebSockets webSockets;
+  private final BiFunction<Client, MemoryBudget, ProtocolConnection> factory;
+  private final MemoryBudget memory;
+  private final Set<ProtocolConnection> connections = ConcurrentHashMap.newKeySet();
+  private final ServerPort port;
+  private volatile boolean stopping;
+
+  /**
+   * Listens on every bind address.
+   *
+   * @param protocol its name in messages, such as {@code AMQP}
+   * @param webSockets null if the protocol is not served over WebSocket
+   * @param factory creates a connection on its event loop, and may add decoders to the pipeline
+   * @throws IOException if an address cannot be bound
+   */
+  public ProtocolServer(
+      String protocol,
+      ListenerContext node,
+      ListenerAddress address,
+      @Nullable WebSockets webSockets,
+      BiFunction<Client, MemoryBudget, ProtocolConnection> factory)
+      throws IOException {
+    BrokerLimits limits = node.broker().limits();
+    long budget = 4 * limits.inFlightBytesMax() + limits.fetchBytesMax();
+    this.webSockets = webSockets;
+    this.factory = factory;
+    this.memory = new MemoryBudget(Math.max(BUDGET_BYTES_MIN, budget));
+    CloseLog log = new CloseLog(protocol, node.clock());
+    Acceptor acceptor = new Acceptor(node.broker(), address.listener(), log, this::serve);
+    port = ServerPort.open(protocol, address, acceptor::accept);
+  }
+
+  private void serve(Client client) {
+    if (webSockets != null) {
+      webSockets.install(client, memory);
+    }
+    ProtocolConnection connection = factory.apply(client, memory);
+    connections.add(connection);
+    var _ = connection.ended().thenRun(() -> connections.remove(connection));
+    client.channel().pipeline().addLast(connection);
+    if (stopping) {
+      shutDown(connection);
+    }
+  }
+
+  @Override
+  public void announceShutdown() {
+    stopping = true;
+    connections.forEach(ProtocolServer::shutDown);
+  }
+
+  private static void shutDown(ProtocolConnection connection) {
+    connection.execute(connection::shutDown);
+  }
+
+  @Override
+  public void close() {
+    announceShutdown();
+    CompletableFuture.allOf(
+            connections.stream().map(ProtocolConnection::ended).toArray(CompletableFuture[]::new))
+        .completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .join();
+    port.close();
+  }
+}

@@ -1,0 +1,58 @@
+package dev.funes.server;
+
+import dev.funes.broker.ListenerAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The settings that only one listener reads. Each is a list in a node's entry of the configuration
+ * file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
+ */
+final class ListenerSettings {
+  private record Setting(String listener, String name, Predicate<String> isValid, String expected) {
+    String key() {
+      return listener + "-" + name;
+    }
+  }
+
+  private static final Predicate<String> IS_ORIGIN =
+      Pattern.compile("\\*|[a-zA-Z][a-zA-Z0-9+.-]*://([\\w.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?/?")
+          .asMatchPredicate();
+  private static final String ORIGINS = "origins such as https://app.example.com, or \"*\"";
+
+  private static final List<Setting> ALL =
+      List.of(
+          new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
+          new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
+
+  private ListenerSettings() {}
+
+  /** Returns the settings of the listener that a node's entry has, by name. */
+  static Map<String, List<String>> read(ConfigSection node, String listener) {
+    Map<String, List<String>> settings = new HashMap<>();
+    for (Setting setting : ALL) {
+      if (setting.listener.equals(listener) && node.has(setting.key())) {
+        if (!node.has(listener + "-port")) {
+          throw node.problem(setting.key(), "requires '" + listener + "-port'");
+        }
+        settings.put(setting.name, list(node, setting.key(), setting.isValid, setting.expected));
+      }
+    }
+    return settings;
+  }
+
+  /** Returns a list whose entries are all valid; an empty one if the key is absent. */
+  static List<String> list(
+      ConfigSection node, String key, Predicate<String> isValid, String expected) {
+    List<String> entries = node.has(key) ? node.texts(key) : List.of();
+    for (int i = 0; i < entries.size(); i++) {
+      if (!isValid.test(entries.get(i))) {
+        throw node.problem(key, "must list %s; entry %d is not one".formatted(expected, i + 1));
+      }
+    }
+    return entries;
+  }
+}
