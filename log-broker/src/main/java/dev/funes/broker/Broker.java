@@ -22,6 +22,8 @@ public interface Broker {
 
   LogApi log();
 
+  DeduplicationApi deduplication();
+
   TopicApi topics();
 
   CatalogApi catalog();

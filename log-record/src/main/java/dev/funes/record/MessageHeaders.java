@@ -1,5 +1,9 @@
 package dev.funes.record;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The record headers that queues and exchanges interpret. Their values are UTF-8 text. */
 public final class MessageHeaders {
   /** No queue delivers the record before this time, in milliseconds since 1970. */
@@ -36,4 +40,26 @@ public final class MessageHeaders {
   public static final String CONTENT_TYPE = "content-type";
 
   private MessageHeaders() {}
+
+  /** Returns the value of the first header with the name; null if there is none. */
+  public static byte @Nullable [] value(List<Header> headers, String name) {
+    for (Header header : headers) {
+      if (header.name().equals(name)) {
+        return header.value();
+      }
+    }
+    return null;
+  }
+
+  /** Returns the {@link #DEDUP_ID}; null if it is missing or empty. */
+  public static byte @Nullable [] deduplicationId(List<Header> headers) {
+    byte[] id = value(headers, DEDUP_ID);
+    return id == null || id.length == 0 ? null : id;
+  }
+
+  /** Returns the {@link #MESSAGE_ID}; empty if there is none. */
+  public static String messageId(List<Header> headers) {
+    byte[] id = value(headers, MESSAGE_ID);
+    return id == null ? "" : new String(id, StandardCharsets.UTF_8);
+  }
 }

@@ -5,12 +5,15 @@ import static dev.funes.gateway.TestClient.exchange;
 import static dev.funes.gateway.TestClient.exclusive;
 import static dev.funes.gateway.TestClient.toQueue;
 import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.TransferLeaderRequest;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,6 +104,95 @@ class GatewayClusterTest {
   }
 
   @Test
+  void duplicatesAreDroppedThroughEveryNodeWhileLeadersChange() throws Exception {
+    try (TestClient setup = new TestClient(CLUSTER, 1)) {
+      setup.queues("once");
+      setup.api.declareExchange(exchange("once", EXCHANGE_TYPE_FANOUT)).join();
+      setup.api.bind(toQueue("once", "once", "")).join();
+    }
+    int leader = leaderOf("once");
+    int count = 600;
+    List<CompletableFuture<Published>> first = new ArrayList<>();
+    List<CompletableFuture<Published>> second = new ArrayList<>();
+    try (TestClient a = new TestClient(CLUSTER, leader % 3 + 1);
+        TestClient b = new TestClient(CLUSTER, (leader + 1) % 3 + 1)) {
+      Futures.retry(a.broker.catalog()::sync).join();
+      Futures.retry(b.broker.catalog()::sync).join();
+      for (int i = 0; i < count; i++) {
+        first.add(publishOnce(a, i, "a" + i));
+        second.add(publishOnce(b, i, "b" + i));
+        if (i == count / 2) {
+          CLUSTER.kill(leader);
+        } else if (i % 70 == 0) {
+          first.getLast().join();
+        }
+      }
+      for (int i = 0; i < count; i++) {
+        Published.Position ofA = first.get(i).join().position().orElseThrow();
+        Published.Position ofB = second.get(i).join().position().orElseThrow();
+        assertThat(List.of(ofA.offset(), ofB.offset())).containsOnly((long) i);
+        assertThat(ofA.messageId()).isEqualTo(ofB.messageId()).endsWith("" + i);
+      }
+    } finally {
+      CLUSTER.restart(leader);
+    }
+
+    try (TestClient restarted = new TestClient(CLUSTER, leader)) {
+      var transfer =
+          TransferLeaderRequest.newBuilder()
+              .setRaftGroup(groupOf("once").value())
+              .setNodeId(leader)
+              .build();
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .ignoreExceptions()
+          .until(
+              () ->
+                  restarted.broker.cluster().transferLeader(restarted.context, transfer).join()
+                      != null);
+      assertThat(publishOnce(restarted, 7, "late").join().position())
+          .contains(
+              new Published.Position(
+                  0, 7, first.get(7).join().position().orElseThrow().messageId(), true));
+      assertThat(restarted.endOffset("once")).isEqualTo(count);
+      assertThat(restarted.endOffset("exchange.once")).isEqualTo(count);
+      TestClient.Sink sink = new TestClient.Sink();
+      restarted.api.subscribe("once", false, sink).join().grant(count);
+      assertThat(
+              sink.take(count).stream().map(received -> Integer.valueOf(TestClient.text(received))))
+          .isEqualTo(IntStream.range(0, count).boxed().toList());
+    }
+  }
+
+  @Test
+  void messagesWithAndWithoutIdsKeepTheirOrderAndGetTheirOffsets() {
+    try (TestClient setup = new TestClient(CLUSTER, 1)) {
+      setup.queues("mixed");
+    }
+    try (TestClient client = new TestClient(CLUSTER, leaderOf("mixed") % 3 + 1)) {
+      List<CompletableFuture<Published>> results = new ArrayList<>();
+      for (int i = 0; i < 300; i++) {
+        List<Header> headers =
+            i % 3 == 0 ? List.of() : List.of(header(MessageHeaders.DEDUP_ID, "id" + i / 3));
+        byte[] value = new byte[i == 100 ? 1_000_000 : 10];
+        results.add(
+            client.api.publishAndLocate(new Message("", "mixed", null, value, headers), List.of()));
+      }
+      for (int i = 0; i < results.size(); i++) {
+        assertThat(results.get(i).join().position())
+            .contains(new Published.Position(0, i / 3 * 2L + Math.min(1, i % 3), "", i % 3 == 2));
+      }
+      assertThat(client.endOffset("mixed")).isEqualTo(200);
+      assertThat(
+              client
+                  .api
+                  .publishAndLocate(new Message("", "missing", null, null, List.of()), List.of())
+                  .join())
+          .isEqualTo(new Published(false, Optional.empty()));
+    }
+  }
+
+  @Test
   void anAutoDeleteQueueKeepsAConsumerThatTheNewLeaderDoesNotKnowYet() {
     try (TestClient client = new TestClient(CLUSTER, 1)) {
       client
@@ -122,6 +214,20 @@ class GatewayClusterTest {
       assertThat(client.broker.queueLookup().byName("moved")).isNotNull();
       client.api.deleteQueue("moved", false, false).join();
     }
+  }
+
+  private static CompletableFuture<Published> publishOnce(
+      TestClient client, int number, String messageId) {
+    List<Header> headers =
+        List.of(
+            header(MessageHeaders.DEDUP_ID, "test:" + number),
+            header(MessageHeaders.MESSAGE_ID, messageId));
+    byte[] value = Integer.toString(number).getBytes(UTF_8);
+    return client.api.publishAndLocate(new Message("once", "", null, value, headers), List.of());
+  }
+
+  private static Header header(String name, String value) {
+    return new Header(name, value.getBytes(UTF_8));
   }
 
   private static RaftGroupId groupOf(String topic) {

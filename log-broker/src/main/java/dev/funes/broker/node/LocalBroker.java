@@ -10,6 +10,7 @@ import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.Connection;
+import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.GroupApi;
@@ -41,6 +42,7 @@ import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.dedup.Deduplication;
 import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.group.GroupOperations;
@@ -98,6 +100,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final Traffic traffic;
   private final TransactionCoordinator transactions;
   private final LogApi log;
+  private final Deduplication deduplication;
   private final TopicApi topics;
   private final CatalogOperations catalog;
   private final QueueDefinitions queueDefinitions;
@@ -182,6 +185,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
                     audit(),
                     clock,
                     threads.requests())));
+    this.deduplication = new Deduplication(routing, peers, registry, clock, threads.fetches());
     TopicAdmin topicAdmin = new TopicAdmin(routing);
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
@@ -248,6 +252,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     access.start(threads.timer());
     reports.start(threads.timer());
     metrics.start(threads.timer());
+    deduplication.start(threads.timer());
     activity.start();
     transactions.start();
     queueEngine.start();
@@ -264,6 +269,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public LogApi log() {
     return log;
+  }
+
+  @Override
+  public DeduplicationApi deduplication() {
+    return traffic.measure(deduplication);
   }
 
   @Override

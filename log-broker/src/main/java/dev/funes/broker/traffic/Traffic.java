@@ -1,6 +1,8 @@
 package dev.funes.broker.traffic;
 
+import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.cluster.ClusterView;
@@ -55,6 +57,32 @@ public final class Traffic {
   /** Returns a log that counts its requests. Pass the authorized log, so that denials count. */
   public LogApi measure(LogApi log) {
     return new MeasuredLog(log, this);
+  }
+
+  /** Returns the same operations, which count as appends. Duplicates do not count. */
+  public DeduplicationApi measure(DeduplicationApi deduplication) {
+    return (context, request) -> {
+      if (context.forwarded()) {
+        return deduplication.appendOnce(context, request);
+      }
+      ListenerTraffic listener = listener(context.connection().listener());
+      long startNanos = System.nanoTime();
+      return deduplication
+          .appendOnce(context, request)
+          .whenComplete(
+              (response, failure) -> {
+                if (failure == null) {
+                  listener.produced(
+                      request.getTopic(),
+                      response.getWrittenRecords(),
+                      response.getWrittenBytes(),
+                      System.nanoTime() - startNanos);
+                } else {
+                  listener.failed(
+                      Direction.PRODUCE, request.getTopic(), Errors.from(failure).code());
+                }
+              });
+    };
   }
 
   /** Creates the meters of a listener, unless they exist. */

@@ -7,6 +7,7 @@ import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
@@ -97,6 +98,7 @@ final class Applier implements AutoCloseable {
   private Applied apply(Command command, DirectData data) throws IOException {
     return switch (command) {
       case Append append -> append(append);
+      case AppendInTerm inTerm -> append(inTerm);
       case DirectAppend direct -> append(direct, data);
       case PutPartition put -> put(put);
       case DropPartition(PartitionId partition) -> drop(partition);
@@ -110,6 +112,13 @@ final class Applier implements AutoCloseable {
       case CompactionCommand rewrite -> compaction.apply(rewrite);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
+  }
+
+  private Applied append(AppendInTerm append) throws IOException {
+    PartitionLog log = partitions.log(append.partition());
+    return log != null && append.term() != leaderEpoch
+        ? new Conflict(log.endOffset())
+        : append(new Append(append.partition(), append.batch()));
   }
 
   private Applied append(Append append) throws IOException {

@@ -23,6 +23,12 @@ public sealed interface Command
   }
 
   /**
+   * An append that is valid only in the Raft term in which the leader chose its records. In another
+   * term its outcome is {@link Outcome.Conflict}. Requires feature level 4.
+   */
+  record AppendInTerm(PartitionId partition, ByteBuffer batch, long term) implements OfPartition {}
+
+  /**
    * One validated record batch for the end of a partition. The bytes must not change until the
    * outcome is known: they are copied once, into the Raft entry.
    *

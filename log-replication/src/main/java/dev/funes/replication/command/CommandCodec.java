@@ -5,6 +5,7 @@ import dev.funes.cluster.TopicName;
 import dev.funes.log.AppendPlace;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command.Append;
+import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
@@ -29,6 +30,7 @@ public final class CommandCodec {
   private static final byte EXPIRE_PRODUCERS = 7;
   private static final byte APPEND_EXPECTING = 8;
   private static final byte DIRECT_APPEND = 17;
+  private static final byte APPEND_IN_TERM = 70;
   private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
@@ -39,6 +41,8 @@ public final class CommandCodec {
         + switch (command) {
           case Append(_, ByteBuffer batch, long expected) ->
               Wire.PARTITION_BYTES + batch.remaining() + (expected < 0 ? 0 : Long.BYTES);
+          case AppendInTerm(_, ByteBuffer batch, _) ->
+              Wire.PARTITION_BYTES + Long.BYTES + batch.remaining();
           case DirectAppend(_, String name, _, _) ->
               Wire.PARTITION_BYTES
                   + Wire.stringBytes(name)
@@ -69,6 +73,11 @@ public final class CommandCodec {
             }
             out.put(batch.duplicate());
             yield expected < 0 ? APPEND : APPEND_EXPECTING;
+          }
+          case AppendInTerm(PartitionId partition, ByteBuffer batch, long term) -> {
+            Wire.putPartition(out, partition);
+            out.putLong(term).put(batch.duplicate());
+            yield APPEND_IN_TERM;
           }
           case DirectAppend(var partition, String name, AppendPlace place, ByteBuffer header) -> {
             Wire.putPartition(out, partition);
@@ -127,6 +136,11 @@ public final class CommandCodec {
             PartitionId partition = Wire.readPartition(body);
             long expected = Wire.readPositive(body);
             yield new Append(partition, Wire.readRest(body), expected);
+          }
+          case APPEND_IN_TERM -> {
+            PartitionId partition = Wire.readPartition(body);
+            long term = Wire.readPositive(body);
+            yield new AppendInTerm(partition, Wire.readRest(body), term);
           }
           case DIRECT_APPEND -> decodeDirect(body);
           case PUT_PARTITION ->

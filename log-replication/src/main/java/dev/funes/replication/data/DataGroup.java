@@ -13,7 +13,6 @@ import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
 import dev.funes.replication.command.Command;
-import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.OpenSlot;
 import dev.funes.replication.command.Command.PutPartition;
@@ -91,6 +90,12 @@ public final class DataGroup {
   /** Whether this node leads the raft group and takes commands for it. */
   public boolean leads() {
     return state.leads();
+  }
+
+  /** The Raft term in which this node leads and has applied all earlier terms; otherwise -1. */
+  public long readyTerm() {
+    long term = raft.leaderTerm(id);
+    return raft.isLeaderReady(id) && raft.leaderTerm(id) == term ? term : -1;
   }
 
   /** Who leads, as far as this node knows. */
@@ -179,7 +184,7 @@ public final class DataGroup {
    *
    * @param oneFollows as for {@link dev.funes.replication.node.Replica#append}
    */
-  public CompletableFuture<Outcome> append(Append append, boolean oneFollows) {
+  public CompletableFuture<Outcome> append(Command.OfPartition append, boolean oneFollows) {
     return proposeTo(append.partition(), append, oneFollows);
   }
 

@@ -202,8 +202,18 @@ public final class Replica implements AutoCloseable {
     if (!topic.hasPartition(partition)) {
       return CompletableFuture.completedFuture(new UnknownPartition());
     }
-    PartitionId id = topic.partition(partition);
-    RaftGroupId raftGroup = placement().raftGroupOf(id);
+    Append append = new Append(topic.partition(partition), batch.slice(), expectedOffset);
+    return append(append, batch.remaining(), oneFollows);
+  }
+
+  /** Like {@link #append}, and writes nothing if the Raft group is in another term by then. */
+  public CompletableFuture<Outcome> appendInTerm(PartitionId id, ByteBuffer batch, long term) {
+    return append(new Command.AppendInTerm(id, batch.slice(), term), batch.remaining(), false);
+  }
+
+  private CompletableFuture<Outcome> append(
+      Command.OfPartition append, int bytes, boolean oneFollows) {
+    RaftGroupId raftGroup = placement().raftGroupOf(append.partition());
     DataGroup group = parts.dataGroup(raftGroup);
     if (group == null) {
       return notHere(raftGroup);
@@ -213,9 +223,9 @@ public final class Replica implements AutoCloseable {
       if (shortage != null) {
         return CompletableFuture.completedFuture(new Outcome.DiskFull(shortage));
       }
-      diskReserve().admitted(batch.remaining());
+      diskReserve().admitted(bytes);
     }
-    return group.append(new Append(id, batch.slice(), expectedOffset), oneFollows);
+    return group.append(append, oneFollows);
   }
 
   /**

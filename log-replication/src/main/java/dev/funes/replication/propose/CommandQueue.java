@@ -76,6 +76,8 @@ final class CommandQueue {
     return switch (command) {
       case Append(var partition, var batch, _) ->
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
+      case Command.AppendInTerm(var partition, var batch, _) ->
+          new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
       case RewritePiece piece -> new Source(piece.partition(), COMPACTOR);
       default -> null;
     };

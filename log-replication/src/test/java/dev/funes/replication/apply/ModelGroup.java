@@ -70,7 +70,7 @@ final class ModelGroup {
         }
         yield new Done();
       }
-      case CompactionCommand _, TransactionCommand _, Command.OfSlots _ ->
+      case CompactionCommand _, TransactionCommand _, Command.OfSlots _, Command.AppendInTerm _ ->
           throw new AssertionError("not modelled");
       case RowCommand change -> rows.apply(change);
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);

@@ -120,8 +120,9 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<Published> publishAndLocate(
       Message message, List<String> moreRoutingKeys) {
-    return publish(message, moreRoutingKeys)
-        .thenApply(routed -> new Published(routed, Optional.empty()));
+    return closing
+        ? isClosed()
+        : Futures.call(() -> publisher.publishAndLocate(message, moreRoutingKeys));
   }
 
   @Override

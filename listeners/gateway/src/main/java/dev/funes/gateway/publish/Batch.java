@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Records that are committed together. The lock of the {@link Publisher} guards the fields. */
 final class Batch {
   final List<Outgoing> records = new ArrayList<>();
-  final CompletableFuture<Void> committed = new CompletableFuture<>();
+  final CompletableFuture<Receipt> committed = new CompletableFuture<>();
   final long deadlineNanos;
   long bytes = RecordBatch.HEADER_BYTES;
 
@@ -27,6 +27,12 @@ final class Batch {
 
   /** True if an attempt under the lane's identity may have written it. */
   boolean uncertain;
+
+  /** True if a record has a deduplication id. */
+  boolean deduplicates;
+
+  /** Set once it is committed. It stays in the lane until the earlier batches have results. */
+  @Nullable Receipt receipt;
 
   /** Why the last attempt failed. */
   @Nullable BrokerError error;

@@ -10,6 +10,7 @@ import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.Published;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
@@ -22,6 +23,7 @@ import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -82,7 +84,18 @@ public final class ClientPublisher {
         };
   }
 
-  public synchronized CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
+  public CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
+    return publish(message, moreKeys, Dispatcher.Dispatched::committed);
+  }
+
+  public CompletableFuture<Published> publishAndLocate(Message message, List<String> moreKeys) {
+    return publish(message, moreKeys, Dispatcher.Dispatched::located);
+  }
+
+  private synchronized <T> CompletableFuture<T> publish(
+      Message message,
+      List<String> moreKeys,
+      Function<Dispatcher.Dispatched, CompletableFuture<T>> result) {
     List<String> keys = keys(message, moreKeys);
     Outgoing record = dispatcher.record(message);
     long held = record.bytes() + MESSAGE_OVERHEAD_BYTES;
@@ -101,7 +114,7 @@ public final class ClientPublisher {
                 .thenApply(targets -> dispatch(message, record, targets));
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
-        .thenCompose(Dispatcher.Dispatched::committed)
+        .thenCompose(result)
         .whenComplete(
             (_, _) -> {
               quota.end(held);

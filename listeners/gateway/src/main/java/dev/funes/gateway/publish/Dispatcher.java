@@ -14,6 +14,7 @@ import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.Published;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
@@ -25,11 +26,13 @@ import dev.funes.record.Header;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,8 +76,14 @@ public final class Dispatcher implements AutoCloseable {
    *
    * @param copies the number of records
    * @param committed completes with false if the message reached no queue
+   * @param last the copy in the exchange's topic if there is one, and otherwise in a queue's
    */
-  record Dispatched(int copies, CompletableFuture<Boolean> committed) {}
+  record Dispatched(int copies, CompletableFuture<Boolean> committed, @Nullable Queued last) {
+    CompletableFuture<Published> located() {
+      return committed.thenApply(
+          routed -> new Published(routed, last == null ? Optional.empty() : last.position()));
+    }
+  }
 
   private record Copy(Topic topic, Outgoing record, long bytes) {}
 
@@ -113,7 +122,8 @@ public final class Dispatcher implements AutoCloseable {
    * Routes#ready} is complete, which the caller waits for first.
    *
    * @param skipQueue selects stored queues, by resource name, that get no copy
-   * @param keepInExchangeTopic false if the message comes from that topic
+   * @param keepInExchangeTopic false if the message comes from that topic. Otherwise it is a dead
+   *     letter, which loses its deduplication id
    * @return false if the message reached no queue, or the exchange does not exist
    */
   public CompletableFuture<Boolean> forward(
@@ -132,11 +142,16 @@ public final class Dispatcher implements AutoCloseable {
           targets.queues().removeIf(skipQueue);
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
           String kept = keepInExchangeTopic && routes.exchangeOfTopic(topic) != null ? topic : null;
-          return dispatch(LISTENER, forwarders, record(message), kept, targets).committed();
+          Outgoing record =
+              keepInExchangeTopic ? record(message).withDeduplicationId(null) : record(message);
+          return dispatch(LISTENER, forwarders, record, kept, targets).committed();
         });
   }
 
-  /** Appends a record to a topic, for a forwarder. Fails with UNKNOWN_TOPIC if there is none. */
+  /**
+   * Appends a record to a topic, for a forwarder, without its deduplication id. Fails with
+   * UNKNOWN_TOPIC if there is none.
+   */
   public CompletableFuture<Void> append(
       String topic, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     return Futures.call(
@@ -145,10 +160,14 @@ public final class Dispatcher implements AutoCloseable {
           if (found == null) {
             throw new BrokerException(Errors.unknownTopic(topic));
           }
-          Outgoing record = new Outgoing(node.clock().millis(), key, value, headers);
+          Outgoing record =
+              new Outgoing(node.clock().millis(), key, value, headers).withDeduplicationId(null);
           Publisher publisher = publisher(LISTENER);
           publisher.check(found, record, record.bytes());
-          return publisher.append(found, record, record.bytes(), forwarders).copy();
+          return publisher
+              .append(found, record, record.bytes(), forwarders)
+              .committed()
+              .thenAccept(_ -> {});
         });
   }
 
@@ -203,7 +222,7 @@ public final class Dispatcher implements AutoCloseable {
     Topic topic = node.broker().view().topic(to.topic());
     if (topic == null) {
       unroutable.increment();
-      return new Dispatched(0, CompletableFuture.completedFuture(false));
+      return new Dispatched(0, CompletableFuture.completedFuture(false), null);
     }
     List<Header> headers = reply.headers();
     var record =
@@ -216,11 +235,11 @@ public final class Dispatcher implements AutoCloseable {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
+    Queued last = null;
     for (Copy copy : copies) {
-      CompletableFuture<Void> append =
-          publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
+      last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
       // A queue that is deleted meanwhile would have lost the message anyway.
-      appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, append));
+      appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
     }
     CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
     return new Dispatched(
@@ -232,7 +251,8 @@ public final class Dispatcher implements AutoCloseable {
                 throw GatewayException.from(failure);
               }
               return isRouted;
-            }));
+            }),
+        last);
   }
 
   private void addInboxCopies(Outgoing record, Set<TapAddress> taps, List<Copy> copies) {
@@ -240,13 +260,24 @@ public final class Dispatcher implements AutoCloseable {
     taps.forEach(tap -> byNode.computeIfAbsent(tap.node(), _ -> new ArrayList<>()).add(tap.id()));
     byNode.forEach(
         (id, tapIds) -> {
+          tapIds.sort(null);
           Topic inbox = node.broker().view().topic(Inbox.topic(id));
           for (int from = 0; inbox != null && from < tapIds.size(); from += Inbox.TAPS_MAX) {
             int to = Math.min(tapIds.size(), from + Inbox.TAPS_MAX);
-            Outgoing addressed = record.with(Inbox.header(tapIds.subList(from, to)));
+            Outgoing addressed =
+                forInbox(record, from).with(Inbox.header(tapIds.subList(from, to)));
             copies.add(new Copy(inbox, addressed, addressed.bytes()));
           }
         });
+  }
+
+  /** The copies for one inbox share a partition, where they must not count as duplicates. */
+  private static Outgoing forInbox(Outgoing record, int firstTap) {
+    byte[] id = record.deduplicationId();
+    return id == null || firstTap == 0
+        ? record
+        : record.withDeduplicationId(
+            ByteBuffer.allocate(id.length + Integer.BYTES).put(id).putInt(firstTap).array());
   }
 
   private Publisher publisher(String listener) {

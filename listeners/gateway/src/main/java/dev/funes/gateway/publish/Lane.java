@@ -1,6 +1,5 @@
 package dev.funes.gateway.publish;
 
-import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -19,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a failure the lane waits for the attempts in flight, and then sends the same batches
  * with the same sequences, so the partition drops what it already has. When it gives up on a batch,
- * it continues under a new identity. Not thread-safe.
+ * it continues under a new identity.
+ *
+ * <p>A batch with deduplication ids is in flight alone, because only its result tells how many
+ * sequences it has used. Not thread-safe.
  */
 final class Lane {
   /** How many batches of a producer a partition remembers. */
@@ -62,8 +64,7 @@ final class Lane {
     this.completions = completions;
   }
 
-  /** Returns the future of the batch that takes the record. */
-  CompletableFuture<Void> add(Outgoing record, long size, int topicBatchBytesMax, long now) {
+  Queued add(Outgoing record, long size, int topicBatchBytesMax, long now) {
     Batch last = batches.peekLast();
     if (last == null
         || last.sealed
@@ -74,9 +75,10 @@ final class Lane {
     }
     last.records.add(record);
     last.bytes += size;
+    last.deduplicates |= record.deduplicationId() != null;
     bytes += size;
     usedNanos = now;
-    return last.committed;
+    return new Queued(record, partition.partition(), last.committed, last.records.size() - 1);
   }
 
   /** Returns null unless the lane is full, and then a future that completes when it has room. */
@@ -94,7 +96,10 @@ final class Lane {
     }
     int position = 0;
     for (Batch batch : batches) {
-      if (!batch.inFlight) {
+      if (batch.deduplicates && (position > 0 || batch.inFlight)) {
+        return null;
+      }
+      if (!batch.inFlight && batch.receipt == null) {
         boolean mayGrow = !batch.sealed && position == batches.size() - 1;
         return mayGrow && position >= EAGER_BATCHES_MAX ? null : start(batch, position, identities);
       }
@@ -106,35 +111,42 @@ final class Lane {
   }
 
   /** Returns the milliseconds after which {@link #next} is worth calling. */
-  long onResult(Attempt attempt, AppendResult result, long now) {
+  long onFailed(Attempt attempt, BrokerError error, long now) {
+    if (!endAttempt(attempt)) {
+      return 0;
+    }
     Batch batch = attempt.batch();
-    if (!batch.inFlight || !attempt.identity().equals(identity)) {
-      return 0; // A later batch has confirmed it, or the lane has given up on it.
+    batch.error = error;
+    batch.uncertain |=
+        error.code() == ErrorCode.UNKNOWN_OUTCOME || error.code() == ErrorCode.INTERNAL;
+    recovering = true;
+    if (batch.sentFirst) {
+      onFirstFailed(batch, error);
+      backoffMillis = Math.clamp(2 * backoffMillis, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
     }
-    batch.inFlight = false;
-    if (result instanceof AppendResult.Failed(BrokerError error, var _)) {
-      batch.error = error;
-      batch.uncertain |=
-          error.code() == ErrorCode.UNKNOWN_OUTCOME || error.code() == ErrorCode.INTERNAL;
-      recovering = true;
-      if (batch.sentFirst) {
-        onFirstFailed(batch, error);
-        backoffMillis = Math.clamp(2 * backoffMillis, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+    retryNanos = now + TimeUnit.MILLISECONDS.toNanos(backoffMillis);
+    return backoffMillis;
+  }
+
+  void onCommitted(Attempt attempt, Receipt receipt, long now) {
+    if (!endAttempt(attempt)) {
+      return;
+    }
+    Batch batch = attempt.batch();
+    batch.receipt = receipt;
+    if (!batch.equals(batches.getFirst())) {
+      return;
+    }
+    confirmFirst();
+    if (batch.deduplicates) {
+      nextSequence = attempt.sequence() + receipt.storedCount();
+      if (receipt.storedCount() == 0 && batch.uncertain) {
+        restart(); // A late attempt could still take the sequence of the next batch.
       }
-      retryNanos = now + TimeUnit.MILLISECONDS.toNanos(backoffMillis);
-      return backoffMillis;
     }
-    // The partition accepts sequences only in order, so it has the earlier batches too.
-    Batch first;
-    do {
-      first = removeFirst();
-      CompletableFuture<Void> committed = first.committed;
-      completions.accept(() -> committed.complete(null));
-    } while (!first.equals(batch));
     backoffMillis = 0;
     retryNanos = now;
     recovering &= hasAttemptInFlight();
-    return 0;
   }
 
   /** Fails the batches that have waited too long. */
@@ -232,8 +244,27 @@ final class Lane {
   }
 
   private void failFirst(BrokerError error) {
-    CompletableFuture<Void> committed = removeFirst().committed;
+    CompletableFuture<Receipt> committed = removeFirst().committed;
     completions.accept(() -> committed.completeExceptionally(new BrokerException(error)));
+    confirmFirst();
+  }
+
+  /** Removes the committed batches at the front, so the first batch never has a receipt. */
+  private void confirmFirst() {
+    while (!batches.isEmpty() && batches.getFirst().receipt != null) {
+      Batch first = removeFirst();
+      Receipt receipt = first.receipt;
+      completions.accept(() -> first.committed.complete(receipt));
+    }
+  }
+
+  /** Returns false if the lane has given up on the attempt. */
+  private boolean endAttempt(Attempt attempt) {
+    if (!attempt.batch().inFlight || !attempt.identity().equals(identity)) {
+      return false;
+    }
+    attempt.batch().inFlight = false;
+    return true;
   }
 
   private Batch removeFirst() {

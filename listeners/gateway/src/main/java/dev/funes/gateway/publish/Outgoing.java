@@ -1,6 +1,7 @@
 package dev.funes.gateway.publish;
 
 import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,19 @@ record Outgoing(
     List<Header> all = new ArrayList<>(headers);
     all.add(last);
     return new Outgoing(timestampMillis, key, value, all);
+  }
+
+  /** Null if the record is not deduplicated. */
+  byte @Nullable [] deduplicationId() {
+    return MessageHeaders.deduplicationId(headers);
+  }
+
+  /** Returns the record with another deduplication id; null for none. */
+  Outgoing withDeduplicationId(byte @Nullable [] id) {
+    List<Header> others =
+        headers.stream().filter(header -> !header.name().equals(MessageHeaders.DEDUP_ID)).toList();
+    Outgoing without = new Outgoing(timestampMillis, key, value, others);
+    return id == null ? without : without.with(new Header(MessageHeaders.DEDUP_ID, id));
   }
 
   /** An upper bound on the size of the record in a batch. */

@@ -2,9 +2,6 @@ package dev.funes.gateway.publish;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.funes.broker.AppendRequest;
-import dev.funes.broker.AppendResult;
-import dev.funes.broker.Appender;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
@@ -15,18 +12,14 @@ import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
-import dev.funes.record.Compression;
 import dev.funes.record.Murmur2;
 import dev.funes.record.RecordBatch;
-import dev.funes.record.RecordBatchBuilder;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -34,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An idempotent, batching producer that all clients of one listener share. It appends with the
@@ -46,7 +40,6 @@ final class Publisher implements AutoCloseable {
   private final Broker broker;
   private final RequestContext context;
   private final Executor executor;
-  private final Appender appender;
   private final Identities identities;
   private final ScheduledFuture<?> ticks;
 
@@ -54,7 +47,7 @@ final class Publisher implements AutoCloseable {
   private final long sentBytesMax;
 
   /** Used only by the task that sends. */
-  private final RecordBatchBuilder builder;
+  private final BatchWriter writer;
 
   private final AtomicBoolean sending = new AtomicBoolean();
 
@@ -71,8 +64,7 @@ final class Publisher implements AutoCloseable {
     this.context = context;
     this.executor = node.executor();
     this.sentBytesMax = broker.limits().inFlightBytesMax() / 2;
-    this.appender = broker.log().openAppender(context);
-    this.builder = new RecordBatchBuilder(Compression.NONE, broker.limits().batchBytesMax());
+    this.writer = new BatchWriter(broker, context);
     // Asynchronous, because Identities calls it with its own lock held.
     this.identities =
         new Identities(() -> broker.log().allocateProducerId(context), () -> execute(this::tick));
@@ -97,24 +89,26 @@ final class Publisher implements AutoCloseable {
   }
 
   /**
-   * Queues a record that has passed {@link #check}. The result is shared with other records, and
-   * completes when they are committed. It fails with UNKNOWN_TOPIC if the topic is deleted.
+   * Queues a record that has passed {@link #check}. Its result fails with UNKNOWN_TOPIC if the
+   * topic is deleted.
    */
-  CompletableFuture<Void> append(Topic topic, Outgoing record, long bytes, Sender sender) {
-    byte[] key = record.key();
+  Queued append(Topic topic, Outgoing record, long bytes, Sender sender) {
+    // A duplicate must reach the partition of its first version, also from another connection.
+    byte[] key = record.key() != null ? record.key() : record.deduplicationId();
     int partition =
         key == null
             ? Math.floorMod(sender.number(), topic.partitionCount())
             : Murmur2.partition(key, topic.partitionCount());
-    CompletableFuture<Void> committed;
+    Queued queued;
     CompletableFuture<Void> room;
     synchronized (this) {
       if (closed) {
-        return failedFuture(new BrokerException(Errors.unavailable("this node is shutting down")));
+        var failure = new BrokerException(Errors.unavailable("this node is shutting down"));
+        return new Queued(record, partition, failedFuture(failure), 0);
       }
       Lane lane = lanes.computeIfAbsent(new NamedPartition(topic.name(), partition), this::newLane);
       lane.useTopic(topic.topicId());
-      committed = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
+      queued = lane.add(record, bytes, batchBytesMax(topic), System.nanoTime());
       room = lane.room();
       toVisit.add(lane);
     }
@@ -122,7 +116,7 @@ final class Publisher implements AutoCloseable {
       sender.pauseUntil(room);
     }
     wake();
-    return committed;
+    return queued;
   }
 
   /** The size of the records that are not confirmed yet. */
@@ -139,7 +133,7 @@ final class Publisher implements AutoCloseable {
       lanes.values().forEach(lane -> lane.failAll(error));
     }
     complete();
-    appender.close();
+    writer.close();
     context.connection().close();
   }
 
@@ -178,14 +172,11 @@ final class Publisher implements AutoCloseable {
       }
       CompletableFuture<Void> queued = new CompletableFuture<>();
       var _ =
-          Futures.call(
-                  () ->
-                      appender.append(context, request(lane, attempt), () -> queued.complete(null)))
-              .exceptionally(failure -> new AppendResult.Failed(Errors.from(failure)))
-              .thenAccept(
-                  result -> {
+          Futures.call(() -> writer.write(lane.partition, attempt, () -> queued.complete(null)))
+              .whenComplete(
+                  (receipt, failure) -> {
                     queued.complete(null);
-                    execute(() -> onResult(lane, attempt, result));
+                    execute(() -> onResult(lane, attempt, receipt, failure));
                   });
       if (!queued.isDone()) {
         var _ = queued.thenRun(() -> execute(this::send));
@@ -194,32 +185,16 @@ final class Publisher implements AutoCloseable {
     }
   }
 
-  private AppendRequest request(Lane lane, Lane.Attempt attempt) {
-    for (Outgoing record : attempt.batch().records) {
-      if (!builder.append(
-          record.timestampMillis(), record.key(), record.value(), record.headers())) {
-        var _ = builder.build(); // Empties it for the next batch.
-        throw new IllegalStateException("a batch is larger than its estimate");
-      }
-    }
-    Identity identity = attempt.identity();
-    ByteBuffer batch =
-        builder.producer(identity.producerId(), identity.epoch(), attempt.sequence()).build();
-    return new AppendRequest(
-        lane.partition.topic(),
-        lane.partition.partition(),
-        () -> batch,
-        OptionalLong.empty(),
-        false,
-        batch.remaining(),
-        false);
-  }
-
-  private void onResult(Lane lane, Lane.Attempt attempt, AppendResult result) {
-    long delayMillis;
+  private void onResult(
+      Lane lane, Lane.Attempt attempt, Receipt receipt, @Nullable Throwable failure) {
+    long delayMillis = 0;
     synchronized (this) {
       sentBytes -= attempt.batch().bytes;
-      delayMillis = lane.onResult(attempt, result, System.nanoTime());
+      if (failure == null) {
+        lane.onCommitted(attempt, receipt, System.nanoTime());
+      } else {
+        delayMillis = lane.onFailed(attempt, Errors.from(failure), System.nanoTime());
+      }
     }
     if (delayMillis > 0) {
       CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::execute)

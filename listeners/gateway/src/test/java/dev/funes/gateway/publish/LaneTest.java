@@ -23,7 +23,7 @@ class LaneTest {
 
   private final Lane lane = new Lane(new NamedPartition("t", 0), Runnable::run);
   private final List<Long> log = new ArrayList<>();
-  private final List<CompletableFuture<Void>> results = new ArrayList<>();
+  private final List<CompletableFuture<Receipt>> results = new ArrayList<>();
   private ProducerState state;
   private short epochs;
   private long now;
@@ -45,7 +45,7 @@ class LaneTest {
     assertThat(room).isNotDone();
 
     Lane.Attempt attempt = next();
-    lane.onResult(attempt, apply(attempt), now);
+    onResult(attempt, apply(attempt));
 
     assertThat(room).isCompleted();
     assertThat(lane.room()).isNull();
@@ -61,7 +61,7 @@ class LaneTest {
     add();
     assertThat(next()).isNull();
 
-    lane.onResult(first, apply(first), now);
+    onResult(first, apply(first));
 
     assertThat(next().batch().records).hasSize(2);
   }
@@ -94,7 +94,7 @@ class LaneTest {
               case 3 -> mayGiveUp ? failed(ErrorCode.BATCH_TOO_LARGE) : apply(attempt);
               default -> apply(attempt);
             };
-        delayed.add(() -> lane.onResult(attempt, result, now));
+        delayed.add(() -> onResult(attempt, result));
       } else if (choice < 99 && !delayed.isEmpty()) {
         delayed.remove(random.nextInt(delayed.size())).run();
       } else if (choice == 99 && mayGiveUp) {
@@ -103,10 +103,10 @@ class LaneTest {
       }
     }
     delayed.forEach(Runnable::run);
-    sent.forEach(attempt -> lane.onResult(attempt, apply(attempt), now));
+    sent.forEach(attempt -> onResult(attempt, apply(attempt)));
     for (int i = 0; i < 1_000 && lane.bytes() > 0; i++) {
       now += TimeUnit.SECONDS.toNanos(1);
-      Optional.ofNullable(next()).ifPresent(attempt -> lane.onResult(attempt, apply(attempt), now));
+      Optional.ofNullable(next()).ifPresent(attempt -> onResult(attempt, apply(attempt)));
     }
     check(mayGiveUp);
   }
@@ -115,7 +115,7 @@ class LaneTest {
     Set<Long> stored = Set.copyOf(log);
     assertThat(log).isSorted().hasSameSizeAs(stored);
     for (int i = 0; i < results.size(); i++) {
-      CompletableFuture<Void> result = results.get(i);
+      CompletableFuture<Receipt> result = results.get(i);
       assertThat(result.isDone()).isTrue();
       if (!mayGiveUp || !result.isCompletedExceptionally()) {
         assertThat(!result.isCompletedExceptionally() && stored.contains((long) i))
@@ -127,8 +127,19 @@ class LaneTest {
     }
   }
 
+  private void onResult(Lane.Attempt attempt, AppendResult result) {
+    switch (result) {
+      case AppendResult.Failed failed -> lane.onFailed(attempt, failed.error(), now);
+      case AppendResult.Appended appended ->
+          lane.onCommitted(
+              attempt,
+              new Receipt.Whole(appended.baseOffset(), attempt.batch().records.size()),
+              now);
+    }
+  }
+
   private void add() {
-    results.add(lane.add(record(), 15, BATCH_BYTES, now));
+    results.add(lane.add(record(), 15, BATCH_BYTES, now).committed());
   }
 
   /** The timestamp numbers the record. */

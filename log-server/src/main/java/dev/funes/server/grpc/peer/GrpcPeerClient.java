@@ -20,6 +20,7 @@ import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
+import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
@@ -75,6 +76,7 @@ public final class GrpcPeerClient implements PeerClient {
               SecurityServiceGrpc.getServiceDescriptor(),
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
+              DeduplicationPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               CatalogPeerServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),

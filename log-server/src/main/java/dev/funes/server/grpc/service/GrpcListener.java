@@ -97,6 +97,7 @@ public final class GrpcListener implements Listener {
         List.of(
             new LogService(
                 broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
+            new DeduplicationPeerService(broker.deduplication(), unary),
             new TopicService(broker.topics(), unary),
             new SecurityService(broker.security(), unary),
             new OffsetService(broker.offsets(), unary),

@@ -4,6 +4,7 @@ import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.ExchangeServiceGrpc;
@@ -159,6 +160,7 @@ public enum RpcAccess {
               NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),
               NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
               NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
+              NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
               NODES.to(NodeReportServiceGrpc.SERVICE_NAME, "NodeReport"),
               NODES.to(

@@ -1,0 +1,16 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.AppendOnceRequest;
+import dev.funes.proto.v1.AppendOnceResponse;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Appends records at most once for each {@code funes-dedup-id}. {@code deduplication.proto}
+ * describes the messages. The caller has authorized and validated the records, and has checked the
+ * feature level.
+ */
+public interface DeduplicationApi {
+  /** Forwards the request to the partition's leader, unless it was forwarded already. */
+  CompletableFuture<AppendOnceResponse> appendOnce(
+      RequestContext context, AppendOnceRequest request);
+}

@@ -1,0 +1,134 @@
+package dev.funes.broker.dedup;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DeduplicationApi;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.routing.Leaders;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.routing.Topics;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.AppendOnceRequest;
+import dev.funes.proto.v1.AppendOnceResponse;
+import dev.funes.record.InvalidBatchException;
+import dev.funes.record.RecordBatch;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Implements {@link DeduplicationApi}: finds the leader, and there the partition's state. */
+public final class Deduplication implements DeduplicationApi {
+  private static final int HEAP_SHARE = 8;
+  private static final int SWEEP_SECONDS = 5;
+
+  /** An isolated leader never responds, and a request is safe to repeat. */
+  private static final int CALL_MILLIS_MAX = 3_000;
+
+  private final Routing routing;
+  private final PeerClient peers;
+  private final InstantSource clock;
+  private final Executor executor;
+  private final IdMemory memory = new IdMemory(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+  private final DeduplicationMeters meters;
+
+  // Guarded by this, so that no batch reaches a deduplicator that was removed.
+  private final Map<PartitionId, PartitionDeduplicator> partitions = new HashMap<>();
+
+  /**
+   * @param executor may read logs
+   */
+  public Deduplication(
+      Routing routing,
+      PeerClient peers,
+      MeterRegistry registry,
+      InstantSource clock,
+      Executor executor) {
+    this.routing = routing;
+    this.peers = peers;
+    this.clock = clock;
+    this.executor = executor;
+    this.meters = DeduplicationMeters.register(registry, memory);
+  }
+
+  public void start(ScheduledExecutorService timer) {
+    var _ =
+        timer.scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public CompletableFuture<AppendOnceResponse> appendOnce(
+      RequestContext context, AppendOnceRequest request) {
+    return routing
+        .features()
+        .require(FeatureLevel.PROTOCOLS, "deduplication")
+        .thenCompose(_ -> routing.topics().find(request.getTopic(), 0, request.getPartition()))
+        .thenCompose(topic -> route(context, topic, request));
+  }
+
+  private CompletableFuture<AppendOnceResponse> route(
+      RequestContext context, Topic topic, AppendOnceRequest request) {
+    PartitionId id = Topics.partition(topic, request.getPartition());
+    RaftGroupId group = routing.topics().raftGroup(id);
+    Leaders leaders = routing.leaders();
+    NodeId leader = leaders.of(group);
+    if (leaders.isSelf(leader)) {
+      return append(topic, id, valid(request));
+    }
+    if (leader == null || context.forwarded()) {
+      throw new BrokerException(Errors.notLeader(routing.replica().placement(), leader));
+    }
+    return peers
+        .callDetached(
+            leader, request, AppendOnceResponse.class, CALL_MILLIS_MAX, Errors::unknownOutcome)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure == null) {
+                leaders.confirmed(group, leader);
+              } else {
+                leaders.learn(group, leader, Errors.from(failure));
+              }
+            });
+  }
+
+  private static RecordBatch valid(AppendOnceRequest request) {
+    try {
+      RecordBatch batch = RecordBatch.at(request.getBatch().asReadOnlyByteBuffer().slice(), 0);
+      if (batch.producerId() < 0 || !batch.crcMatches()) {
+        throw new InvalidBatchException("batch", "expected a producer id and a matching checksum");
+      }
+      return batch;
+    } catch (InvalidBatchException e) {
+      throw new BrokerException(Errors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage())));
+    }
+  }
+
+  private synchronized CompletableFuture<AppendOnceResponse> append(
+      Topic topic, PartitionId id, RecordBatch batch) {
+    return partitions
+        .computeIfAbsent(
+            id,
+            _ ->
+                new PartitionDeduplicator(
+                    new LedPartition.Local(routing.replica(), topic.name(), id),
+                    memory,
+                    meters,
+                    clock,
+                    executor))
+        .append(batch);
+  }
+
+  private synchronized void sweep() {
+    partitions.values().removeIf(PartitionDeduplicator::sweep);
+  }
+}

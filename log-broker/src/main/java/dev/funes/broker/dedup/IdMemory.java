@@ -1,0 +1,45 @@
+package dev.funes.broker.dedup;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts the ids that a node remembers, and the heap that they take. Thread-safe. */
+final class IdMemory {
+  /** A partition that holds less than this part of the limit may use the reserve. */
+  private static final int SMALL_SHARE = 256;
+
+  private static final int RESERVE_SHARE = 8;
+
+  private final long bytesMax;
+  private final AtomicLong bytes = new AtomicLong();
+  private final AtomicLong ids = new AtomicLong();
+
+  IdMemory(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * True if a partition may add a batch of ids. A reserve keeps a busy partition from stopping the
+   * quiet ones.
+   */
+  boolean hasRoom(long partitionBytes) {
+    long reserve = partitionBytes < bytesMax / SMALL_SHARE ? 0 : bytesMax / RESERVE_SHARE;
+    return bytes.get() < bytesMax - reserve;
+  }
+
+  void add(long moreBytes, long moreIds) {
+    bytes.addAndGet(moreBytes);
+    ids.addAndGet(moreIds);
+  }
+
+  long bytes() {
+    return bytes.get();
+  }
+
+  long bytesMax() {
+    return bytesMax;
+  }
+
+  long ids() {
+    return ids.get();
+  }
+}

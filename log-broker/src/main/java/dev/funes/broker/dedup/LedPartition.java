@@ -1,0 +1,64 @@
+package dev.funes.broker.dedup;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.ProducerState;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The replica of a partition on this node, as deduplication uses it. Thread-safe. */
+interface LedPartition {
+  /** The Raft term in which this node leads and has applied all earlier terms; otherwise -1. */
+  long term();
+
+  /** Null until the replica of a new topic is created, and after it is deleted. */
+  @Nullable PartitionLog log();
+
+  @Nullable ProducerState producer(long producerId);
+
+  CompletableFuture<Outcome> append(ByteBuffer batch, long term);
+
+  BrokerError error(Outcome failure);
+
+  /** A partition of the node's {@link Replica}. */
+  record Local(Replica replica, String topic, PartitionId id) implements LedPartition {
+    @Override
+    public long term() {
+      DataGroup group = group();
+      return group == null ? -1 : group.readyTerm();
+    }
+
+    @Override
+    public @Nullable PartitionLog log() {
+      return replica.log(id);
+    }
+
+    @Override
+    public @Nullable ProducerState producer(long producerId) {
+      DataGroup group = group();
+      return group == null
+          ? null
+          : group.state().producer(id.topicId(), id.partition(), producerId);
+    }
+
+    @Override
+    public CompletableFuture<Outcome> append(ByteBuffer batch, long term) {
+      return replica.appendInTerm(id, batch, term);
+    }
+
+    @Override
+    public BrokerError error(Outcome failure) {
+      return OutcomeMapping.error(replica.placement(), topic, failure);
+    }
+
+    private @Nullable DataGroup group() {
+      return replica.dataGroup(replica.placement().raftGroupOf(id));
+    }
+  }
+}

@@ -1,0 +1,222 @@
+package dev.funes.broker.dedup;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.log.PartitionLog;
+import dev.funes.proto.v1.AppendOnceResponse;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.Outcome;
+import dev.funes.state.ProducerState;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends batches to one partition, one at a time, without their duplicates. Thread-safe.
+ *
+ * <p>The remembered ids are complete only within one Raft term: they are read from the log when the
+ * term's first batch arrives, and apply rejects a batch that was selected in another term. Within
+ * the term, the next batch waits until the outcome of the last one is known.
+ */
+final class PartitionDeduplicator {
+  /** Each listener of each node has one batch in flight, and may repeat it after a timeout. */
+  private static final int WAITING_MAX = 64;
+
+  private static final long RETRY_MILLIS = 20;
+  private static final long NO_TERM = -1;
+
+  private final LedPartition partition;
+  private final DeduplicationMeters meters;
+  private final InstantSource clock;
+  private final Executor executor;
+
+  // Only the current turn uses these.
+  private final RecentIds ids;
+  private long term = NO_TERM;
+  private long loadedOffset;
+  private long termStartOffset;
+
+  // Guarded by this.
+  private CompletableFuture<?> lastTurn = completedFuture(null);
+  private int waiting;
+
+  /**
+   * @param executor may read the log
+   */
+  PartitionDeduplicator(
+      LedPartition partition,
+      IdMemory memory,
+      DeduplicationMeters meters,
+      InstantSource clock,
+      Executor executor) {
+    this.partition = partition;
+    this.ids = new RecentIds(memory);
+    this.meters = meters;
+    this.clock = clock;
+    this.executor = executor;
+  }
+
+  synchronized CompletableFuture<AppendOnceResponse> append(RecordBatch batch) {
+    if (waiting >= WAITING_MAX) {
+      return failed(Errors.retry("too many batches wait for deduplication", RETRY_MILLIS));
+    }
+    waiting++;
+    CompletableFuture<AppendOnceResponse> result =
+        lastTurn
+            .thenComposeAsync(_ -> load(), executor)
+            .thenCompose(_ -> write(batch))
+            .whenComplete((_, _) -> endTurn());
+    lastTurn = result.exceptionally(_ -> null);
+    return result.copy();
+  }
+
+  /** Frees expired ids. Returns true, and holds no memory, if the term has ended. */
+  synchronized boolean sweep() {
+    if (waiting > 0) {
+      return false;
+    }
+    if (term == NO_TERM || term != partition.term() || partition.log() == null) {
+      forget();
+      return true;
+    }
+    ids.expire(clock.millis());
+    return false;
+  }
+
+  private synchronized void endTurn() {
+    waiting--;
+  }
+
+  /** Reads the ids of earlier terms, in slices so that other tasks get the thread. */
+  private CompletableFuture<Void> load() {
+    long current = partition.term();
+    PartitionLog log = partition.log();
+    long now = clock.millis();
+    if (current == NO_TERM) {
+      return failed(Errors.unavailable("this node is not the leader, or is not ready yet"));
+    }
+    if (current != term) {
+      forget();
+      termStartOffset = log == null ? 0 : log.endOffset();
+      loadedOffset = log == null ? 0 : StoredIds.firstRecent(log, now);
+      term = current;
+    }
+    ids.expire(now);
+    if (log == null || loadedOffset >= termStartOffset) {
+      return completedFuture(null);
+    }
+    requireRoom();
+    loadedOffset = StoredIds.load(log, loadedOffset, ids, now);
+    return completedFuture(null).thenComposeAsync(_ -> load(), executor);
+  }
+
+  private CompletableFuture<AppendOnceResponse> write(RecordBatch batch) {
+    ProducerState.ProducerBatch stored = earlierAttempt(batch);
+    if (stored != null) {
+      int count = stored.lastSequence() - stored.baseSequence() + 1;
+      Selection again = Selection.ofStored(batch, ids, stored.baseOffset(), count);
+      return again == null
+          ? failed(Errors.unknownOutcome("the batch was repeated too late to find its duplicates"))
+          : completedFuture(again.response(stored.baseOffset(), messageIds(again)).build());
+    }
+    long now = clock.millis();
+    Selection selection = Selection.ofNew(batch, ids, now);
+    if (selection.hasNewIds()) {
+      requireRoom();
+    }
+    // Read before the append, after which a failure would look like a rejection.
+    Map<Long, String> messageIds = messageIds(selection);
+    if (selection.keptCount() == 0) {
+      meters.duplicates().increment(selection.duplicateCount());
+      return completedFuture(selection.response(0, messageIds).build());
+    }
+    ByteBuffer kept = selection.build(now);
+    return propose(kept, false)
+        .thenApply(
+            baseOffset -> {
+              selection.addTo(ids, baseOffset, now);
+              meters.duplicates().increment(selection.duplicateCount());
+              return selection
+                  .response(baseOffset, messageIds)
+                  .setWrittenRecords(selection.keptCount())
+                  .setWrittenBytes(kept.remaining())
+                  .build();
+            });
+  }
+
+  /**
+   * Returns the base offset. While an attempt may still be applied in this term, it proposes the
+   * same bytes again, which their sequence makes safe.
+   */
+  private CompletableFuture<Long> propose(ByteBuffer batch, boolean uncertain) {
+    return partition
+        .append(batch, term)
+        .exceptionally(failure -> new Outcome.UnknownOutcome(Errors.from(failure).message()))
+        .thenComposeAsync(outcome -> onOutcome(batch, uncertain, outcome), executor);
+  }
+
+  private CompletableFuture<Long> onOutcome(ByteBuffer batch, boolean uncertain, Outcome outcome) {
+    if (outcome instanceof Outcome.Appended appended) {
+      return completedFuture(appended.baseOffset());
+    }
+    BrokerError error =
+        outcome instanceof Outcome.Conflict
+            ? Errors.retry("leadership changed while the request was in flight", RETRY_MILLIS)
+            : partition.error(outcome);
+    if (!uncertain && error.code() != ErrorCode.UNKNOWN_OUTCOME) {
+      return failed(error);
+    }
+    if (!(outcome instanceof Outcome.Applied) && partition.term() == term) {
+      Executor later =
+          CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, executor);
+      return completedFuture(null).thenComposeAsync(_ -> propose(batch, true), later);
+    }
+    forget(); // Only the log knows whether an earlier attempt was applied.
+    return failed(
+        error.code() == ErrorCode.UNKNOWN_OUTCOME ? error : Errors.unknownOutcome(error.message()));
+  }
+
+  /** It has the batch's first sequence, but fewer records if there were duplicates. */
+  private ProducerState.@Nullable ProducerBatch earlierAttempt(RecordBatch batch) {
+    ProducerState known = partition.producer(batch.producerId());
+    if (known == null || known.epoch() != batch.producerEpoch()) {
+      return null;
+    }
+    return known.batches().stream()
+        .filter(stored -> stored.baseSequence() == batch.baseSequence())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Map<Long, String> messageIds(Selection selection) {
+    PartitionLog log = partition.log();
+    return log == null ? Map.of() : StoredIds.messageIds(log, selection.earlierOffsets());
+  }
+
+  private void requireRoom() {
+    if (!ids.hasRoom()) {
+      meters.throttled().increment();
+      throw new BrokerException(
+          Errors.retry(
+              "the leader's memory for deduplication ids, an eighth of its heap, is full",
+              RETRY_MILLIS));
+    }
+  }
+
+  private void forget() {
+    ids.clear();
+    term = NO_TERM;
+  }
+
+  private static <T> CompletableFuture<T> failed(BrokerError error) {
+    return CompletableFuture.failedFuture(new BrokerException(error));
+  }
+}

@@ -1,0 +1,111 @@
+package dev.funes.broker.dedup;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.log.CorruptSegmentException;
+import dev.funes.log.PartitionLog;
+import dev.funes.log.UnmappedRead;
+import dev.funes.record.LogRecord;
+import dev.funes.record.MessageHeaders;
+import dev.funes.record.RecordBatch;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Reads deduplication ids and message ids from a partition's log. */
+final class StoredIds {
+  private static final int SLICE_BYTES = 1 << 20;
+
+  private StoredIds() {}
+
+  /** Returns the offset of the first record whose id may still matter. */
+  static long firstRecent(PartitionLog log, long nowMillis) {
+    try {
+      var first = log.findByTimestamp(Math.max(0, nowMillis - RecentIds.KEPT_MILLIS));
+      return first == null ? log.endOffset() : first.offset();
+    } catch (CorruptSegmentException e) {
+      throw new BrokerException(
+          Errors.unavailable("the replica on this node is corrupt and is awaiting repair"));
+    }
+  }
+
+  /** Adds the recent ids of some batches from the offset on, and returns the next offset. */
+  static long load(PartitionLog log, long offset, RecentIds ids, long nowMillis) {
+    long since = nowMillis - RecentIds.KEPT_MILLIS;
+    // A producer may set any timestamp, and an id from the far future would never expire.
+    long until = nowMillis + RecentIds.KEPT_MILLIS;
+    return read(
+        log,
+        offset,
+        SLICE_BYTES,
+        batch -> batch.maxTimestamp() >= since,
+        record -> {
+          long time = record.timestampMillis();
+          Fingerprint id = time < since || time > until ? null : Fingerprint.of(record);
+          if (id != null) {
+            ids.add(id, record.offset(), time);
+          }
+        });
+  }
+
+  /** Returns the message ids of those records at the offsets that the log still has. */
+  static Map<Long, String> messageIds(PartitionLog log, NavigableSet<Long> offsets) {
+    Map<Long, String> found = new HashMap<>();
+    long next = 0;
+    for (long offset : offsets) {
+      if (offset >= next) {
+        next =
+            read(
+                log,
+                offset,
+                1,
+                _ -> true,
+                record -> {
+                  if (offsets.contains(record.offset())) {
+                    found.put(record.offset(), MessageHeaders.messageId(record.headers()));
+                  }
+                });
+      }
+    }
+    return found;
+  }
+
+  private static long read(
+      PartitionLog log,
+      long offset,
+      int bytesMax,
+      Predicate<RecordBatch> wanted,
+      Consumer<LogRecord> visitor) {
+    return switch (log.fetch(offset, bytesMax)) {
+      case PartitionLog.Fetch.Batches read -> {
+        visit(read, wanted, visitor);
+        yield read.nextOffset();
+      }
+      case PartitionLog.Fetch.BelowStart(long startOffset) -> startOffset;
+      case PartitionLog.Fetch.AtEnd _, PartitionLog.Fetch.BeyondEnd _ -> offset;
+      case PartitionLog.Fetch.Corrupt(var corruption) ->
+          throw new BrokerException(Errors.corrupt(corruption));
+    };
+  }
+
+  private static void visit(
+      PartitionLog.Fetch.Batches read, Predicate<RecordBatch> wanted, Consumer<LogRecord> visitor) {
+    try {
+      for (RecordBatch batch : RecordBatch.split(read.bytes())) {
+        if (!batch.isControl() && !batch.isTransactional() && wanted.test(batch)) {
+          batch.forEachWhile(
+              RecordBatch.UNCOMPRESSED_BYTES_MAX,
+              record -> {
+                visitor.accept(record);
+                return true;
+              });
+        }
+      }
+    } catch (IllegalStateException e) {
+      UnmappedRead.recover();
+      throw new BrokerException(Errors.retry("a segment was deleted while it was read", 1));
+    }
+  }
+}
