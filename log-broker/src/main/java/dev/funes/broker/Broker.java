@@ -50,6 +50,8 @@ public interface Broker {
 
   SchemaApi schemas();
 
+  SchemaCheck schemaCheck();
+
   ClusterApi cluster();
 
   TopologyApi topology();

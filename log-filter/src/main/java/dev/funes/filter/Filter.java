@@ -24,6 +24,7 @@ public final class Filter {
   private final String expression;
   private final Program program;
   private final Budget budget;
+  private final ValueDecoder decoder;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
 
@@ -31,11 +32,13 @@ public final class Filter {
       String expression,
       Program program,
       Budget budget,
+      ValueDecoder decoder,
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals) {
     this.expression = expression;
     this.program = program;
     this.budget = budget;
+    this.decoder = decoder;
     this.jsonFields = jsonFields;
     this.literals = literals;
   }
@@ -46,6 +49,11 @@ public final class Filter {
    * @throws InvalidFilterException when it is none, or passes a limit
    */
   public static Filter compile(String expression) {
+    return compile(expression, ValueDecoder.NONE);
+  }
+
+  /** Like {@link #compile(String)}, with a decoder for the variable {@code json}. */
+  public static Filter compile(String expression, ValueDecoder decoder) {
     if (expression.isBlank()) {
       throw new InvalidFilterException(1, 1, "the expression is empty");
     }
@@ -63,7 +71,7 @@ public final class Filter {
     Budget budget = new Budget();
     try {
       Program program = Language.runtime(budget).createProgram(ast);
-      return new Filter(expression, program, budget, jsonFields, source.values());
+      return new Filter(expression, program, budget, decoder, jsonFields, source.values());
     } catch (CelEvaluationException e) {
       throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
     }
@@ -113,7 +121,8 @@ public final class Filter {
     boolean matched;
     try {
       Object result =
-          program.eval(new RecordVariables(topic, partition, record, jsonFields, literals, budget));
+          program.eval(
+              new RecordVariables(topic, partition, record, jsonFields, literals, budget, decoder));
       matched = Boolean.TRUE.equals(result);
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {

@@ -31,6 +31,7 @@ final class RecordVariables implements CelVariableResolver {
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
   private final Budget budget;
+  private final ValueDecoder decoder;
   private @Nullable String key;
   private @Nullable String value;
   private @Nullable Map<String, String> headers;
@@ -43,13 +44,15 @@ final class RecordVariables implements CelVariableResolver {
       LogRecord record,
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals,
-      Budget budget) {
+      Budget budget,
+      ValueDecoder decoder) {
     this.topic = topic;
     this.partition = partition;
     this.record = record;
     this.jsonFields = jsonFields;
     this.literals = literals;
     this.budget = budget;
+    this.decoder = decoder;
   }
 
   @Override
@@ -131,7 +134,11 @@ final class RecordVariables implements CelVariableResolver {
   private Optional<Object> json() {
     byte[] bytes = charged(record.value());
     if (!parsed) {
-      json = JsonText.parse(bytes, jsonFields);
+      Object decoded = record.value() == null ? null : decoder.decode(topic, bytes);
+      json =
+          decoded == null
+              ? JsonText.parse(bytes, jsonFields)
+              : DecodedTree.convert(decoded, budget);
       parsed = true;
     }
     return Optional.ofNullable(json);

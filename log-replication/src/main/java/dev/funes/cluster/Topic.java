@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A topic as the metadata raft group knows it.
@@ -122,6 +123,16 @@ public record Topic(
   /** {@code min.cleanable.dirty.ratio}, from 0 to 1. */
   public double minCleanableDirtyRatio() {
     return Double.parseDouble(valueOf(TopicConfig.MIN_CLEANABLE_DIRTY_RATIO));
+  }
+
+  /** The subject that record values must match; null if the topic has no schema. */
+  public @Nullable String schemaSubject() {
+    return configs.get(TopicConfig.SCHEMA_SUBJECT.key());
+  }
+
+  /** True if the topic has a schema, and its values start with a zero byte and a schema id. */
+  public boolean hasFramedValues() {
+    return "framed".equals(configs.get(TopicConfig.SCHEMA_MODE.key()));
   }
 
   /** The topic's own limit on the size of a batch, in bytes. */

@@ -80,6 +80,18 @@ public enum TopicConfig {
       "log.roll.ms",
       "The age at which a new segment is started."),
 
+  // Funes's own. They are reported only when set.
+  SCHEMA_MODE(
+      oneOf("framed", "plain"),
+      null,
+      null,
+      "Whether record values start with a zero byte and a schema id (framed), or have no prefix and match the latest version (plain)."),
+  SCHEMA_SUBJECT(
+      matching("(?s).*", "a subject"),
+      null,
+      null,
+      "The subject of the schema registry that record values must match."),
+
   // Stored and reported, without effect.
   COMPRESSION_GZIP_LEVEL(matching("-1|[1-9]", "-1 or an integer from 1 to 9"), -1),
   COMPRESSION_LZ4_LEVEL(intRange(1, 17), 9),
@@ -181,7 +193,7 @@ public enum TopicConfig {
         : defaultValue;
   }
 
-  /** The name of Kafka's broker config for the default; null if this config has no effect. */
+  /** The name of Kafka's broker config for the default; null if it has none. */
   public @Nullable String brokerKey() {
     return brokerKey;
   }

@@ -79,6 +79,7 @@ public final class GatewayException extends RuntimeException {
     Kind kind =
         switch (error.code()) {
           case UNKNOWN_QUEUE, UNKNOWN_EXCHANGE, UNKNOWN_TOPIC -> Kind.NOT_FOUND;
+          case INVALID_RECORD -> Kind.INVALID;
           case QUEUE_IN_USE -> Kind.IN_USE;
           case PERMISSION_DENIED -> Kind.ACCESS_DENIED;
           case UNAUTHENTICATED -> Kind.UNAUTHENTICATED;

@@ -13,6 +13,7 @@ import dev.funes.broker.MetricsApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
@@ -98,6 +99,10 @@ public final class AccessControl {
     return enabled
         ? new AuthorizedQueues(queues, guard, streams)
         : queues.operations(QueueAccess.NONE);
+  }
+
+  public SchemaApi protect(SchemaApi schemas) {
+    return enabled ? new AuthorizedSchemas(schemas, guard) : schemas;
   }
 
   public ClusterApi protect(ClusterApi cluster) {

@@ -2,10 +2,12 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicApi;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.AlterTopicResponse;
+import dev.funes.proto.v1.ConfigChange;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.CreateTopicResponse;
 import dev.funes.proto.v1.DeleteTopicRequest;
@@ -18,12 +20,16 @@ import dev.funes.proto.v1.Topic;
 import dev.funes.proto.v1.TrimTopicRequest;
 import dev.funes.proto.v1.TrimTopicResponse;
 import dev.funes.security.Operation;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Authorizes {@link TopicApi}. A topic's configs are shown only with DESCRIBE_CONFIGS. */
 final class AuthorizedTopics implements TopicApi {
+  private static final String SUBJECT = TopicConfig.SCHEMA_SUBJECT.key();
+
   private final TopicApi topics;
   private final Guard guard;
 
@@ -36,10 +42,13 @@ final class AuthorizedTopics implements TopicApi {
   public CompletableFuture<CreateTopicResponse> create(
       RequestContext context, CreateTopicRequest request) {
     Need need = Need.onTopic(Operation.CREATE, request.getName());
+    List<Need> subjects =
+        onSubjects(
+            Stream.of(request.getSchema().getSubject(), request.getConfigsOrDefault(SUBJECT, "")));
     Requirement requirement =
         () ->
             guard.allows(context, Need.onCluster(Operation.CREATE)) || guard.allows(context, need)
-                ? null
+                ? guard.all(context, subjects).missing()
                 : need;
     return guard
         .authorizer()
@@ -59,14 +68,25 @@ final class AuthorizedTopics implements TopicApi {
   public CompletableFuture<AlterTopicResponse> alter(
       RequestContext context, AlterTopicRequest request) {
     Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
-    return alter(context, need, Change.of(request), () -> topics.alter(context, request));
+    return guard.call(
+        context,
+        need.and(onSubjects(Stream.of(request.getSchema().getSubject()))),
+        () -> alter(context, need, Change.of(request), () -> topics.alter(context, request)));
   }
 
   @Override
   public CompletableFuture<AlterTopicResponse> alterConfigs(
       RequestContext context, AlterTopicConfigsRequest request) {
     Need need = Need.onTopic(Operation.ALTER_CONFIGS, request.getName());
-    return alter(context, need, Change.of(request), () -> topics.alterConfigs(context, request));
+    Stream<String> subjects =
+        request.getChangesList().stream()
+            .filter(change -> change.getName().equals(SUBJECT))
+            .map(ConfigChange::getSet);
+    return guard.call(
+        context,
+        need.and(onSubjects(subjects)),
+        () ->
+            alter(context, need, Change.of(request), () -> topics.alterConfigs(context, request)));
   }
 
   @Override
@@ -125,6 +145,15 @@ final class AuthorizedTopics implements TopicApi {
         .change(context, need, change, operation)
         .thenApply(
             altered -> altered.toBuilder().setTopic(shown(context, altered.getTopic())).build());
+  }
+
+  /** Otherwise the errors and filters of a topic would reveal a schema. Configs are stripped. */
+  private static List<Need> onSubjects(Stream<String> names) {
+    return names
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .map(name -> Need.onSubject(Operation.DESCRIBE, name))
+        .toList();
   }
 
   private Topic shown(RequestContext context, Topic topic) {

@@ -27,6 +27,10 @@ record Need(Operation operation, Resource resource, String shownAs) {
     return new Need(operation, Resource.transactionalId(id), "");
   }
 
+  static Need onSubject(Operation operation, String subject) {
+    return new Need(operation, Resource.subject(subject), "");
+  }
+
   static Need onTopic(Operation operation, String topic) {
     return new Need(operation, Resource.topic(topic), "");
   }

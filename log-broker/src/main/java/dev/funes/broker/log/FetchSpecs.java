@@ -7,6 +7,7 @@ import dev.funes.broker.FetchSpec;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
+import dev.funes.filter.ValueDecoder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class FetchSpecs {
   private FetchSpecs() {}
 
   /** Returns the form of the results; throws {@link BrokerException} that names the field. */
-  static FetchPump.Form validate(FetchSpec spec) {
+  static FetchPump.Form validate(FetchSpec spec, ValueDecoder decoder) {
     List<FetchRange> ranges = spec.ranges();
     require(!ranges.isEmpty(), "partitions", "partitions must have at least one entry");
     require(
@@ -37,7 +38,7 @@ final class FetchSpecs {
     for (int i = 0; i < ranges.size(); i++) {
       validate("partitions[" + i + "]", ranges.get(i), seen);
     }
-    return new FetchPump.Form(responseBytesMax(spec), spec.decoded(), filter(spec));
+    return new FetchPump.Form(responseBytesMax(spec), spec.decoded(), filter(spec, decoder));
   }
 
   private static void validate(
@@ -63,13 +64,13 @@ final class FetchSpecs {
     return bytes == 0 ? RESPONSE_BYTES_DEFAULT : Math.min(bytes, RESPONSE_BYTES_MAX);
   }
 
-  private static @Nullable Filter filter(FetchSpec spec) {
+  private static @Nullable Filter filter(FetchSpec spec, ValueDecoder decoder) {
     if (spec.filter().isEmpty()) {
       return null;
     }
     require(spec.decoded(), "filter", "filter requires the format FETCH_FORMAT_RECORDS");
     try {
-      return Filter.compile(spec.filter());
+      return Filter.compile(spec.filter(), decoder);
     } catch (InvalidFilterException e) {
       throw new BrokerException(Errors.invalid("filter", "filter " + e.getMessage()));
     }

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 
 /**
  * Keeps the order of one connection's batches in each partition while some of them wait for the
- * transaction coordinator. Batches for other partitions pass. One thread at a time adds batches.
+ * transaction coordinator or for validation. Batches for other partitions pass. One thread at a
+ * time adds batches.
  */
 final class HeldBatches {
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 
 /**
  * Proposes the valid batches of one connection to the Raft groups that this node leads. It opens a
@@ -31,6 +32,9 @@ import java.util.concurrent.Future;
 final class LeaderAppender {
   private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
   private static final long SLOT_RETRY_MILLIS = 10;
+
+  /** No partition ends here, so an append that expects this offset writes nothing. */
+  private static final long IMPOSSIBLE_OFFSET = Long.MAX_VALUE;
 
   private final LogContext log;
   private final HeldBatches held;
@@ -53,34 +57,76 @@ final class LeaderAppender {
         appendTime.isPresent()
             ? RecordBatch.at(valid, valid.position()).copyWithAppendTime(appendTime.getAsLong())
             : valid;
-    return propose(request, topic, batch, expected)
-        .thenApply(
-            outcome ->
-                switch (outcome) {
-                  case Outcome.Appended(long baseOffset, boolean duplicate) ->
-                      new Appended(
-                          baseOffset,
-                          duplicate,
-                          Optional.empty(),
-                          duplicate ? OptionalLong.empty() : appendTime);
-                  case Outcome.Conflict(long endOffset) ->
-                      new Failed(
-                          Errors.offsetConflict(
-                              topic.name(), request.partition(), endOffset, expected));
-                  default -> new Failed(error(request, topic, batch, outcome));
-                });
+    CompletableFuture<Outcome> proposed =
+        topic.schemaSubject() == null
+            ? propose(request, topic, batch, READY, () -> expected)
+            : proposeIfValid(request, topic, batch, expected);
+    return proposed.thenApply(
+        outcome ->
+            switch (outcome) {
+              case Outcome.Appended(long baseOffset, boolean duplicate) ->
+                  new Appended(
+                      baseOffset,
+                      duplicate,
+                      Optional.empty(),
+                      duplicate ? OptionalLong.empty() : appendTime);
+              case Outcome.Conflict(long endOffset) ->
+                  new Failed(
+                      Errors.offsetConflict(
+                          topic.name(), request.partition(), endOffset, expected));
+              default -> new Failed(error(request, topic, batch, outcome));
+            });
   }
 
-  private CompletableFuture<Outcome> propose(
+  /**
+   * An invalid batch of an idempotent producer may be the retry of one that was written under an
+   * earlier schema. Only apply can tell, so such a batch is proposed with an offset that conflicts.
+   */
+  private CompletableFuture<Outcome> proposeIfValid(
       AppendRequest request, Topic topic, ByteBuffer batch, long expected) {
+    boolean idempotent = RecordBatch.producerIdAt(batch, batch.position()) >= 0;
+    CompletableFuture<Optional<BrokerError>> checked = log.schemas().batch(topic, batch);
+    LongSupplier offset =
+        () -> {
+          Optional<BrokerError> error = checked.join();
+          if (error.isPresent() && !idempotent) {
+            throw new BrokerException(error.get());
+          }
+          return error.isPresent() ? IMPOSSIBLE_OFFSET : expected;
+        };
+    return propose(request, topic, batch, checked, offset)
+        .thenCombine(
+            checked,
+            (outcome, error) -> {
+              if (error.isPresent()
+                  && (outcome instanceof Outcome.Conflict
+                      || outcome instanceof Outcome.OutOfOrder
+                      || outcome instanceof Outcome.UnknownProducer)) {
+                throw new BrokerException(error.get());
+              }
+              return outcome;
+            });
+  }
+
+  /** The expected offset is read once {@code checked} is complete. */
+  private CompletableFuture<Outcome> propose(
+      AppendRequest request,
+      Topic topic,
+      ByteBuffer batch,
+      CompletableFuture<?> checked,
+      LongSupplier expected) {
     int partition = request.partition();
     PartitionId id = topic.partition(partition);
     TransactionClaim claim = request.transaction();
-    CompletableFuture<?> ready = claim == null ? READY : slot(id, claim, batch);
+    CompletableFuture<?> ready =
+        claim == null ? checked : slot(id, claim, batch).thenCompose(_ -> checked);
     return ready.state() == Future.State.SUCCESS && !held.holds(id)
-        ? log.replica().append(topic, partition, batch, expected, request.anotherFollows())
+        ? log.replica()
+            .append(topic, partition, batch, expected.getAsLong(), request.anotherFollows())
         : held.hold(
-            id, ready, () -> log.replica().append(topic, partition, batch, expected, false));
+            id,
+            ready,
+            () -> log.replica().append(topic, partition, batch, expected.getAsLong(), false));
   }
 
   private CompletableFuture<?> slot(PartitionId id, TransactionClaim claim, ByteBuffer batch) {

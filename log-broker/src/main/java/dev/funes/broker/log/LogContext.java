@@ -1,6 +1,7 @@
 package dev.funes.broker.log;
 
 import dev.funes.broker.Enlister;
+import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Leaders;
 import dev.funes.broker.routing.OffsetLookup;
@@ -21,6 +22,7 @@ record LogContext(
     Leaders leaders,
     OffsetLookup offsets,
     Enlister enlister,
+    SchemaCheck schemas,
     FeatureGate features,
     BatchValidator validator,
     InstantSource clock,

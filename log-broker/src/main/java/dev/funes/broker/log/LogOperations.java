@@ -13,6 +13,7 @@ import dev.funes.broker.Poll;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
 import dev.funes.record.BatchValidator;
@@ -31,6 +32,7 @@ public final class LogOperations implements LogApi {
   public LogOperations(
       Routing routing,
       Enlister enlister,
+      SchemaCheck schemas,
       BrokerLimits limits,
       FetchContext fetches,
       AuditLog audit,
@@ -43,6 +45,7 @@ public final class LogOperations implements LogApi {
             routing.leaders(),
             routing.offsets(),
             enlister,
+            schemas,
             routing.features(),
             new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax()),
             clock,
@@ -61,7 +64,11 @@ public final class LogOperations implements LogApi {
   public FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink) {
     FetchPump pump =
         new FetchPump(
-            log.replica(), sink, fetches, context.fetchThrottle(), FetchSpecs.validate(spec));
+            log.replica(),
+            sink,
+            fetches,
+            context.fetchThrottle(),
+            FetchSpecs.validate(spec, fetches.decoder()));
     return new RoutingFetch(log, context, spec, pump);
   }
 

@@ -11,12 +11,16 @@ import java.util.concurrent.ScheduledExecutorService;
  * @param requests for work that never blocks
  * @param fetches for fetches without a filter
  * @param filters for fetches with a filter, so that they cannot delay other fetches
+ * @param schemas validates records for topics that have a schema
+ * @param registry parses and compares schemas, so that this cannot delay appends
  * @param timer for short periodic tasks
  */
 record BrokerThreads(
     ExecutorService requests,
     ExecutorService fetches,
     ExecutorService filters,
+    ExecutorService schemas,
+    ExecutorService registry,
     ScheduledExecutorService timer)
     implements AutoCloseable {
   static BrokerThreads start() {
@@ -25,13 +29,16 @@ record BrokerThreads(
         pool("funes-api", threads),
         pool("funes-fetch", threads),
         pool("funes-filter", Math.max(2, threads / 4)),
+        pool("funes-schema", threads / 2),
+        pool("funes-registry", 2),
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("funes-health").daemon().factory()));
   }
 
   @Override
   public void close() {
-    List.of(requests, fetches, filters, timer).forEach(ExecutorService::shutdownNow);
+    List.of(requests, fetches, filters, schemas, registry, timer)
+        .forEach(ExecutorService::shutdownNow);
   }
 
   private static ExecutorService pool(String name, int threads) {

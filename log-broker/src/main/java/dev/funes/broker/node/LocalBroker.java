@@ -27,6 +27,7 @@ import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.SchemaApi;
+import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
@@ -61,6 +62,7 @@ import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.schema.SchemaOperations;
+import dev.funes.broker.schema.TopicValues;
 import dev.funes.broker.security.SecurityAdmin;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
@@ -103,6 +105,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final Deduplication deduplication;
   private final TopicApi topics;
   private final CatalogOperations catalog;
+  private final TopicValues values;
+  private final SchemaApi schemas;
   private final QueueDefinitions queueDefinitions;
   private final QueueEngine queueEngine;
   private final NodeQueues queues;
@@ -154,10 +158,16 @@ public final class LocalBroker implements Broker, AutoCloseable {
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
+    this.values = new TopicValues(routing, registry, threads.schemas());
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
     this.queueEngine =
         new QueueEngine(
-            routing, queueDefinitions.lookup(), threads.fetches(), threads.filters(), clock);
+            routing,
+            queueDefinitions.lookup(),
+            threads.fetches(),
+            threads.filters(),
+            values,
+            clock);
     this.queues =
         new NodeQueues(
             routing,
@@ -180,12 +190,17 @@ public final class LocalBroker implements Broker, AutoCloseable {
                 new LogOperations(
                     routing,
                     transactions.enlister(),
+                    values,
                     limits,
-                    new FetchContext(threads.fetches(), threads.filters(), load.fetches()),
+                    new FetchContext(threads.fetches(), threads.filters(), values, load.fetches()),
                     audit(),
                     clock,
                     threads.requests())));
     this.deduplication = new Deduplication(routing, peers, registry, clock, threads.fetches());
+    this.schemas =
+        access.protect(
+            new SchemaOperations(
+                routing, catalog, values, access.authorizer(), threads.registry()));
     TopicAdmin topicAdmin = new TopicAdmin(routing);
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
@@ -338,7 +353,12 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public SchemaApi schemas() {
-    return new SchemaOperations();
+    return schemas;
+  }
+
+  @Override
+  public SchemaCheck schemaCheck() {
+    return values;
   }
 
   @Override

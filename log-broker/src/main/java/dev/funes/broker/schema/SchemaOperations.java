@@ -1,9 +1,14 @@
 package dev.funes.broker.schema;
 
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.CatalogApi;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaApi;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.CheckSchemaRequest;
 import dev.funes.proto.v1.CheckSchemaResponse;
 import dev.funes.proto.v1.DecodeValuesRequest;
@@ -26,82 +31,179 @@ import dev.funes.proto.v1.LookUpSchemaRequest;
 import dev.funes.proto.v1.LookUpSchemaResponse;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
+import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/** Implements {@link SchemaApi}. */
+/**
+ * Implements {@link SchemaApi}. It hides what a principal may not see, and leaves the permissions
+ * on what a request names to its caller. Thread-safe.
+ */
 public final class SchemaOperations implements SchemaApi {
+
+  private static final int STALE_AFTER_MILLIS = 1_000;
+
+  private final Routing routing;
+  private final CatalogApi catalog;
+  private final ParsedSchemas schemas;
+  private final Authorizer authorizer;
+  private final Executor executor;
+  private final RegistryChanges changes;
+
+  /** The executor parses, compares and converts, which may take long. */
+  public SchemaOperations(
+      Routing routing,
+      CatalogApi catalog,
+      TopicValues values,
+      Authorizer authorizer,
+      Executor executor) {
+    this.routing = routing;
+    this.catalog = catalog;
+    this.schemas = values.schemas();
+    this.authorizer = authorizer;
+    this.executor = executor;
+    this.changes = new RegistryChanges(catalog, executor);
+  }
 
   @Override
   public CompletableFuture<RegisterSchemaResponse> register(
       RequestContext context, RegisterSchemaRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<LookUpSchemaResponse> lookUp(
-      RequestContext context, LookUpSchemaRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<CheckSchemaResponse> check(
-      RequestContext context, CheckSchemaRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<GetSchemaResponse> schema(
-      RequestContext context, GetSchemaRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<GetSubjectVersionResponse> version(
-      RequestContext context, GetSubjectVersionRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<ListSubjectsResponse> list(
-      RequestContext context, ListSubjectsRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<DescribeSubjectResponse> describe(
-      RequestContext context, DescribeSubjectRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
+    return change(registry -> Registrations.register(request, registry, schemas));
   }
 
   @Override
   public CompletableFuture<DeleteSchemasResponse> delete(
       RequestContext context, DeleteSchemasRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
-  }
-
-  @Override
-  public CompletableFuture<GetCompatibilityResponse> compatibility(
-      RequestContext context, GetCompatibilityRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
+    return change(registry -> Deletions.plan(request, registry, reader(context)));
   }
 
   @Override
   public CompletableFuture<SetCompatibilityResponse> setCompatibility(
       RequestContext context, SetCompatibilityRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
+    return change(registry -> Registrations.setCompatibility(request, registry));
+  }
+
+  @Override
+  public CompletableFuture<LookUpSchemaResponse> lookUp(
+      RequestContext context, LookUpSchemaRequest request) {
+    return read(context, queries -> queries.lookUp(request));
+  }
+
+  @Override
+  public CompletableFuture<CheckSchemaResponse> check(
+      RequestContext context, CheckSchemaRequest request) {
+    return read(context, queries -> queries.check(request));
+  }
+
+  @Override
+  public CompletableFuture<GetSchemaResponse> schema(
+      RequestContext context, GetSchemaRequest request) {
+    return read(context, queries -> queries.schema(request));
+  }
+
+  @Override
+  public CompletableFuture<GetSubjectVersionResponse> version(
+      RequestContext context, GetSubjectVersionRequest request) {
+    return read(context, queries -> queries.version(request));
+  }
+
+  @Override
+  public CompletableFuture<ListSubjectsResponse> list(
+      RequestContext context, ListSubjectsRequest request) {
+    return read(context, queries -> queries.list(request));
+  }
+
+  @Override
+  public CompletableFuture<DescribeSubjectResponse> describe(
+      RequestContext context, DescribeSubjectRequest request) {
+    return read(context, queries -> queries.describe(request));
+  }
+
+  @Override
+  public CompletableFuture<GetCompatibilityResponse> compatibility(
+      RequestContext context, GetCompatibilityRequest request) {
+    return read(context, queries -> queries.compatibility(request));
   }
 
   @Override
   public CompletableFuture<DecodeValuesResponse> decode(
       RequestContext context, DecodeValuesRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
+    return convert(context, request.getTopic(), conversions -> conversions.decode(request));
   }
 
   @Override
   public CompletableFuture<EncodeValuesResponse> encode(
       RequestContext context, EncodeValuesRequest request) {
-    throw new BrokerException(Errors.unavailable("the registry is not available"));
+    return convert(context, request.getTopic(), conversions -> conversions.encode(request));
+  }
+
+  /** The mode that suits the latest version of a subject. Throws {@link BrokerException}. */
+  public static boolean isFramedByDefault(Catalog catalog, String subject) {
+    Registry registry = new Registry(catalog);
+    int id = registry.subject(SubjectName.require(subject)).require(Versions.LATEST, false).getId();
+    SchemaType type = registry.stored(id).getSchema().getType();
+    return type == SchemaType.SCHEMA_TYPE_AVRO || type == SchemaType.SCHEMA_TYPE_PROTOBUF;
+  }
+
+  private <R> CompletableFuture<R> change(Function<Registry, Plan<R>> planner) {
+    return routing
+        .features()
+        .require(FeatureLevel.SCHEMAS, "the schema registry")
+        .thenCompose(_ -> catalog.sync())
+        .thenComposeAsync(current -> changes.commit(new Registry(current), planner), executor);
+  }
+
+  private <R> CompletableFuture<R> convert(
+      RequestContext context, String name, Function<Conversions, R> conversion) {
+    return routing
+        .barriers()
+        .viewOrStale()
+        .thenCompose(_ -> routing.topics().find(name))
+        .thenCompose(
+            topic -> {
+              String subject = topic.schemaSubject();
+              CompletableFuture<Void> allowed =
+                  subject == null
+                      ? CompletableFuture.completedFuture(null)
+                      : authorizer.require(context, Operation.DESCRIBE, Resource.subject(subject));
+              return allowed.thenApplyAsync(
+                  _ ->
+                      conversion.apply(
+                          new Conversions(
+                              new Registry(catalog.current()), schemas, reader(context), topic)),
+                  executor);
+            });
+  }
+
+  /** Without current metadata, a node still serves what it has, but reports nothing as missing. */
+  private <R> CompletableFuture<R> read(RequestContext context, Function<Queries, R> query) {
+    return routing
+        .barriers()
+        .view()
+        .handle((_, failure) -> failure == null)
+        .completeOnTimeout(false, STALE_AFTER_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApplyAsync(
+            isCurrent -> {
+              try {
+                return query.apply(
+                    new Queries(new Registry(catalog.current()), schemas, reader(context)));
+              } catch (BrokerException e) {
+                throw isCurrent
+                    ? e
+                    : new BrokerException(
+                        Errors.unavailable("the cluster metadata cannot be read right now"));
+              }
+            },
+            executor);
+  }
+
+  private Reader reader(RequestContext context) {
+    return new Reader(authorizer, context, routing.replica().view());
   }
 }

@@ -22,6 +22,10 @@ import dev.funes.replication.node.Replica;
 import dev.funes.replication.security.SecurityApplier;
 import dev.funes.replication.security.SecurityCommand;
 import dev.funes.replication.security.SecurityOutcome;
+import dev.funes.security.Acl;
+import dev.funes.security.AclSelector;
+import dev.funes.security.ResourceType;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -65,6 +69,7 @@ final class SecurityChanges {
       Class<R> responseType) {
     return features
         .require(FeatureLevel.SECURITY, OPERATION)
+        .thenCompose(_ -> requireSubjects(command))
         .thenCompose(_ -> replica.metadata().changeSecurity(command))
         .thenComposeAsync(
             outcome ->
@@ -89,6 +94,20 @@ final class SecurityChanges {
         .thenCompose(_ -> barriers.view())
         .thenApply(view -> SecurityApplier.apply(view.security(), command, 0).outcome())
         .thenApply(this::requireDone);
+  }
+
+  private CompletableFuture<Void> requireSubjects(SecurityCommand command) {
+    boolean namesSubjects =
+        switch (command) {
+          case SecurityCommand.AddAcls(List<Acl> acls, _) ->
+              acls.stream().anyMatch(acl -> acl.resourceType() == ResourceType.SUBJECT);
+          case SecurityCommand.RemoveAcls(List<AclSelector> selectors) ->
+              selectors.stream().anyMatch(each -> each.resourceType() == ResourceType.SUBJECT);
+          default -> false;
+        };
+    return namesSubjects
+        ? features.require(FeatureLevel.SCHEMAS, "an access rule for subjects")
+        : completedFuture(null);
   }
 
   /** Never fails. */

@@ -30,6 +30,7 @@ final class ConfigRequests {
   static Map<String, String> of(CreateTopicRequest request) {
     Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
     configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
+    configs.putAll(SchemaMapping.toConfigs(request.getSchema()));
     request
         .getConfigsMap()
         .forEach(
@@ -46,6 +47,7 @@ final class ConfigRequests {
   static Map<String, String> of(AlterTopicRequest request, Topic topic) {
     Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
     configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
+    configs.putAll(SchemaMapping.toConfigs(request.getSchema()));
     requireOrderedLags(topic.configs(), new Changes(configs, List.of()));
     return configs;
   }

@@ -90,11 +90,16 @@ public final class TopicAdmin implements TopicApi {
 
     requireName(request.getName());
     return change(
-        proposals.alter(request),
-        context,
-        TopicAdmin::altered,
-        request.toBuilder().setForwarded(true).build(),
-        AlterTopicResponse.class);
+            proposals.alter(request),
+            context,
+            TopicAdmin::altered,
+            request.toBuilder().setForwarded(true).build(),
+            AlterTopicResponse.class)
+        .thenCompose(
+            response ->
+                request.hasSchema()
+                    ? propagated(request.getName(), context, false, response)
+                    : CompletableFuture.completedFuture(response));
   }
 
   @Override

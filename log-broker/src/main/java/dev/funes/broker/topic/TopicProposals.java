@@ -55,10 +55,18 @@ final class TopicProposals {
                 other == null
                     ? completedFuture(null)
                     : features.require(FeatureLevel.KAFKA, "the topic config " + other))
-        .thenCompose(_ -> dryRun ? barriers.view() : completedFuture(replica.view()))
+        .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
+        .thenCompose(
+            _ ->
+                dryRun || SchemaMapping.isIn(configs)
+                    ? barriers.view()
+                    : completedFuture(replica.view()))
         .thenCompose(
             _ -> {
-              Map<String, String> stored = isUpgraded() ? configs : Map.of();
+              Map<String, String> stored =
+                  isUpgraded()
+                      ? complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set()
+                      : Map.of();
               return replica.addPartitions(
                   () -> replica.metadata().createTopic(name, partitions, settings, stored, dryRun));
             });
@@ -79,6 +87,7 @@ final class TopicProposals {
 
   CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
     return requireCompaction(request.hasCleanup())
+        .thenCompose(_ -> requireSchemas(request.hasSchema()))
         .thenCompose(_ -> inTurn(request.getName(), topic -> alter(topic, request)));
   }
 
@@ -107,7 +116,7 @@ final class TopicProposals {
   private CompletableFuture<TopicOutcome> alter(Topic topic, AlterTopicRequest request) {
     Map<String, String> given = ConfigRequests.of(request, topic);
     return isUpgraded()
-        ? replica.metadata().configureTopic(topic, given, List.of(), false)
+        ? configure(topic, new ConfigRequests.Changes(given, List.of()), false)
         : replica.alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
   }
 
@@ -120,9 +129,25 @@ final class TopicProposals {
 
   private CompletableFuture<TopicOutcome> configure(Topic topic, AlterTopicConfigsRequest request) {
     ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
-    return replica
-        .metadata()
-        .configureTopic(topic, changes.set(), changes.remove(), request.getDryRun());
+    return requireSchemas(SchemaMapping.isIn(changes.set()))
+        .thenCompose(_ -> configure(topic, changes, request.getDryRun()));
+  }
+
+  private CompletableFuture<TopicOutcome> configure(
+      Topic topic, ConfigRequests.Changes given, boolean dryRun) {
+    ConfigRequests.Changes changes = complete(given, topic.configs());
+    return replica.metadata().configureTopic(topic, changes.set(), changes.remove(), dryRun);
+  }
+
+  private ConfigRequests.Changes complete(
+      ConfigRequests.Changes changes, Map<String, String> current) {
+    return SchemaMapping.complete(changes, current, replica.metadata().catalog());
+  }
+
+  private CompletableFuture<Void> requireSchemas(boolean hasSchema) {
+    return hasSchema
+        ? features.require(FeatureLevel.SCHEMAS, "a topic with a schema")
+        : completedFuture(null);
   }
 
   /** Runs one change at a time, because some new values derive from the current ones. */

@@ -62,7 +62,12 @@ final class TopicSettingsMapping {
   }
 
   static dev.funes.proto.v1.Topic toProto(Topic topic) {
-    return dev.funes.proto.v1.Topic.newBuilder()
+    var message = dev.funes.proto.v1.Topic.newBuilder();
+    String subject = topic.schemaSubject();
+    if (subject != null) {
+      message.setSchema(SchemaMapping.toProto(topic, subject));
+    }
+    return message
         .setName(topic.name())
         .setTopicId(topic.topicId())
         .setPartitionCount(topic.partitionCount())

@@ -2,6 +2,8 @@ package dev.funes.kafka.log;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.kafka.api.KafkaErrors;
+import java.util.List;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Chooses the error code of a partition. Clients retry only the codes they expect of each API. */
@@ -25,6 +27,15 @@ final class PartitionErrors {
               : Errors.INVALID_RECORD;
       default -> of(error);
     };
+  }
+
+  /** Lets a producer tell the invalid record from the others of its batch (KIP-467). */
+  static List<BatchIndexAndErrorMessage> recordErrors(BrokerError error) {
+    int index = Integer.parseInt(error.field().replaceAll("[^0-9]", ""));
+    return List.of(
+        new BatchIndexAndErrorMessage()
+            .setBatchIndex(index)
+            .setBatchIndexErrorMessage(error.message()));
   }
 
   static Errors ofFetch(BrokerError error, int version) {

@@ -135,6 +135,9 @@ final class ProduceHandler {
           partition
               .setErrorCode(PartitionErrors.ofProduce(error, request.version()).code())
               .setErrorMessage(error.message());
+          if (error.code() == ErrorCode.INVALID_RECORD) {
+            partition.setRecordErrors(PartitionErrors.recordErrors(error));
+          }
           if (!acknowledged) {
             request.disconnect(); // As in Kafka, this makes the client refresh its metadata.
           } else if (error.code() == ErrorCode.UNKNOWN_PRODUCER) {

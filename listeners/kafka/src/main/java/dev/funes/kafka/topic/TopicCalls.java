@@ -37,10 +37,11 @@ final class TopicCalls {
               switch (error.field()) {
                 case "name", "topic" -> Errors.INVALID_TOPIC_EXCEPTION;
                 case "partition_count" -> Errors.INVALID_PARTITIONS;
-                case "configs" -> Errors.INVALID_CONFIG;
+                case "configs", "subject" -> Errors.INVALID_CONFIG;
                 case "offset" -> Errors.OFFSET_OUT_OF_RANGE;
                 default -> Errors.INVALID_REQUEST;
               };
+          case UNKNOWN_SUBJECT -> Errors.INVALID_CONFIG;
           // Nothing was changed, and this is the code on which admin clients try again.
           case NOT_LEADER, RETRY, UNAVAILABLE -> Errors.NOT_CONTROLLER;
           default -> KafkaErrors.of(error);

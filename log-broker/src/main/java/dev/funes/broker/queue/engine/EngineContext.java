@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.QueueLookup;
+import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ record EngineContext(
     QueueLookup queues,
     Executor fetches,
     Executor filters,
+    ValueDecoder decoder,
     ScheduledExecutorService timer,
     InstantSource clock,
     LongSupplier elapsedMillis,

@@ -33,7 +33,12 @@ final class LoadedShard {
     this.version =
         rows.version(); // First, so that a change during the load makes the next step conflict.
     this.shard =
-        new Shard(queue, rows, context.clock().millis(), context.elapsedMillis().getAsLong());
+        new Shard(
+            queue,
+            context.decoder(),
+            rows,
+            context.clock().millis(),
+            context.elapsedMillis().getAsLong());
     this.context = context;
     this.group = group;
     this.wake = wake;

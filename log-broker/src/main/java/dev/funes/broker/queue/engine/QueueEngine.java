@@ -10,6 +10,7 @@ import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.coordinator.ElapsedClock;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.PartitionId;
+import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.HolderRenewal;
@@ -69,6 +70,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       QueueLookup queues,
       Executor fetches,
       Executor filters,
+      ValueDecoder decoder,
       InstantSource clock) {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(
@@ -80,6 +82,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
             queues,
             fetches,
             filters,
+            decoder,
             timer,
             clock,
             this::elapsedMillis,

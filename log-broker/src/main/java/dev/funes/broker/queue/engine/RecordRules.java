@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.filter.Filter;
+import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
@@ -18,14 +19,20 @@ final class RecordRules {
   static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
   static final long NEVER = Long.MAX_VALUE;
 
+  private final ValueDecoder decoder;
   private final Queue queue;
   private final QueueSettings settings;
   private @Nullable Filter filter;
 
   /** The queue must have every setting. */
-  RecordRules(Queue queue) {
+  RecordRules(Queue queue, ValueDecoder decoder) {
+    this.decoder = decoder;
     this.queue = queue;
     this.settings = queue.getSettings();
+  }
+
+  RecordRules with(Queue altered) {
+    return new RecordRules(altered, decoder);
   }
 
   Queue queue() {
@@ -46,7 +53,7 @@ final class RecordRules {
       return true;
     }
     if (filter == null) {
-      filter = Filter.compile(settings.getFilter());
+      filter = Filter.compile(settings.getFilter(), decoder);
     }
     return filter.matches(queue.getTopic(), partition, record);
   }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,8 +33,8 @@ final class Shard {
   /** The part that gets the budget first in the next step. */
   private int firstPartition;
 
-  Shard(Queue queue, StoredRows stored, long nowMillis, long elapsedMillis) {
-    this.rules = new RecordRules(queue);
+  Shard(Queue queue, ValueDecoder decoder, StoredRows stored, long nowMillis, long elapsedMillis) {
+    this.rules = new RecordRules(queue, decoder);
     this.rows = new RowDraft(stored);
     this.holders = new Holders(rows, nowMillis, elapsedMillis);
   }
@@ -72,7 +73,7 @@ final class Shard {
 
   void alter(Queue queue) {
     if (!queue.equals(rules.queue())) {
-      rules = new RecordRules(queue);
+      rules = rules.with(queue);
       parts().forEach(part -> part.front().reset());
     }
   }

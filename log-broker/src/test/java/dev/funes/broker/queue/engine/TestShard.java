@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
@@ -78,7 +79,7 @@ final class TestShard implements StoredRows {
 
   /** Returns what a new leader would load. */
   Shard load() {
-    Shard loaded = new Shard(queue, this, now, now);
+    Shard loaded = new Shard(queue, ValueDecoder.NONE, this, now, now);
     for (int partition = 0; partition < logs.size(); partition++) {
       loaded.addPart(partition, logs.get(partition), now);
     }

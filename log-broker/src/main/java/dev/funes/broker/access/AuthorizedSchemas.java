@@ -1,0 +1,155 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.SchemaApi;
+import dev.funes.proto.v1.CheckSchemaRequest;
+import dev.funes.proto.v1.CheckSchemaResponse;
+import dev.funes.proto.v1.DecodeValuesRequest;
+import dev.funes.proto.v1.DecodeValuesResponse;
+import dev.funes.proto.v1.DeleteSchemasRequest;
+import dev.funes.proto.v1.DeleteSchemasResponse;
+import dev.funes.proto.v1.DescribeSubjectRequest;
+import dev.funes.proto.v1.DescribeSubjectResponse;
+import dev.funes.proto.v1.EncodeValuesRequest;
+import dev.funes.proto.v1.EncodeValuesResponse;
+import dev.funes.proto.v1.GetCompatibilityRequest;
+import dev.funes.proto.v1.GetCompatibilityResponse;
+import dev.funes.proto.v1.GetSchemaRequest;
+import dev.funes.proto.v1.GetSchemaResponse;
+import dev.funes.proto.v1.GetSubjectVersionRequest;
+import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ListSubjectsRequest;
+import dev.funes.proto.v1.ListSubjectsResponse;
+import dev.funes.proto.v1.LookUpSchemaRequest;
+import dev.funes.proto.v1.LookUpSchemaResponse;
+import dev.funes.proto.v1.RegisterSchemaRequest;
+import dev.funes.proto.v1.RegisterSchemaResponse;
+import dev.funes.proto.v1.Schema;
+import dev.funes.proto.v1.SetCompatibilityRequest;
+import dev.funes.proto.v1.SetCompatibilityResponse;
+import dev.funes.security.Operation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Authorizes what a request to {@link SchemaApi} names, and audits changes. */
+final class AuthorizedSchemas implements SchemaApi {
+
+  private final SchemaApi schemas;
+  private final Guard guard;
+
+  AuthorizedSchemas(SchemaApi schemas, Guard guard) {
+    this.schemas = schemas;
+    this.guard = guard;
+  }
+
+  @Override
+  public CompletableFuture<RegisterSchemaResponse> register(
+      RequestContext context, RegisterSchemaRequest request) {
+    Need need = Need.onSubject(Operation.WRITE, request.getSubject());
+    // The text is left out, because it can be large.
+    Change change = Change.of("RegisterSchema", "type: " + request.getSchema().getType());
+    return guard.call(
+        context,
+        need.and(references(request.getSchema())),
+        () ->
+            guard.audited(
+                context, need.resource(), change, () -> schemas.register(context, request)));
+  }
+
+  @Override
+  public CompletableFuture<DeleteSchemasResponse> delete(
+      RequestContext context, DeleteSchemasRequest request) {
+    Need need = Need.onSubject(Operation.DELETE, request.getSubject());
+    return guard.change(context, need, Change.of(request), () -> schemas.delete(context, request));
+  }
+
+  @Override
+  public CompletableFuture<SetCompatibilityResponse> setCompatibility(
+      RequestContext context, SetCompatibilityRequest request) {
+    Need need =
+        request.getSubject().isEmpty()
+            ? Need.onCluster(Operation.ALTER_CONFIGS)
+            : Need.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
+    return guard.change(
+        context, need, Change.of(request), () -> schemas.setCompatibility(context, request));
+  }
+
+  @Override
+  public CompletableFuture<LookUpSchemaResponse> lookUp(
+      RequestContext context, LookUpSchemaRequest request) {
+    return guard.call(
+        context,
+        onRead(request.getSubject()).and(references(request.getSchema())),
+        () -> schemas.lookUp(context, request));
+  }
+
+  @Override
+  public CompletableFuture<CheckSchemaResponse> check(
+      RequestContext context, CheckSchemaRequest request) {
+    return guard.call(
+        context,
+        onRead(request.getSubject()).and(references(request.getSchema())),
+        () -> schemas.check(context, request));
+  }
+
+  @Override
+  public CompletableFuture<GetSchemaResponse> schema(
+      RequestContext context, GetSchemaRequest request) {
+    return guard.list(context, () -> schemas.schema(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListSubjectsResponse> list(
+      RequestContext context, ListSubjectsRequest request) {
+    return guard.list(context, () -> schemas.list(context, request));
+  }
+
+  @Override
+  public CompletableFuture<GetSubjectVersionResponse> version(
+      RequestContext context, GetSubjectVersionRequest request) {
+    return guard.call(
+        context, onRead(request.getSubject()), () -> schemas.version(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DescribeSubjectResponse> describe(
+      RequestContext context, DescribeSubjectRequest request) {
+    return guard.call(
+        context, onRead(request.getSubject()), () -> schemas.describe(context, request));
+  }
+
+  @Override
+  public CompletableFuture<GetCompatibilityResponse> compatibility(
+      RequestContext context, GetCompatibilityRequest request) {
+    return request.getSubject().isEmpty()
+        ? guard.list(context, () -> schemas.compatibility(context, request))
+        : guard.call(
+            context, onRead(request.getSubject()), () -> schemas.compatibility(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DecodeValuesResponse> decode(
+      RequestContext context, DecodeValuesRequest request) {
+    return guard.call(
+        context,
+        Need.onTopic(Operation.DESCRIBE, request.getTopic()),
+        () -> schemas.decode(context, request));
+  }
+
+  @Override
+  public CompletableFuture<EncodeValuesResponse> encode(
+      RequestContext context, EncodeValuesRequest request) {
+    return guard.call(
+        context,
+        Need.onTopic(Operation.DESCRIBE, request.getTopic()),
+        () -> schemas.encode(context, request));
+  }
+
+  private static Need onRead(String subject) {
+    return Need.onSubject(Operation.DESCRIBE, subject);
+  }
+
+  private static List<Need> references(Schema schema) {
+    return schema.getReferencesList().stream().map(each -> onRead(each.getSubject())).toList();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.funes.broker.schema;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.Errors;
+import dev.funes.cluster.CatalogResult;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Commits plans. Each replaces the root entry at the version that it was planned on, so a
+ * compatibility check always saw every earlier version. A node commits one at a time, and plans
+ * again after a conflict with another node. Thread-safe.
+ */
+final class RegistryChanges {
+
+  private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_MILLIS = 100;
+
+  private final CatalogApi catalog;
+  private final Executor executor;
+  private CompletableFuture<?> last = CompletableFuture.completedFuture(0);
+
+  RegistryChanges(CatalogApi catalog, Executor executor) {
+    this.catalog = catalog;
+    this.executor = executor;
+  }
+
+  /** Call it on the executor, with a registry that is current. */
+  <R> CompletableFuture<R> commit(Registry registry, Function<Registry, Plan<R>> planner) {
+    Plan<R> plan = planner.apply(registry);
+    if (plan.change().steps().isEmpty()) {
+      return CompletableFuture.completedFuture(plan.response());
+    }
+    long deadlineNanos = System.nanoTime() + WAIT_NANOS_MAX;
+    Function<Registry, Plan<R>> cached =
+        now -> now.version() == registry.version() ? plan : planner.apply(now);
+    synchronized (this) {
+      CompletableFuture<R> result =
+          last.handle((_, _) -> 0).thenComposeAsync(_ -> attempt(cached, deadlineNanos), executor);
+      last = result;
+      return result.copy();
+    }
+  }
+
+  private <R> CompletableFuture<R> attempt(
+      Function<Registry, Plan<R>> planner, long deadlineNanos) {
+    if (System.nanoTime() - deadlineNanos > 0) {
+      throw new BrokerException(
+          Errors.retry("the schema registry is busy with other changes", RETRY_MILLIS));
+    }
+    Registry registry = new Registry(catalog.current());
+    Plan<R> plan = planner.apply(registry);
+    if (plan.change().steps().isEmpty()) {
+      return CompletableFuture.completedFuture(plan.response());
+    }
+    long changeId = ThreadLocalRandom.current().nextLong();
+    byte[] root = plan.root().toBuilder().setChangeId(changeId).build().toByteArray();
+    return catalog
+        .change(plan.change().put(Registry.ROOT, registry.version(), root))
+        .thenComposeAsync(
+            result -> {
+              if (result instanceof CatalogResult.Conflict(_, boolean retried)) {
+                if (!retried) {
+                  return attempt(planner, deadlineNanos);
+                }
+                if (new Registry(catalog.current()).root().getChangeId() != changeId) {
+                  throw new BrokerException(
+                      Errors.unknownOutcome(
+                          "a response was lost, and the registry has changed since"));
+                }
+              }
+              return CompletableFuture.completedFuture(plan.response());
+            },
+            executor);
+  }
+}

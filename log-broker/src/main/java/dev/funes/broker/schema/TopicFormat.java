@@ -1,0 +1,130 @@
+package dev.funes.broker.schema;
+
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.Topic;
+import dev.funes.schema.Frame;
+import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.Schema;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates and decodes the values of one topic, with one state of the registry. The methods may
+ * parse schemas, and throw {@link MismatchException}. Thread-safe.
+ */
+final class TopicFormat {
+
+  /** A plain value does not name its version, so this many are tried, newest first. */
+  private static final int PLAIN_VERSIONS_MAX = 8;
+
+  record Decoded(int schemaId, @Nullable Object value) {}
+
+  interface Decoder {
+    @Nullable Object decode(Schema schema, ByteBuffer payload);
+  }
+
+  private final Topic topic;
+  private final Registry registry;
+  private final ParsedSchemas schemas;
+  private final boolean framed;
+
+  /** The ids of the versions that are not deleted, newest first. */
+  private final LinkedHashSet<Integer> ids = new LinkedHashSet<>();
+
+  TopicFormat(Topic topic, Registry registry, ParsedSchemas schemas) {
+    this.topic = topic;
+    this.registry = registry;
+    this.schemas = schemas;
+    String subject = topic.schemaSubject();
+    this.framed = subject == null || topic.hasFramedValues();
+    if (subject != null) {
+      registry.subject(subject).list(false).reversed().forEach(version -> ids.add(version.getId()));
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Only a change creates a new topic or catalog.
+  boolean isFor(Topic current, Catalog catalog) {
+    return current == topic && catalog == registry.catalog();
+  }
+
+  Registry registry() {
+    return registry;
+  }
+
+  void validate(ByteBuffer value) {
+    requireVersions();
+    try {
+      if (framed) {
+        int id = Frame.schemaId(value);
+        if (!ids.contains(id)) {
+          throw new MismatchException("schema id " + id + " is not a version of the subject");
+        }
+        Frame frame = Frame.read(schemas.get(registry, id), value);
+        frame.schema().validate(frame.payload());
+      } else {
+        schemas.get(registry, ids.getFirst()).validate(value);
+      }
+    } catch (InvalidValueException e) {
+      throw new MismatchException(e.getMessage() + modeHint(value));
+    }
+  }
+
+  /**
+   * @param readable selects the ids that a frame may name. They need not belong to the subject,
+   *     because the topic may have had another one
+   */
+  Decoded decode(ByteBuffer value, IntPredicate readable, Decoder decoder) {
+    try {
+      if (!framed) {
+        return decodePlain(value, decoder);
+      }
+      int id = Frame.schemaId(value);
+      if (!ids.contains(id) && !readable.test(id)) {
+        throw new MismatchException("schema " + id + " does not exist");
+      }
+      Frame frame = Frame.read(schemas.get(registry, id), value);
+      return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
+    } catch (InvalidValueException e) {
+      throw new MismatchException(e.getMessage());
+    }
+  }
+
+  private Decoded decodePlain(ByteBuffer value, Decoder decoder) {
+    requireVersions();
+    InvalidValueException first = null;
+    for (int id : ids.stream().limit(PLAIN_VERSIONS_MAX).toList()) {
+      try {
+        return new Decoded(id, decoder.decode(schemas.get(registry, id), value));
+      } catch (InvalidValueException e) {
+        first = first == null ? e : first;
+      }
+    }
+    throw Objects.requireNonNull(first);
+  }
+
+  private void requireVersions() {
+    if (ids.isEmpty()) {
+      throw new MismatchException("the subject has no versions");
+    }
+  }
+
+  private String modeHint(ByteBuffer value) {
+    int id = idOrZero(value);
+    if (framed) {
+      return id == 0 ? " (schema.mode is framed)" : "";
+    }
+    return ids.contains(id) ? " (the value starts with a schema id, but schema.mode is plain)" : "";
+  }
+
+  /** Returns 0 if the value has no frame. */
+  static int idOrZero(ByteBuffer value) {
+    try {
+      return Frame.schemaId(value);
+    } catch (InvalidValueException _) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package dev.funes.broker.schema;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.broker.SchemaCheck;
+import dev.funes.broker.routing.Barriers;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.Topic;
+import dev.funes.filter.ValueDecoder;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.node.Replica;
+import dev.funes.schema.Schema;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Validates and decodes the values of topics that have a schema. Thread-safe. */
+public final class TopicValues implements SchemaCheck, ValueDecoder {
+
+  private static final int BATCH_SECONDS_MAX = 10;
+  private static final int FORMATS_MAX = 10_000;
+
+  /** An id further ahead of this node's last one is taken for other data. */
+  private static final int IDS_AHEAD_MAX = 1_000;
+
+  private final Replica replica;
+  private final Barriers barriers;
+  private final Executor executor;
+  private final ParsedSchemas schemas = new ParsedSchemas();
+  private final Map<String, TopicFormat> formats = new ConcurrentHashMap<>();
+  private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
+  private final Counter accepted;
+  private final Counter rejected;
+
+  /** The executor runs all validation. */
+  public TopicValues(Routing routing, MeterRegistry meters, Executor executor) {
+    this.replica = routing.replica();
+    this.barriers = routing.barriers();
+    this.executor = executor;
+    this.accepted =
+        Counter.builder("schema.records.accepted")
+            .description("Records that matched the schema of their topic on this leader")
+            .register(meters);
+    this.rejected =
+        Counter.builder("schema.rejections")
+            .description("Batches and messages that did not match the schema of their topic")
+            .register(meters);
+    Gauge.builder("schema.ids", () -> registry().root().getLastId())
+        .description("Schema ids that the registry has assigned")
+        .register(meters);
+    // A format holds its catalog, which would otherwise stay in memory while its topic is idle.
+    replica
+        .metadata()
+        .groupState()
+        .addCatalogListener(
+            _ -> {
+              formats.clear();
+              awaitedIds.clear();
+            });
+  }
+
+  @Override
+  public CompletableFuture<Optional<BrokerError>> batch(Topic topic, ByteBuffer batch) {
+    RecordBatch records = RecordBatch.at(batch.duplicate(), batch.position());
+    return confirmed(topic, current -> firstInvalid(current, records));
+  }
+
+  @Override
+  public CompletableFuture<Void> message(Topic topic, byte @Nullable [] value) {
+    return confirmed(
+            topic,
+            current ->
+                problem(format(current), value)
+                    .map(
+                        why ->
+                            Errors.of(
+                                    ErrorCode.INVALID_RECORD,
+                                    "the message does not match the schema of its destination: "
+                                        + why)
+                                .withField("message")))
+        .thenAccept(
+            error -> {
+              if (error.isPresent()) {
+                throw new BrokerException(error.get());
+              }
+            });
+  }
+
+  /** Runs on the threads of filters, and may block them for a read barrier. */
+  @Override
+  public @Nullable Object decode(String name, byte[] bytes) {
+    Topic topic = replica.view().topic(name);
+    if (topic == null || topic.schemaSubject() == null) {
+      return null;
+    }
+    ByteBuffer value = ByteBuffer.wrap(bytes);
+    if (topic.hasFramedValues()) {
+      awaitSchema(TopicFormat.idOrZero(value));
+    }
+    TopicFormat format = format(topic);
+    try {
+      return format.decode(value, format.registry()::has, Schema::decode).value();
+    } catch (MismatchException _) {
+      return null;
+    }
+  }
+
+  ParsedSchemas schemas() {
+    return schemas;
+  }
+
+  /** A replica can receive a record before its schema, and a filter would then skip it. */
+  private void awaitSchema(int id) {
+    Registry registry = registry();
+    if (id <= 0 || registry.has(id) || awaitedIds.contains(id)) {
+      return;
+    }
+    int ahead = id - registry.root().getLastId();
+    if (ahead > 0 && ahead <= IDS_AHEAD_MAX) {
+      barriers.viewOrStale().join();
+      awaitedIds.add(id);
+    }
+  }
+
+  /** This node may lack the newest version, or the removal of the topic's schema. */
+  private CompletableFuture<Optional<BrokerError>> confirmed(
+      Topic topic, Function<Topic, Optional<BrokerError>> check) {
+    long version = registry().version();
+    return CompletableFuture.supplyAsync(() -> check.apply(topic), executor)
+        .thenCompose(
+            error ->
+                error.isEmpty()
+                    ? CompletableFuture.completedFuture(error)
+                    : barriers
+                        .sharedView()
+                        .thenApplyAsync(
+                            view -> {
+                              Topic current =
+                                  Objects.requireNonNullElse(view.topic(topic.topicId()), topic);
+                              if (current.schemaSubject() == null) {
+                                return Optional.empty();
+                              }
+                              boolean same =
+                                  current.equals(topic) && registry().version() == version;
+                              Optional<BrokerError> confirmed = same ? error : check.apply(current);
+                              confirmed.ifPresent(_ -> rejected.increment());
+                              return confirmed;
+                            },
+                            executor));
+  }
+
+  private Optional<BrokerError> firstInvalid(Topic topic, RecordBatch batch) {
+    TopicFormat format = format(topic);
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(BATCH_SECONDS_MAX);
+    List<BrokerError> errors = new ArrayList<>(1);
+    batch.forEachWhile(
+        RecordBatch.UNCOMPRESSED_BYTES_MAX,
+        record -> {
+          long index = record.offset() - batch.baseOffset();
+          if (System.nanoTime() - deadlineNanos > 0) {
+            String message =
+                "validating the batch took more than %d s; send smaller batches"
+                    .formatted(BATCH_SECONDS_MAX);
+            errors.add(
+                Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "batch", message, BATCH_SECONDS_MAX));
+          } else {
+            problem(format, record.value())
+                .ifPresent(why -> errors.add(invalid(topic, index, why)));
+          }
+          return errors.isEmpty();
+        });
+    if (errors.isEmpty()) {
+      accepted.increment(batch.recordCount());
+    }
+    return errors.stream().findFirst();
+  }
+
+  private static BrokerError invalid(Topic topic, long index, String why) {
+    String message =
+        "record %d of the batch does not match subject %s of topic %s: %s"
+            .formatted(index, topic.schemaSubject(), topic.name(), why);
+    return Errors.of(ErrorCode.INVALID_RECORD, message).withField("records[" + index + "]");
+  }
+
+  private static Optional<String> problem(TopicFormat format, byte @Nullable [] value) {
+    try {
+      if (value != null) {
+        format.validate(ByteBuffer.wrap(value));
+      }
+      return Optional.empty();
+    } catch (MismatchException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  private TopicFormat format(Topic topic) {
+    Registry registry = registry();
+    TopicFormat format = formats.get(topic.name());
+    if (format == null || !format.isFor(topic, registry.catalog())) {
+      if (formats.size() >= FORMATS_MAX) {
+        formats.clear();
+      }
+      format = new TopicFormat(topic, registry, schemas);
+      formats.put(topic.name(), format);
+    }
+    return format;
+  }
+
+  private Registry registry() {
+    return new Registry(replica.metadata().catalog());
+  }
+}
