@@ -39,6 +39,21 @@ public final class MessageHeaders {
   /** The media type of the record's value. */
   public static final String CONTENT_TYPE = "content-type";
 
+  /** Headers with this prefix belong to Funes. Messaging clients neither write nor see them. */
+  public static final String RESERVED_PREFIX = "funes-";
+
+  /** The name under which messaging clients write and see the record's key. */
+  public static final String KEY = "funes-key";
+
+  /** Relates a reply to its request. */
+  public static final String CORRELATION_ID = "funes-correlation-id";
+
+  /** Where replies go: a routing key of the default exchange, or the id of a native requester. */
+  public static final String REPLY_TO = "funes-reply-to";
+
+  /** The time to live in milliseconds, as the publisher wrote it. */
+  public static final String EXPIRATION = "funes-expiration";
+
   private MessageHeaders() {}
 
   /** Returns the value of the first header with the name; null if there is none. */

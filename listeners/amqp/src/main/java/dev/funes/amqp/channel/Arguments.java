@@ -1,144 +1,42 @@
 package dev.funes.amqp.channel;
 
 import dev.funes.amqp.message.FieldText;
-import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.Field;
-import dev.funes.amqp.wire.ReplyCode;
-import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.QueueArguments;
-import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.Function;
 
-/**
- * Reads the arguments of queues, exchanges and consumers. An argument that starts with {@code x-}
- * takes effect, is known not to affect delivery, or is rejected. Others are the application's own.
- */
+/** Reads the argument tables of queues, exchanges and consumers. */
 final class Arguments {
-  static final String ALTERNATE_EXCHANGE = "alternate-exchange";
-  static final String MESSAGE_TTL = "x-message-ttl";
-  static final String MAX_LENGTH = "x-max-length";
-  static final String EXPIRES = "x-expires";
-  static final String DELIVERY_LIMIT = "x-delivery-limit";
-  static final String CONSUMER_TIMEOUT = "x-consumer-timeout";
-  static final String DEAD_LETTER_EXCHANGE = "x-dead-letter-exchange";
-  static final String DEAD_LETTER_ROUTING_KEY = "x-dead-letter-routing-key";
-  static final String SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
+  private Arguments() {}
 
-  /** These only choose how RabbitMQ stores and replicates a queue. */
-  private static final Set<String> STORAGE =
-      Set.of(
-          "x-dead-letter-strategy",
-          "x-ha-policy",
-          "x-max-in-memory-bytes",
-          "x-max-in-memory-length",
-          "x-queue-leader-locator",
-          "x-queue-master-locator",
-          "x-queue-mode",
-          "x-queue-version",
-          "x-quorum-initial-group-size",
-          "x-quorum-target-group-size");
-
-  private final Map<String, Field> unread;
-  private final String subject;
-
-  /**
-   * Takes ownership of the table.
-   *
-   * @param subject such as {@code queue 'orders' in vhost '/'}
-   */
-  Arguments(Map<String, Field> table, String subject) {
-    table.values().removeIf(Field.VOID::equals);
-    this.unread = table;
-    this.subject = subject;
-  }
-
-  QueueArguments ofQueue() {
-    allowOnly("x-queue-type", "classic", "quorum");
-    allowOnly("x-overflow", "drop-head");
-    OptionalLong redeliveries = number(DELIVERY_LIMIT, -1, Integer.MAX_VALUE - 1);
-    QueueArguments queue =
-        new QueueArguments(
-            number(MESSAGE_TTL, 0, Long.MAX_VALUE),
-            number(MAX_LENGTH, 0, Long.MAX_VALUE),
-            number(EXPIRES, 1, Long.MAX_VALUE),
-            redeliveries.stream().filter(limit -> limit >= 0).map(limit -> limit + 1).findAny(),
-            number(CONSUMER_TIMEOUT, 100, Duration.ofHours(12).toMillis()),
-            string(DEAD_LETTER_EXCHANGE),
-            string(DEAD_LETTER_ROUTING_KEY),
-            flag(SINGLE_ACTIVE_CONSUMER));
-    if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
-      throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
-    }
-    if (queue.ttlMillis().orElse(1) == 0) {
-      // RabbitMQ hands such a message to a waiting consumer. Here every message would expire.
-      throw invalid(MESSAGE_TTL, "Funes does not support the value '0'");
-    }
-    rejectAllBut(STORAGE);
-    return queue;
-  }
-
-  /** Returns the alternate exchange. */
-  Optional<String> ofExchange() {
-    rejectAllBut(Set.of());
-    return string(ALTERNATE_EXCHANGE);
-  }
-
-  void checkConsumer() {
-    allowOnly("x-priority", "0");
-    rejectAllBut(Set.of("x-cancel-on-ha-failover"));
-  }
-
-  private OptionalLong number(String name, long min, long max) {
-    Field field = unread.remove(name);
-    if (field == null) {
-      return OptionalLong.empty();
-    }
-    if (!field.isInteger() || field.asLong() < min || field.asLong() > max) {
-      String range = max == Long.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
-      throw invalid(name, "expected an integer " + range);
-    }
-    return OptionalLong.of(field.asLong());
-  }
-
-  private Optional<String> string(String name) {
-    Field field = unread.remove(name);
-    if (field != null && (!field.isString() || field.value().length > WireWriter.SHORT_BYTES_MAX)) {
-      throw invalid(name, "expected a string of at most " + WireWriter.SHORT_BYTES_MAX + " bytes");
-    }
-    return Optional.ofNullable(field).map(Field::asString);
-  }
-
-  private boolean flag(String name) {
-    Field field = unread.remove(name);
-    if (field != null && field.type() != 't') {
-      throw invalid(name, "expected a boolean");
-    }
-    return field != null && field.isTrue();
-  }
-
-  private void allowOnly(String name, String... values) {
-    Field field = unread.remove(name);
-    if (field != null && !List.of(values).contains(FieldText.text(field))) {
-      String value = GatewayException.shown(FieldText.text(field));
-      throw invalid(name, "Funes does not support the value '" + value + "'");
+  /** Throws an {@code AmqpException} if the reader rejects an argument. */
+  static <T> T read(
+      Map<String, Field> table, String subject, Function<DeclarationArguments, T> reader) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    table.forEach(
+        (name, field) -> {
+          if (!field.equals(Field.VOID)) {
+            values.put(name, value(field));
+          }
+        });
+    try {
+      return reader.apply(new DeclarationArguments(values, subject));
+    } catch (GatewayException e) {
+      throw Failures.of(e);
     }
   }
 
-  private void rejectAllBut(Set<String> harmless) {
-    for (String name : unread.keySet()) {
-      if (name.startsWith("x-") && !harmless.contains(name)) {
-        throw invalid(GatewayException.shown(name), "Funes does not support this argument");
-      }
+  private static Object value(Field field) {
+    if (field.isInteger()) {
+      return field.asLong();
     }
-  }
-
-  private AmqpException invalid(String name, String reason) {
-    return ReplyCode.PRECONDITION_FAILED.error(
-        "invalid arg '%s' for %s: %s".formatted(name, subject, reason));
+    if (field.isString()) {
+      return field.asString();
+    }
+    return field.type() == 't' ? field.isTrue() : List.of(FieldText.text(field));
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.amqp.wire.Method;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
@@ -88,7 +89,8 @@ final class Consumers {
     String given = in.string();
     WireReader.Bits flags = in.bits(); // no-local, no-ack, exclusive, no-wait
     String subject = GatewayException.subject("queue", session.virtualHost(), queue);
-    new Arguments(in.table(), "a consumer of " + subject).checkConsumer();
+    var _ =
+        Arguments.read(in.table(), "a consumer of " + subject, DeclarationArguments::checkConsumer);
     if (flags.has(0)) {
       throw ReplyCode.NOT_IMPLEMENTED.error("no_local=true");
     }

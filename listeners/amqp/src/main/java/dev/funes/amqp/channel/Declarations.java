@@ -9,6 +9,7 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
@@ -55,7 +56,7 @@ final class Declarations {
             flags.has(1),
             flags.has(2),
             flags.has(3),
-            new Arguments(in.table(), subject).ofExchange());
+            Arguments.read(in.table(), subject, DeclarationArguments::ofExchange));
     var declared = Failures.ofDeclaration(gateway.declareExchange(exchange), subject);
     return responder.ok(declared, flags.has(4), Method.EXCHANGE_DECLARE_OK);
   }
@@ -88,7 +89,7 @@ final class Declarations {
       status = gateway.checkQueue(orLastQueue(name));
     } else {
       String subject = subject("queue", name);
-      QueueArguments arguments = new Arguments(in.table(), subject).ofQueue();
+      QueueArguments arguments = Arguments.read(in.table(), subject, DeclarationArguments::ofQueue);
       QueueSpec queue = new QueueSpec(name, flags.has(1), flags.has(2), flags.has(3), arguments);
       status = Failures.ofDeclaration(gateway.declareQueue(queue), subject);
     }

@@ -3,6 +3,7 @@ package dev.funes.amqp.channel;
 import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.broker.Errors;
+import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.GatewayException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -47,15 +48,15 @@ public final class Failures {
           case DURABLE -> "durable";
           case AUTO_DELETE -> "auto_delete";
           case INTERNAL -> "internal";
-          case ALTERNATE_EXCHANGE -> Arguments.ALTERNATE_EXCHANGE;
-          case MESSAGE_TTL -> Arguments.MESSAGE_TTL;
-          case LENGTH_MAX -> Arguments.MAX_LENGTH;
-          case EXPIRES -> Arguments.EXPIRES;
-          case DELIVERIES_MAX -> Arguments.DELIVERY_LIMIT;
-          case LEASE -> Arguments.CONSUMER_TIMEOUT;
-          case DEAD_LETTER_EXCHANGE -> Arguments.DEAD_LETTER_EXCHANGE;
-          case DEAD_LETTER_ROUTING_KEY -> Arguments.DEAD_LETTER_ROUTING_KEY;
-          case SINGLE_ACTIVE_CONSUMER -> Arguments.SINGLE_ACTIVE_CONSUMER;
+          case ALTERNATE_EXCHANGE -> DeclarationArguments.ALTERNATE_EXCHANGE;
+          case MESSAGE_TTL -> DeclarationArguments.MESSAGE_TTL;
+          case LENGTH_MAX -> DeclarationArguments.MAX_LENGTH;
+          case EXPIRES -> DeclarationArguments.EXPIRES;
+          case DELIVERIES_MAX -> DeclarationArguments.DELIVERY_LIMIT;
+          case LEASE -> DeclarationArguments.CONSUMER_TIMEOUT;
+          case DEAD_LETTER_EXCHANGE -> DeclarationArguments.DEAD_LETTER_EXCHANGE;
+          case DEAD_LETTER_ROUTING_KEY -> DeclarationArguments.DEAD_LETTER_ROUTING_KEY;
+          case SINGLE_ACTIVE_CONSUMER -> DeclarationArguments.SINGLE_ACTIVE_CONSUMER;
         };
     return ReplyCode.PRECONDITION_FAILED.error(
         "inequivalent arg '%s' for %s: received %s but current is %s"
@@ -71,7 +72,7 @@ public final class Failures {
     return value
         .map(
             text ->
-                argument.equals(Arguments.DELIVERY_LIMIT) && text.matches("\\d{1,18}")
+                argument.equals(DeclarationArguments.DELIVERY_LIMIT) && text.matches("\\d{1,18}")
                     ? Long.toString(Long.parseLong(text) - 1)
                     : text)
         .map(text -> "'" + text + "'")

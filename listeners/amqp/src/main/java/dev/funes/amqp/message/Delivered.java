@@ -8,6 +8,7 @@ import dev.funes.amqp.wire.Frame;
 import dev.funes.amqp.wire.Property;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.forward.DeathHistory;
 import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.record.Header;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a message, which any protocol may have written, its AMQP properties. */
@@ -56,7 +58,7 @@ public final class Delivered {
 
   private void read(Message message, long now) {
     for (Header header : message.headers()) {
-      if (header.name().startsWith(HeaderNames.RESERVED_PREFIX)) {
+      if (header.name().startsWith(MessageHeaders.RESERVED_PREFIX)) {
         reserved.put(header.name(), header.value());
       }
     }
@@ -82,7 +84,7 @@ public final class Delivered {
     for (Header header : message.headers()) {
       if (header.name().equals(MessageHeaders.CONTENT_TYPE)) {
         contentTypes.add(header);
-      } else if (!header.name().startsWith(HeaderNames.RESERVED_PREFIX)) {
+      } else if (!header.name().startsWith(MessageHeaders.RESERVED_PREFIX)) {
         values.put(header.name(), header.value());
       }
     }
@@ -94,7 +96,7 @@ public final class Delivered {
       set(Property.CONTENT_TYPE, contentTypes.getLast().value());
     }
     if (message.key() != null) {
-      addHeader(HeaderNames.KEY, message.key(), notes);
+      addHeader(MessageHeaders.KEY, message.key(), notes);
     }
   }
 
@@ -123,13 +125,11 @@ public final class Delivered {
 
   /** A record of another protocol has only the time at which it expires. */
   private void readExpiration(long now) {
-    byte[] expiresAt = reserved.get(MessageHeaders.EXPIRES_AT);
-    Field time = expiresAt == null ? null : FieldText.parse('l', expiresAt);
-    if (time == null) {
+    OptionalLong left = MessageTimes.millisLeft(reserved.get(MessageHeaders.EXPIRES_AT), now);
+    if (left.isEmpty()) {
       properties.remove(Property.EXPIRATION);
     } else if (!properties.containsKey(Property.EXPIRATION)) {
-      long left = Math.max(now, time.asLong()) - now;
-      properties.put(Property.EXPIRATION, Field.of(Long.toString(left)));
+      properties.put(Property.EXPIRATION, Field.of(Long.toString(left.getAsLong())));
     }
   }
 

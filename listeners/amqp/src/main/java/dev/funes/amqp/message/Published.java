@@ -1,16 +1,14 @@
 package dev.funes.amqp.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.Field;
 import dev.funes.amqp.wire.Property;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param moreRoutingKeys the keys in the headers {@code CC} and {@code BCC}
  */
 public record Published(Message message, List<String> moreRoutingKeys) {
-  private static final long DELAY_MILLIS_MAX = Duration.ofDays(7).toMillis();
-  private static final long EXPIRATION_MILLIS_MAX = Duration.ofDays(3650).toMillis();
-
   /** Throws an {@link AmqpException} if a property or header is invalid. */
   public static Published of(
       String exchange, String routingKey, Map<Property, Field> properties, byte[] body, long now) {
@@ -41,9 +36,9 @@ public record Published(Message message, List<String> moreRoutingKeys) {
       }
       Field field = entry.getValue();
       byte[] plain = FieldText.plain(field);
-      if (name.equals(HeaderNames.KEY)) {
+      if (name.equals(MessageHeaders.KEY)) {
         key = plain;
-      } else if (name.startsWith(HeaderNames.RESERVED_PREFIX)) {
+      } else if (name.startsWith(MessageHeaders.RESERVED_PREFIX)) {
         throw invalid("the header '" + name + "' has the reserved prefix 'funes-'");
       } else {
         headers.add(new Header(name, plain));
@@ -53,7 +48,7 @@ public record Published(Message message, List<String> moreRoutingKeys) {
         notes.hint(name, FieldText.hint(field, plain));
       }
     }
-    addTimes(table.get(HeaderNames.DELAY), properties.get(Property.EXPIRATION), now, headers);
+    addTimes(table.get(MessageTimes.DELAY), properties.get(Property.EXPIRATION), now, headers);
     if (!notes.isEmpty()) {
       headers.add(new Header(Notes.HEADER, notes.toBytes()));
     }
@@ -72,39 +67,17 @@ public record Published(Message message, List<String> moreRoutingKeys) {
     }
   }
 
-  /** The time to live starts when the delay ends. */
   private static void addTimes(
       @Nullable Field delay, @Nullable Field expiration, long now, List<Header> headers) {
-    long due = now;
-    if (delay != null) {
-      due += Math.max(0, millis(HeaderNames.DELAY, delay, Long.MIN_VALUE, DELAY_MILLIS_MAX));
-    }
-    if (due > now) {
-      headers.add(time(MessageHeaders.DELIVER_AT, due));
-    }
-    if (expiration != null) {
-      long ttl = millis("expiration", expiration, 0, EXPIRATION_MILLIS_MAX);
-      headers.add(time(MessageHeaders.EXPIRES_AT, due + ttl));
-    }
-  }
-
-  private static long millis(String name, Field field, long min, long max) {
-    String text = FieldText.text(field);
     try {
-      long millis = Long.parseLong(text);
-      if (millis >= min && millis <= max) {
-        return millis;
-      }
-    } catch (NumberFormatException e) {
-      // Reported below.
+      MessageTimes.add(text(delay), text(expiration), now, headers);
+    } catch (GatewayException e) {
+      throw invalid(e.getMessage());
     }
-    throw invalid(
-        "invalid %s '%s': expected 0 to %d milliseconds"
-            .formatted(name, GatewayException.shown(text), max));
   }
 
-  private static Header time(String name, long millis) {
-    return new Header(name, Long.toString(millis).getBytes(UTF_8));
+  private static @Nullable String text(@Nullable Field field) {
+    return field == null ? null : FieldText.text(field);
   }
 
   private static List<String> routingKeys(Map<String, Field> table) {
