@@ -25,7 +25,18 @@ public final class GatewayLimits {
   /** The exclusive queues of one connection. */
   public static final int EXCLUSIVE_QUEUES_MAX = 1_000;
 
-  private GatewayLimits() {}
+  /** Of the names and values of an exchange's or a subscriber's attributes together. */
+  public static final int ATTRIBUTES_BYTES_MAX = 32 << 10;
+
+  /** The subscribers of an exchange that have a filter policy. */
+  public static final int EXCHANGE_POLICIES_MAX = 200;
+
+  /** The subscribers that are URLs, in the cluster and of one exchange. */
+  public static final int URLS_MAX = 500;
+
+  public static final int EXCHANGE_URLS_MAX = 100;
+
+private GatewayLimits() {}
 
   /** Throws LIMIT if the count exceeds the limit. */
   public static void require(String what, long count, long limit) {

@@ -10,6 +10,7 @@ import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -30,29 +31,34 @@ public final class ExchangeEntries {
     return CatalogKind.TAP.key(tap.getResource());
   }
 
-  /** Equal bindings have equal keys, whatever the order of their arguments. */
+  /** Equal bindings have equal keys. A subscriber is identified by its destination alone. */
   public static CatalogKey key(StoredBinding stored) {
     Binding binding = stored.getBinding();
-    List<String> identity = new ArrayList<>();
-    identity.add(binding.getRoutingKey());
-    identity.add(Integer.toString(binding.getArgumentsCount()));
-    new TreeMap<>(binding.getArgumentsMap())
-        .forEach((name, value) -> identity.addAll(List.of(name, value)));
-    identity.addAll(new TreeSet<>(binding.getPresentHeadersList()));
     return CatalogKind.BINDING.key(
         String.join(
             "/",
             stored.getSourceTopic(),
             Integer.toString(binding.getDestinationTypeValue()),
             binding.getResource(),
-            ResourceNames.hash(identity)));
+            ResourceNames.hash(stored.hasSubscriber() ? List.of(binding.getDestination()) : identity(binding))));
+  }
+
+  /** Independent of the order of the arguments. */
+  private static List<String> identity(Binding binding) {
+List<String> identity = new ArrayList<>();
+    identity.add(binding.getRoutingKey());
+    identity.add(Integer.toString(binding.getArgumentsCount()));
+    new TreeMap<>(binding.getArgumentsMap())
+        .forEach((name, value) -> identity.addAll(List.of(name, value)));
+    identity.addAll(new TreeSet<>(binding.getPresentHeadersList()));
+    return identity;
   }
 
   /** Returns the key of the entry that the binding leads to. */
   public static CatalogKey destination(Binding binding) {
     CatalogKind kind =
         switch (binding.getDestinationType()) {
-          case EXCHANGE -> CatalogKind.EXCHANGE;
+          case EXCHANGE, URL -> CatalogKind.EXCHANGE;
           case EXCLUSIVE_QUEUE -> CatalogKind.TAP;
           case QUEUE, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> CatalogKind.QUEUE;
         };

@@ -95,7 +95,7 @@ public final class ExchangeOperations implements ExchangeApi {
 
   private ExchangeSummary summary(
       RequestContext context, CatalogEntry entry, List<Binding> bindings) {
-    Exchange.Builder exchange = ExchangeEntries.exchange(entry).toBuilder();
+    Exchange.Builder exchange = ExchangeEntries.exchange(entry).toBuilder().clearAttributes();
     if (exchange.hasAlternateExchange()) {
       String topic =
           ResourceNames.exchangeTopic(exchange.getVirtualHost(), exchange.getAlternateExchange());
@@ -111,14 +111,8 @@ public final class ExchangeOperations implements ExchangeApi {
 
   private List<Binding> bindings(RequestContext context, Catalog current, CatalogEntry exchange) {
     return ExchangeEntries.bindingsFrom(current, exchange.name()).stream()
-        .map(entry -> ExchangeEntries.binding(entry).getBinding())
-        .filter(
-            binding ->
-                isVisible(
-                    context,
-                    binding.getDestinationType() == Binding.DestinationType.EXCHANGE
-                        ? Resource.topic(binding.getResource())
-                        : Resource.group(binding.getResource())))
+        .map(entry -> ShownBindings.of(ExchangeEntries.binding(entry)))
+        .filter(binding -> ShownBindings.isVisible(authorizer, context, binding))
         .toList();
   }
 

@@ -128,12 +128,7 @@ public final class ClientBindings {
     if (from == null || to == null || (destinationId != 0 && to.id() != destinationId)) {
       return definitions.conflict();
     }
-    GatewayLimits.require(
-        "the number of bindings", routes.bindingCount() + 1L, GatewayLimits.BINDINGS_MAX);
-    GatewayLimits.require(
-        "the number of bindings of an exchange",
-        routes.bindingCount(from.name()) + 1L,
-        GatewayLimits.EXCHANGE_BINDINGS_MAX);
+    definitions.requireRoomForBinding(from.name());
     List<CatalogKey> ends = Stream.of(from.key(), to.key()).distinct().toList();
     CatalogChange change =
         CatalogChange.NONE.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, ends);

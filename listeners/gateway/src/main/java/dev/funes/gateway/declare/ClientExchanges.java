@@ -37,10 +37,7 @@ public final class ClientExchanges {
   public CompletableFuture<Void> declare(ExchangeSpec spec) {
     requireNotDefault(spec.name());
     Exchange wanted = exchange(spec);
-    Resource topic = Resource.topic(wanted.getTopic());
-    return (caller.allows(Operation.DESCRIBE, topic) ? routes.ready() : requireCreate(topic))
-        .thenCompose(_ -> definitions.find(caller.virtualHost(), spec.name()))
-        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
+    return findOrCreate(wanted)
         .thenAccept(
             current ->
                 Equivalence.require(
@@ -49,7 +46,14 @@ public final class ClientExchanges {
                     Equivalence.settings(current)));
   }
 
-  public CompletableFuture<Void> check(String name) {
+  CompletableFuture<Exchange> findOrCreate(Exchange wanted) {
+    Resource topic = Resource.topic(wanted.getTopic());
+    return (caller.allows(Operation.DESCRIBE, topic) ? routes.ready() : requireCreate(topic))
+        .thenCompose(_ -> definitions.find(caller.virtualHost(), wanted.getName()))
+        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted));
+  }
+
+public CompletableFuture<Void> check(String name) {
     if (name.isEmpty()) {
       return completedFuture(null);
     }
@@ -131,7 +135,7 @@ public final class ClientExchanges {
     }
   }
 
-  private Exchange exchange(ExchangeSpec spec) {
+  Exchange exchange(ExchangeSpec spec) {
     GatewayLimits.requireName("an exchange name", spec.name());
     if (spec.type() == ExchangeType.EXCHANGE_TYPE_UNSPECIFIED
         || spec.type() == ExchangeType.UNRECOGNIZED) {

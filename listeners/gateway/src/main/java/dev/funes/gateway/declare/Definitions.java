@@ -94,7 +94,16 @@ public final class Definitions {
         .thenApply(_ -> exchange);
   }
 
-  CompletableFuture<Void> change(CatalogChange change) {
+  void requireRoomForBinding(String sourceTopic) {
+    GatewayLimits.require(
+        "the number of bindings", routes.bindingCount() + 1L, GatewayLimits.BINDINGS_MAX);
+    GatewayLimits.require(
+        "the number of bindings of an exchange",
+        routes.bindingCount(sourceTopic) + 1L,
+        GatewayLimits.EXCHANGE_BINDINGS_MAX);
+  }
+
+CompletableFuture<Void> change(CatalogChange change) {
     return Futures.call(() -> broker.catalog().change(change))
         .thenApply(result -> result instanceof CatalogResult.Changed)
         .exceptionallyCompose(

@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Waits for the broker and the gateway, on a virtual thread. */
-final class Calls {
+public final class Calls {
   private static final long WAIT_SECONDS_MAX = 120;
 
   private Calls() {}
 
   /** Throws {@link GatewayException} if the call fails. An interrupt cancels the call. */
-  static <T> T await(CompletableFuture<T> call) throws InterruptedException {
+  public static <T> T await(CompletableFuture<T> call) throws InterruptedException {
     try {
       return call.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
@@ -30,7 +30,7 @@ final class Calls {
   }
 
   /** True if publishing the same message again would fail again, as with one that is too large. */
-  static boolean isPermanent(GatewayException failure) {
+  public static boolean isPermanent(GatewayException failure) {
     return failure.kind() == GatewayException.Kind.LIMIT
         || failure.kind() == GatewayException.Kind.INVALID;
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** The metrics of the gateway's background work on this node. Thread-safe. */
-final class ForwardMeters {
+public final class ForwardMeters {
   /** What became of a dead letter. */
   enum DeadLetterResult {
     FORWARDED,
@@ -78,7 +78,8 @@ final class ForwardMeters {
     Objects.requireNonNull(swept.get(reason)).increment();
   }
 
-  private static <E extends Enum<E>> Map<E, Counter> counters(
+  /** Registers one counter for each constant, which is the value of the tag. */
+  public static <E extends Enum<E>> Map<E, Counter> counters(
       MeterRegistry registry, String name, String description, String tag, Class<E> values) {
     Map<E, Counter> counters = new EnumMap<>(values);
     for (E value : values.getEnumConstants()) {

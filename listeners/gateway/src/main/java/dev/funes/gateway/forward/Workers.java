@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The virtual threads of the gateway's background work. Thread-safe. */
-final class Workers implements AutoCloseable {
+public final class Workers implements AutoCloseable {
   static final long INTERVAL_MILLIS = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
   private static final long CLOSE_SECONDS_MAX = 5;
 
   /** Work that can be repeated after a failure. */
-  interface Task {
+  public interface Task {
     void run() throws InterruptedException;
   }
 
@@ -41,7 +41,7 @@ final class Workers implements AutoCloseable {
   /**
    * Runs a task on a new thread, unless the node is stopping. Cancel the result to interrupt it.
    */
-  Future<?> start(String action, Task task) {
+  public Future<?> start(String action, Task task) {
     try {
       return threads.submit(() -> attempt(action, task));
     } catch (RejectedExecutionException stopping) {
@@ -50,7 +50,7 @@ final class Workers implements AutoCloseable {
   }
 
   /** Runs a task every second. The result makes it run sooner, and never blocks. */
-  Runnable repeat(String action, Task task) {
+  public Runnable repeat(String action, Task task) {
     Semaphore wakeUps = new Semaphore(0);
     var _ =
         start(

@@ -3,12 +3,17 @@ package dev.funes.gateway.route;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.Notification;
 import dev.funes.gateway.tap.TapAddress;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
+import dev.funes.proto.v1.Subscriber;
 import dev.funes.record.Header;
+import java.net.URL;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,9 +30,11 @@ public final class Router {
   private static final int MATCHED_KEY_LENGTH_MAX = 1_024;
 
   private final Routes routes;
+  private final InstantSource clock;
 
-  public Router(Routes routes) {
+  public Router(Routes routes, InstantSource clock) {
     this.routes = routes;
+    this.clock = clock;
   }
 
   /** Throws INVALID if a binding from an exchange of this type cannot have the arguments. */
@@ -45,8 +52,9 @@ public final class Router {
 
   /** Visits each exchange once, so cycles end. An exchange that does not exist routes nothing. */
   public Targets route(
-      String virtualHost, String exchange, List<String> keys, List<Header> headers) {
-    Targets targets = new Targets(LinkedHashSet.newLinkedHashSet(1), new HashSet<>());
+      String virtualHost, Message message, List<String> keys) {
+    Targets targets = new Targets();
+    String exchange = message.exchange();
     if (exchange.isEmpty()) {
       routeByName(virtualHost, keys, targets);
       return targets;
@@ -64,10 +72,15 @@ public final class Router {
       if (source == null) {
         continue;
       }
+      boolean isFirst = visited.size() == 1;
+      if (isFirst) {
+        targets.setOrdered(source.exchange().getOrdered());
+      }
+      boolean notified = notifySubscribers(source, message, isFirst, targets);
       List<StoredBinding> bindings = new ArrayList<>();
-      source.matcher().match(matched, headers, bindings::add);
+      source.matcher().match(matched, message.headers(), bindings::add);
       bindings.forEach(binding -> follow(binding.getBinding(), targets, topics));
-      if (bindings.isEmpty() && source.exchange().hasAlternateExchange()) {
+      if (bindings.isEmpty() && !notified && source.exchange().hasAlternateExchange()) {
         String alternate = source.exchange().getAlternateExchange();
         if (alternate.isEmpty()) {
           routeByName(virtualHost, matched, targets);
@@ -79,12 +92,33 @@ public final class Router {
     return targets;
   }
 
-  private void follow(Binding binding, Targets targets, Deque<String> topics) {
+  /** URLs read the exchange's topic, which has only what was published to this exchange itself. */
+  private boolean notifySubscribers(Routes.Source source, Message message, boolean isInTopic, Targets targets) {
+    if (source.subscribers().isEmpty()) {
+      return false;
+    }
+    Notification notification = routes.format().read(source.exchange(), message, clock.millis());
+    boolean selected = false;
+    for (Subscribed each : source.subscribers().values()) {
+      Subscriber subscriber = each.subscriber();
+      if (subscriber.hasQueue() && each.selects(notification)) {
+        String queue = each.stored().getBinding().getResource();
+        targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
+        selected = true;
+      } else if (subscriber.hasUrl() && isInTopic && !subscriber.getPending() && !targets.reachesUrl() && each.selects(notification)) {
+        targets.addUrl();
+        selected = true;
+      }
+    }
+    return selected;
+  }
+
+private void follow(Binding binding, Targets targets, Deque<String> topics) {
     switch (binding.getDestinationType()) {
       case EXCHANGE -> topics.add(binding.getResource());
       case EXCLUSIVE_QUEUE -> addTap(binding.getResource(), targets);
       case QUEUE -> targets.queues().add(binding.getResource());
-      case DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
+      case URL, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
     }
   }
 

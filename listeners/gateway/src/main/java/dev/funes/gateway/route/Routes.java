@@ -10,9 +10,12 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.gateway.Futures;
+import dev.funes.gateway.NotificationFormat;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
+import dev.funes.proto.v1.Subscriber;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +37,11 @@ public final class Routes {
   private static final long SYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** An exchange, and the bindings whose source it is. */
-  record Source(long id, Exchange exchange, Matcher matcher, AtomicInteger bindingCount) {}
+  record Source(long id, Exchange exchange, Matcher matcher, Map<String, Subscribed> subscribers, AtomicInteger bindingCount) {}
 
   private final CatalogApi catalog;
+  private final Supplier<NotificationFormat> format = NotificationFormat.installed();
+  private final Map<Long, Subscribed> urls = new ConcurrentHashMap<>();
   private final Map<String, Source> sources = new ConcurrentHashMap<>();
   private final Map<String, StoredTap> taps = new ConcurrentHashMap<>();
   private final AtomicInteger bindingCount = new AtomicInteger();
@@ -108,7 +113,22 @@ public final class Routes {
     return List.copyOf(taps.values());
   }
 
-  public int exchangeCount() {
+  /** Returns the subscribers of the exchange with this topic, by id. */
+  public Map<String, Subscribed> subscribers(String topic) {
+    Source source = sources.get(topic);
+    return source == null ? Map.of() : Collections.unmodifiableMap(source.subscribers());
+  }
+
+  /** Returns all subscribers that are URLs, by the id of their catalog entry. */
+  public Map<Long, Subscribed> urls() {
+    return Collections.unmodifiableMap(urls);
+  }
+
+  public NotificationFormat format() {
+    return format.get();
+  }
+
+public int exchangeCount() {
     return sources.size();
   }
 
@@ -131,7 +151,8 @@ public final class Routes {
     for (CatalogKey key : update.keys()) {
       CatalogEntry before = update.before().get(key);
       if (key.kind() == CatalogKind.BINDING && before != null) {
-        index(ExchangeEntries.binding(before), Matcher::remove, -1);
+        CatalogEntry after = update.after().get(key);
+        remove(before, after != null && after.id() == before.id());
       }
     }
     for (CatalogKey key : update.keys()) {
@@ -145,26 +166,54 @@ public final class Routes {
     for (CatalogKey key : update.keys()) {
       CatalogEntry after = update.after().get(key);
       if (key.kind() == CatalogKind.BINDING && after != null) {
-        index(ExchangeEntries.binding(after), Matcher::add, 1);
+        add(after);
       }
     }
     indexedVersion.accumulateAndGet(update.after().version(), Math::max);
   }
 
-  private void index(StoredBinding binding, BiConsumer<Matcher, StoredBinding> change, int delta) {
+  /** An altered subscriber stays until it is replaced, so that it misses no message. */
+  private void remove(CatalogEntry entry, boolean isAltered) {
+    StoredBinding binding = ExchangeEntries.binding(entry);
     Source source = sources.get(binding.getSourceTopic());
-    if (source != null) {
-      change.accept(source.matcher(), binding);
-      source.bindingCount().addAndGet(delta);
-      bindingCount.addAndGet(delta);
+    if (source == null) {
+      return;
     }
+    if (!binding.hasSubscriber()) {
+      source.matcher().remove(binding);
+    } else if (!isAltered) {
+      source.subscribers().remove(binding.getSubscriber().getId());
+      urls.remove(entry.id());
+    }
+    source.bindingCount().decrementAndGet();
+    bindingCount.decrementAndGet();
+  }
+
+  private void add(CatalogEntry entry) {
+    StoredBinding binding = ExchangeEntries.binding(entry);
+    Source source = sources.get(binding.getSourceTopic());
+    if (source == null) {
+      return;
+    }
+    if (binding.hasSubscriber()) {
+      Subscriber subscriber = binding.getSubscriber();
+      var subscribed = new Subscribed(entry.id(), binding, Subscribed.policyOf(subscriber));
+      source.subscribers().put(subscriber.getId(), subscribed);
+      if (subscriber.hasUrl()) {
+        urls.put(entry.id(), subscribed);
+      }
+    } else {
+      source.matcher().add(binding);
+    }
+    source.bindingCount().incrementAndGet();
+    bindingCount.incrementAndGet();
   }
 
   private static Source source(CatalogEntry entry, @Nullable Source known) {
-    if (known != null && known.id() == entry.id()) {
-      return known; // An exchange's settings never change.
-    }
     Exchange exchange = ExchangeEntries.exchange(entry);
-    return new Source(entry.id(), exchange, Matcher.of(exchange.getType()), new AtomicInteger());
+    if (known != null && known.id() == entry.id()) { // Only its attributes can change.
+      return new Source(entry.id(), exchange, known.matcher(), known.subscribers(), known.bindingCount());
+    }
+    return new Source(entry.id(), exchange, Matcher.of(exchange.getType()), new ConcurrentHashMap<>(), new AtomicInteger());
   }
 }

@@ -1,0 +1,194 @@
+package dev.funes.gateway.declare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.AllowedUrls;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.route.Subscribed;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Binding.DestinationType;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.proto.v1.Subscriber;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the subscribers in the catalog, after the caller has synced and authorized. It fails as
+ * {@link Definitions#change} does. Thread-safe.
+ */
+public final class Subscribers {
+  /** How long the owner of a URL has to confirm. */
+  public static final Duration PENDING_MAX = Duration.ofDays(2);
+
+  /** Longer than a request may take. Also the time until the requests of a crashed node repeat. */
+  private static final long LEASE_MILLIS = 30_000;
+
+  private static final int TOKEN_BYTES = 32;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Broker broker;
+  private final RequestContext node;
+  private final InstantSource clock;
+  private final Routes routes;
+  private final Definitions definitions;
+  private final AllowedUrls allowed;
+
+  public Subscribers(Broker broker, RequestContext node, InstantSource clock, Routes routes, Definitions definitions, AllowedUrls allowed) {
+    this.broker = broker;
+    this.node = node;
+    this.clock = clock;
+    this.routes = routes;
+    this.definitions = definitions;
+    this.allowed = allowed;
+  }
+
+  /** Returns the internal queue on the exchange's topic that a confirmed URL is served from. */
+  public static String queueOf(Subscriber url) {
+    return InternalNames.QUEUE_PREFIX + url.getId();
+  }
+
+  /** Deletes the subscriber, unless it has changed since the caller read it. */
+  public CompletableFuture<Void> remove(Subscribed current) {
+    CatalogEntry entry = unchanged(current);
+    return entry == null ? definitions.conflict() : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
+  }
+
+  CompletableFuture<Subscriber> addQueue(Exchange exchange, Subscriber wanted, Queue queue) {
+    var binding = Binding.newBuilder().setDestinationType(DestinationType.QUEUE).setDestination(wanted.getQueue()).setResource(queue.getName());
+    CatalogEntry to = routes.catalog().get(queue.getQueueId());
+    return to == null ? definitions.conflict() : add(stored(exchange, binding, wanted.toBuilder()), List.of(to));
+  }
+
+  CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted) {
+    var _ = allowed.require(wanted.getUrl());
+    if (exchange.getOrdered()) {
+      throw new GatewayException(Kind.INVALID, "a URL cannot receive messages in order");
+    }
+    byte[] token = new byte[TOKEN_BYTES];
+    RANDOM.nextBytes(token);
+    var binding = Binding.newBuilder().setDestinationType(DestinationType.URL).setDestination(wanted.getUrl()).setResource(exchange.getTopic());
+    var pending = wanted.toBuilder().setPending(true).setToken(HexFormat.of().formatHex(token)).setRequestedMillis(clock.millis());
+    return add(stored(exchange, binding, pending), List.of());
+  }
+
+  CompletableFuture<Void> replace(Subscribed current, Subscriber changed) {
+    validate(current.stored().getSourceTopic(), changed);
+    CatalogEntry entry = unchanged(current);
+    return entry == null ? definitions.conflict() : definitions.change(put(entry, changed));
+  }
+
+  /** Creates the URL's queue in the same change, so it receives every later message. */
+  CompletableFuture<Subscriber> confirm(String topicName, String token) {
+    Subscribed current =
+        routes.subscribers(topicName).values().stream()
+            .filter(each -> each.subscriber().hasUrl())
+            .filter(each -> MessageDigest.isEqual(token.getBytes(UTF_8), each.subscriber().getToken().getBytes(UTF_8)))
+            .findAny()
+            .orElseThrow(() -> new GatewayException(Kind.INVALID, "the token is wrong or has expired"));
+    if (!current.subscriber().getPending()) {
+      return completedFuture(current.subscriber());
+    }
+    CatalogEntry entry = unchanged(current);
+    Topic topic = broker.view().topic(topicName);
+    if (entry == null || topic == null) {
+      return definitions.conflict();
+    }
+    Subscriber confirmed = current.subscriber().toBuilder().setPending(false).build();
+    CatalogKey queue = CatalogKind.QUEUE.key(queueOf(confirmed));
+    return InternalQueues.fromEnd(broker, node, topic, InternalQueues.settings(LEASE_MILLIS))
+        .thenCompose(
+            definition ->
+                definitions.change(put(entry, confirmed).put(queue, CatalogChange.ABSENT, definition.toByteArray(), topic.topicId(), List.of(entry.key()))))
+        .thenApply(_ -> confirmed);
+  }
+
+  static void requireSize(Map<String, String> attributes) {
+    long bytes = Stream.concat(attributes.keySet().stream(), attributes.values().stream()).mapToLong(text -> text.getBytes(UTF_8).length).sum();
+    GatewayLimits.require("the bytes of all attributes and tags", bytes, GatewayLimits.ATTRIBUTES_BYTES_MAX);
+  }
+
+  private CompletableFuture<Subscriber> add(StoredBinding binding, List<CatalogEntry> destination) {
+    String topic = binding.getSourceTopic();
+    CatalogKey key = ExchangeEntries.key(binding);
+    CatalogEntry existing = routes.catalog().get(key);
+    if (existing != null) {
+      Subscriber current = ExchangeEntries.binding(existing).getSubscriber();
+      return current.getPending()
+          ? definitions.change(put(existing, current.toBuilder().setRequestedMillis(clock.millis()).build())).thenApply(_ -> current)
+          : completedFuture(current);
+    }
+    validate(topic, binding.getSubscriber());
+    definitions.requireRoomForBinding(topic);
+    if (binding.getSubscriber().hasUrl()) {
+      GatewayLimits.require("the number of subscribed URLs", routes.urls().size() + 1L, GatewayLimits.URLS_MAX);
+      requireRoom("the number of subscribed URLs of a topic", topic, Subscriber::hasUrl, GatewayLimits.EXCHANGE_URLS_MAX);
+    }
+    List<CatalogKey> parents = new ArrayList<>(List.of(CatalogKind.EXCHANGE.key(topic)));
+    CatalogChange change = CatalogChange.NONE;
+    for (CatalogEntry queue : destination) { // A later queue with this name is not authorized.
+      change = change.require(queue.key(), queue.version());
+      parents.add(queue.key());
+    }
+    return definitions.change(change.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, parents)).thenApply(_ -> binding.getSubscriber());
+  }
+
+  private void validate(String topic, Subscriber subscriber) {
+    requireSize(subscriber.getAttributesMap());
+    if (Subscribed.policyOf(subscriber) != null) {
+      requireRoom(
+          "the number of filter policies of a topic",
+          topic,
+          other -> !other.getFilterPolicy().isEmpty() && !other.getId().equals(subscriber.getId()),
+          GatewayLimits.EXCHANGE_POLICIES_MAX);
+    }
+  }
+
+  private void requireRoom(String what, String topic, Predicate<Subscriber> counted, int limit) {
+    long count = routes.subscribers(topic).values().stream().map(Subscribed::subscriber).filter(counted).count();
+    GatewayLimits.require(what, count + 1, limit);
+  }
+
+  private @Nullable CatalogEntry unchanged(Subscribed current) {
+    CatalogEntry entry = routes.catalog().get(current.entryId());
+    return entry != null && ExchangeEntries.binding(entry).equals(current.stored()) ? entry : null;
+  }
+
+  private static CatalogChange put(CatalogEntry entry, Subscriber changed) {
+    StoredBinding binding = ExchangeEntries.binding(entry).toBuilder().setSubscriber(changed).build();
+    return CatalogChange.NONE.put(entry.key(), entry.version(), binding.toByteArray());
+  }
+
+  private static StoredBinding stored(Exchange exchange, Binding.Builder binding, Subscriber.Builder subscriber) {
+    return StoredBinding.newBuilder()
+        .setSourceTopic(exchange.getTopic())
+        .setBinding(binding)
+        .setSubscriber(subscriber.setId(UUID.randomUUID().toString()))
+        .build();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.funes.gateway.policy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
+import java.io.IOException;
+import java.util.function.Predicate;
+
+/**
+ * Selects messages by a JSON object of their attributes, or by their JSON body. All keys of a policy
+ * must match, and a key matches if one of its conditions does. Immutable.
+ */
+public final class FilterPolicy {
+  public static final int BYTES_MAX = 8 << 10;
+  public static final int KEYS_MAX = 5;
+  public static final int COMBINATIONS_MAX = 150;
+  public static final int DEPTH_MAX = 100;
+
+  private static final String OR = "$or";
+  private static final JsonMapper JSON =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                  .build())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .build();
+
+  /** A part of a policy, with the most keys that one alternative tests. */
+  private record Rule(Predicate<JsonNode> test, int keys, long combinations) {
+    Rule {
+      if (keys > KEYS_MAX) {
+        throw invalid("must not have more than " + KEYS_MAX + " keys");
+      }
+      if (combinations > COMBINATIONS_MAX) {
+        throw invalid("must not have more than " + COMBINATIONS_MAX + " combinations of values");
+      }
+    }
+
+    Rule and(Rule other) {
+      return new Rule(test.and(other.test), keys + other.keys, combinations * other.combinations);
+    }
+
+    Rule or(Rule other) {
+      return new Rule(test.or(other.test), Math.max(keys, other.keys), combinations + other.combinations);
+    }
+  }
+
+  private final Predicate<JsonNode> test;
+
+  private FilterPolicy(Predicate<JsonNode> test) {
+    this.test = test;
+  }
+
+  /**
+   * Throws a {@link GatewayException} that names what is wrong with the text.
+   *
+   * @param onBody true to allow nested objects
+   */
+  public static FilterPolicy parse(String text, boolean onBody) {
+    if (text.getBytes(UTF_8).length > BYTES_MAX) {
+      throw invalid("must not have more than " + BYTES_MAX + " bytes");
+    }
+    try {
+      JsonNode policy = JSON.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(text);
+      return new FilterPolicy(object(policy, onBody).test());
+    } catch (JsonProcessingException e) {
+      throw invalid("is not valid JSON: " + GatewayException.shown(e.getOriginalMessage()));
+    } catch (NumberFormatException e) {
+      throw invalid("has a number that is out of range");
+    }
+  }
+
+  /** Returns a missing node unless the bytes are JSON that nests at most {@link #DEPTH_MAX} deep. */
+  public static JsonNode read(byte[] json) {
+    try {
+      return JSON.readTree(json);
+    } catch (IOException | NumberFormatException notJson) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** Only an object can match. */
+  public boolean matches(JsonNode document) {
+    return document.isObject() && test.test(document);
+  }
+
+  static GatewayException invalid(String problem) {
+    return new GatewayException(Kind.INVALID, "the filter policy " + problem);
+  }
+
+  private static Rule object(JsonNode policy, boolean mayNest) {
+    if (!policy.isObject() || policy.isEmpty()) {
+      throw invalid("must consist of objects with at least one key");
+    }
+    return policy.properties().stream()
+        .map(field -> field(field.getKey(), field.getValue(), mayNest))
+        .reduce(Rule::and)
+        .orElseThrow();
+  }
+
+  private static Rule field(String name, JsonNode value, boolean mayNest) {
+    String shown = "'" + GatewayException.shown(name) + "'";
+    if (name.equals(OR)) {
+      if (!value.isArray() || value.size() < 2) {
+        throw invalid("must have a list of at least two objects in " + OR);
+      }
+      return value.valueStream().map(each -> object(each, mayNest)).reduce(Rule::or).orElseThrow();
+    }
+    if (value.isObject()) {
+      if (!mayNest) {
+        throw invalid("has a nested object in " + shown + ", which only a policy on the body may");
+      }
+      Rule nested = object(value, true);
+      return new Rule(node -> anyElement(node.path(name), nested.test()), nested.keys(), nested.combinations());
+    }
+    if (!value.isArray() || value.isEmpty()) {
+      throw invalid("must have a list with at least one value in " + shown);
+    }
+    Rule conditions =
+        value.valueStream().map(each -> new Rule(Conditions.parse(shown, each), 1, 1)).reduce(Rule::or).orElseThrow();
+    return new Rule(node -> anyElement(node.path(name), conditions.test()), 1, conditions.combinations());
+  }
+
+  /** An array stands for each of its elements, and an empty one for a missing value. */
+  private static boolean anyElement(JsonNode node, Predicate<JsonNode> test) {
+    if (!node.isArray()) {
+      return test.test(node);
+    }
+    for (JsonNode element : node) {
+      if (anyElement(element, test)) {
+        return true;
+      }
+    }
+    return node.isEmpty() && test.test(MissingNode.getInstance());
+  }
+}

@@ -1,0 +1,48 @@
+package dev.funes.gateway.webhook;
+
+import dev.funes.gateway.NotificationFormat;
+import dev.funes.gateway.declare.Subscribers;
+import dev.funes.gateway.forward.Calls;
+import dev.funes.gateway.route.Subscribed;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Subscriber;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Asks the owner of a pending URL to confirm, with the subscriber's retries, and deletes the
+ * subscriber when its time is up. A new leader asks again. Not thread-safe.
+ */
+final class Confirmation {
+  /** No policy retries for longer, so an older request is not repeated by a new leader. */
+  private static final Duration ASKING_MAX = Duration.ofHours(1);
+
+  private final Webhooks.Shared shared;
+  private long requestedMillis;
+  private int attempts;
+  private long dueMillis;
+
+  Confirmation(Webhooks.Shared shared) {
+    this.shared = shared;
+  }
+
+  /** Does what is due now. */
+  void advance(Exchange exchange, Subscribed pending) throws InterruptedException {
+    Subscriber subscriber = pending.subscriber();
+    if (subscriber.getRequestedMillis() != requestedMillis) {
+      requestedMillis = subscriber.getRequestedMillis();
+      attempts = 0;
+      dueMillis = 0;
+    }
+    long now = shared.clock().millis();
+    if (now - requestedMillis > Subscribers.PENDING_MAX.toMillis()) {
+      Calls.await(shared.subscribers().remove(pending));
+    } else if (now >= dueMillis && now - requestedMillis <= ASKING_MAX.toMillis() && shared.poster().allows(subscriber.getUrl())) {
+      NotificationFormat format = shared.node().routes().format();
+      Poster.Result result = shared.poster().post(subscriber.getUrl(), format.confirmation(exchange, subscriber));
+      List<Duration> delays = format.pacing(exchange, subscriber).retryDelays();
+      dueMillis = result == Poster.Result.FAILED && attempts < delays.size() ? shared.clock().millis() + delays.get(attempts).toMillis() : Long.MAX_VALUE;
+      attempts++;
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package dev.funes.gateway.webhook;
+
+import static dev.funes.gateway.forward.Calls.await;
+
+import dev.funes.gateway.AllowedUrls;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.Notification;
+import dev.funes.gateway.NotificationFormat;
+import dev.funes.gateway.declare.Subscribers;
+import dev.funes.gateway.forward.Calls;
+import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.Workers;
+import dev.funes.gateway.route.Subscribed;
+import dev.funes.gateway.webhook.WebhookMeters.Outcome;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.ReceiveRequest;
+import dev.funes.proto.v1.SettleRequest;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.proto.v1.Subscriber;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves one URL until it is unsubscribed, at least once and in no particular order. The URL's
+ * internal queue stores the position, the number of attempts and the time of each retry, so another
+ * node can continue. The task runs until it fails or is interrupted.
+ */
+final class Webhook implements Workers.Task {
+  private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
+  private static final int REQUESTS_MAX = 16;
+  private static final int RECEIVE_BYTES_MAX = 64 << 10;
+
+  /** Roughly the heap that a request takes besides its record. */
+  private static final int REQUEST_OVERHEAD_BYTES = 16 << 10;
+
+  private static final int CHARGED_BYTES_MAX = 4 << 20;
+  private static final long WAIT_MILLIS = 20_000;
+  private static final long IDLE_MILLIS = 200;
+
+  private final Webhooks.Shared shared;
+  private final ForwardContext node;
+  private final long entryId;
+  private final Semaphore slots = new Semaphore(REQUESTS_MAX);
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+  /** The subscriber and its exchange as they are now. */
+  private record Current(Exchange exchange, Subscribed subscribed) {
+    Subscriber subscriber() {
+      return subscribed.subscriber();
+    }
+  }
+
+  Webhook(Webhooks.Shared shared, long entryId) {
+    this.shared = shared;
+    this.node = shared.node();
+    this.entryId = entryId;
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    await(node.routes().sync());
+    var confirmation = new Confirmation(shared);
+    for (Current current = current(); current != null; current = current()) {
+      boolean isAllowed = shared.poster().allows(current.subscriber().getUrl());
+      if (!isAllowed) {
+        warn(current, "is not called, because this node's " + AllowedUrls.SETTING + " does not allow it");
+      }
+      if (current.subscriber().getPending()) {
+        confirmation.advance(current.exchange(), current.subscribed());
+      }
+      if (isAllowed && !current.subscriber().getPending()) {
+        receive(current);
+      } else {
+        Thread.sleep(IDLE_MILLIS);
+      }
+    }
+  }
+
+  private void receive(Current current) throws InterruptedException {
+    int rate = pacing(current).requestsPerSecondMax();
+    slots.acquire();
+    slots.release();
+    var request =
+        ReceiveRequest.newBuilder()
+            .setQueue(Subscribers.queueOf(current.subscriber()))
+            .setRecordsMax(Math.min(slots.availablePermits(), rate == 0 ? REQUESTS_MAX : rate))
+            .setBytesMax(RECEIVE_BYTES_MAX)
+            .setWaitMillis(WAIT_MILLIS);
+    int lacking = start(await(node.broker().queues().receive(node.own(), request.build())).getDeliveriesList(), rate);
+    if (lacking > 0) { // Waits without a lease, which could run out meanwhile.
+      
+      shared.bytes().acquire(lacking);
+      shared.bytes().release(lacking);
+    }
+  }
+
+  /** Returns the bytes that a record was returned to the queue for; 0 if all have started. */
+  private int start(List<Delivery> deliveries, int rate) throws InterruptedException {
+    await(node.routes().ready());
+    Current current = current(); // The filter policy may have changed during the wait.
+    if (current == null) {
+      return 0;
+    }
+    List<Settlement> unsent = new ArrayList<>();
+    int lacking = 0;
+    for (Delivery delivery : deliveries) {
+      Notification notification = read(current.exchange(), delivery);
+      int bytes = Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
+      if (!current.subscribed().selects(notification)) {
+        shared.meters().count(Outcome.FILTERED);
+        unsent.add(settlement(delivery, Settlement.Action.ACK).build());
+      } else if (shared.bytes().tryAcquire(bytes)) {
+        slots.acquireUninterruptibly(); // Never waits: only this thread takes slots.
+        var _ =
+            shared.workers().start(
+                "call a URL",
+                () -> {
+                  try {
+                    settle(current, List.of(deliver(current, delivery, notification).build()));
+                  } finally {
+                    shared.bytes().release(bytes);
+                    slots.release();
+                  }
+                });
+        if (rate > 0) {
+          Thread.sleep(Duration.ofSeconds(1).dividedBy(rate));
+        }
+      } else {
+        lacking = bytes;
+        unsent.add(settlement(delivery, Settlement.Action.RETURN).build());
+      }
+    }
+    settle(current, unsent);
+    return lacking;
+  }
+
+  private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification) throws InterruptedException {
+    Subscriber subscriber = current.subscriber();
+    Poster.Result result = shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
+    List<Duration> delays = pacing(current).retryDelays();
+    int retries = delivery.getDeliveryCount() - 1;
+    if (result == Poster.Result.FAILED && retries < delays.size()) {
+      return settlement(delivery, Settlement.Action.NACK).setMillis(delays.get(retries).toMillis());
+    }
+    shared.meters().count(result == Poster.Result.ACCEPTED ? Outcome.DELIVERED : giveUp(current, notification));
+    return settlement(delivery, Settlement.Action.ACK);
+  }
+
+  /** Throws if the dead-letter queue is unavailable, so the message comes back after its lease. */
+  private Outcome giveUp(Current current, Notification notification) throws InterruptedException {
+    Queue queue = node.broker().queueLookup().byId(current.subscriber().getDeadLetterQueueId());
+    String cause = "it has no dead-letter queue";
+    if (queue != null) {
+      Message message = notification.toQueue(current.subscriber());
+      try {
+        await(node.dispatcher().append(queue.getTopic(), message.key(), message.value(), message.recordHeaders()));
+        return Outcome.DEAD_LETTER;
+      } catch (GatewayException e) {
+        if (!Calls.isPermanent(e)) {
+          throw e;
+        }
+        cause = "its dead-letter queue rejects them: " + e.getMessage();
+      }
+    }
+    warn(current, "does not accept messages, which are discarded because " + cause);
+    return Outcome.DISCARDED;
+  }
+
+  private Notification read(Exchange exchange, Delivery delivery) {
+    return node.routes().format().read(exchange, StoredMessages.of(exchange, delivery), delivery.getRecord().getTimestampMillis());
+  }
+
+  private void settle(Current current, List<Settlement> settlements) throws InterruptedException {
+    if (!settlements.isEmpty()) {
+      var request = SettleRequest.newBuilder().setQueue(Subscribers.queueOf(current.subscriber())).addAllSettlements(settlements);
+      await(node.broker().queues().settle(node.own(), request.build()));
+    }
+  }
+
+  private NotificationFormat.Pacing pacing(Current current) {
+    return node.routes().format().pacing(current.exchange(), current.subscriber());
+  }
+
+  private @Nullable Current current() {
+    Subscribed url = node.routes().urls().get(entryId);
+    Exchange exchange = url == null ? null : node.routes().exchangeOfTopic(url.stored().getSourceTopic());
+    return url == null || exchange == null ? null : new Current(exchange, url);
+  }
+
+  /** The URL is left out, because it may contain a secret. */
+  private void warn(Current current, String problem) {
+    if (!hasWarned.getAndSet(true)) {
+      LOG.warn("the URL of subscription {} to topic {} {}", current.subscriber().getId(), current.exchange().getTopic(), problem);
+    }
+  }
+
+  private static Settlement.Builder settlement(Delivery delivery, Settlement.Action action) {
+    return Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
+  }
+}

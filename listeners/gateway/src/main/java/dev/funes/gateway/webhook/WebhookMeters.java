@@ -1,0 +1,35 @@
+package dev.funes.gateway.webhook;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.gateway.forward.ForwardMeters;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+
+/** The metrics of this node's deliveries to URLs. Thread-safe. */
+final class WebhookMeters {
+  /** What became of a message for one URL. */
+  enum Outcome {
+    DELIVERED,
+    FILTERED,
+    DEAD_LETTER,
+    DISCARDED
+  }
+
+  private final Map<Poster.Result, Counter> requests;
+  private final Map<Outcome, Counter> messages;
+
+  WebhookMeters(MeterRegistry registry) {
+    requests = ForwardMeters.counters(registry, "gateway.http.requests", "Requests that this node has sent to subscribed URLs", "result", Poster.Result.class);
+    messages = ForwardMeters.counters(registry, "gateway.http.messages", "Messages for subscribed URLs that this node has finished", "result", Outcome.class);
+  }
+
+  void count(Poster.Result result) {
+    requireNonNull(requests.get(result)).increment();
+  }
+
+  void count(Outcome outcome) {
+    requireNonNull(messages.get(outcome)).increment();
+  }
+}
