@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * prefix, and its path starts with the prefix's path segments. Immutable.
  */
 public final class AllowedUrls {
-  public static final String SETTING = "aws-http-allowed-urls";
+  public static final String SETTING = "aws-allowed-urls";
   public static final int LENGTH_MAX = 2_048;
 
   /** What a server might resolve to a place outside of the prefix, in a decoded path. */

@@ -87,9 +87,7 @@ public final class Subscribers {
 
   CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted) {
     var _ = allowed.require(wanted.getUrl());
-    if (exchange.getOrdered()) {
-      throw new GatewayException(Kind.INVALID, "a URL cannot receive messages in order");
-    }
+    
     byte[] token = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(token);
     var binding = Binding.newBuilder().setDestinationType(DestinationType.URL).setDestination(wanted.getUrl()).setResource(exchange.getTopic());

@@ -10,6 +10,7 @@ import dev.funes.gateway.NotificationFormat;
 import dev.funes.gateway.declare.Subscribers;
 import dev.funes.gateway.forward.Calls;
 import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.StoredMessages;
 import dev.funes.gateway.forward.Workers;
 import dev.funes.gateway.route.Subscribed;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;
@@ -176,7 +177,7 @@ final class Webhook implements Workers.Task {
   }
 
   private Notification read(Exchange exchange, Delivery delivery) {
-    return node.routes().format().read(exchange, StoredMessages.of(exchange, delivery), delivery.getRecord().getTimestampMillis());
+    return node.routes().format().read(exchange, StoredMessages.identified(exchange, delivery), delivery.getRecord().getTimestampMillis());
   }
 
   private void settle(Current current, List<Settlement> settlements) throws InterruptedException {

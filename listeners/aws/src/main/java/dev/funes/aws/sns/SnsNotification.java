@@ -1,0 +1,141 @@
+package dev.funes.aws.sns;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.funes.aws.api.AwsText;
+import dev.funes.aws.message.AwsHeaders;
+import dev.funes.aws.message.FifoIds;
+import dev.funes.aws.message.MessageAttribute;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.Notification;
+import dev.funes.gateway.policy.FilterPolicy;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Subscriber;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Renders a message, which any protocol may have published, once for each form that is needed. */
+final class SnsNotification implements Notification {
+  static final String ARRAY = "String.Array";
+
+  private static final String TYPE = "Notification";
+
+  /** The headers that queues act on, which an envelope keeps. */
+  private static final Set<String> KEPT =
+      Set.of(MessageHeaders.MESSAGE_ID, MessageHeaders.DEDUP_ID, MessageHeaders.DELIVER_AT, MessageHeaders.EXPIRES_AT, AwsHeaders.DEDUPLICATION_ID, AwsHeaders.TRACE);
+
+  private record Form(String protocol, boolean raw) {}
+
+  private final Exchange topic;
+  private final Message message;
+  private final long timestampMillis;
+  private final String id;
+  private final Map<Form, Message> copies = new HashMap<>();
+  private final Map<String, JsonNode> parsedBodies = new HashMap<>();
+  private @Nullable JsonNode parsedAttributes;
+
+  SnsNotification(Exchange topic, Message message, long timestampMillis) {
+    this.topic = topic;
+    this.message = message;
+    this.timestampMillis = timestampMillis;
+    this.id = header(MessageHeaders.MESSAGE_ID).orElseGet(AwsText::newId);
+  }
+
+  @Override
+  public JsonNode filtered(Subscriber subscriber) {
+    if (subscriber.getFiltersBody()) {
+      return parsedBodies.computeIfAbsent(SubscriptionAttributes.protocol(subscriber), protocol -> FilterPolicy.read(body(protocol)));
+    }
+    if (parsedAttributes == null) {
+      ObjectNode values = JsonNodeFactory.instance.objectNode();
+      attributes().stream().filter(each -> !each.isBinary()).forEach(each -> values.set(each.name(), value(each)));
+      parsedAttributes = values;
+    }
+    return parsedAttributes;
+  }
+
+  @Override
+  public Message toQueue(Subscriber subscriber) {
+    return copies.computeIfAbsent(new Form(SubscriptionAttributes.protocol(subscriber), subscriber.getRaw()), this::copy);
+  }
+
+  @Override
+  public Post toUrl(Subscriber subscriber) {
+    String protocol = SubscriptionAttributes.protocol(subscriber);
+    Map<String, String> headers = Envelopes.httpHeaders(TYPE, id, topic, subscriber);
+    if (subscriber.getRaw()) {
+      headers.put("x-amz-sns-rawdelivery", "true");
+      return new Post(headers, body(protocol));
+    }
+    String link = Envelopes.link(subscriber, "Unsubscribe", "SubscriptionArn", SnsArns.subscription(topic.getName(), subscriber));
+    return new Post(headers, Envelopes.bytes(envelope(protocol).put("UnsubscribeURL", link)));
+  }
+
+  private Message copy(Form form) {
+    List<Header> headers =
+        message.headers().stream().filter(each -> form.raw() ? !each.name().startsWith(Publication.BODY_FOR) : KEPT.contains(each.name())).toList();
+    byte[] value = form.raw() ? body(form.protocol()) : Envelopes.bytes(envelope(form.protocol()));
+    return new Message(message.exchange(), message.routingKey(), message.key(), value, headers);
+  }
+
+  private ObjectNode envelope(String protocol) {
+    ObjectNode envelope = Envelopes.start(TYPE, id, topic, timestampMillis);
+    header(MessageHeaders.SEQUENCE)
+        .filter(offset -> topic.getOrdered() && offset.matches("[0-9]{1,18}"))
+        .ifPresent(offset -> envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
+    header(Publication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
+    byte[] body = body(protocol);
+    String text = new String(body, UTF_8);
+    List<MessageAttribute> attributes = new ArrayList<>(attributes());
+    if (!Arrays.equals(text.getBytes(UTF_8), body)) {
+      text = Base64.getEncoder().encodeToString(body);
+      attributes.add(MessageAttribute.ofText("funes-encoding", "base64"));
+    }
+    envelope.put("Message", text);
+    for (MessageAttribute each : attributes) {
+      envelope.withObjectProperty("MessageAttributes").putObject(each.name()).put("Type", each.dataType()).put("Value", each.text());
+    }
+    return envelope;
+  }
+
+  private byte[] body(String protocol) {
+    String name = Publication.BODY_FOR + protocol;
+    byte[] body = message.value();
+    for (Header header : message.headers()) {
+      if (header.name().equals(name)) {
+        body = header.value();
+      }
+    }
+    return body == null ? new byte[0] : body;
+  }
+
+  private List<MessageAttribute> attributes() {
+    return AwsHeaders.attributes(message.headers()).all();
+  }
+
+  private Optional<String> header(String name) {
+    return AwsHeaders.find(message.headers(), name);
+  }
+
+  private static JsonNode value(MessageAttribute attribute) {
+    if (attribute.dataType().startsWith("Number")) {
+      return DecimalNode.valueOf(new BigDecimal(attribute.text()));
+    }
+    return attribute.dataType().equals(ARRAY) ? FilterPolicy.read(attribute.value()) : TextNode.valueOf(attribute.text());
+  }
+}

@@ -1,0 +1,94 @@
+package dev.funes.aws.sns;
+
+import dev.funes.aws.api.AwsCall;
+import dev.funes.aws.api.AwsException;
+import dev.funes.aws.api.AwsText;
+import dev.funes.aws.api.Params;
+import dev.funes.aws.api.Result;
+import dev.funes.aws.api.Shape;
+import dev.funes.proto.v1.Exchange;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The tags of a topic, which are attributes of its exchange. */
+final class Tags {
+  private static final String PREFIX = "tag.";
+  private static final Shape TAGS = Shape.members("Tags");
+  private static final int COUNT_MAX = 50;
+  private static final int KEY_LENGTH_MAX = 128;
+  private static final int VALUE_LENGTH_MAX = 256;
+
+  private Tags() {}
+
+  static CompletableFuture<Result> add(AwsCall call) {
+    Map<String, String> tags = read(call.params());
+    return alter(call, topic -> with(topic.getAttributesMap(), tags));
+  }
+
+  static CompletableFuture<Result> remove(AwsCall call) {
+    List<String> keys = call.params().texts(Shape.members("TagKeys"));
+    return alter(
+        call,
+        topic -> {
+          Map<String, String> rest = new HashMap<>(topic.getAttributesMap());
+          keys.forEach(key -> rest.remove(PREFIX + key));
+          return rest;
+        });
+  }
+
+  static CompletableFuture<Result> list(AwsCall call) {
+    return call.gateway().notifications()
+        .describe(SnsArns.topicName(call.params(), "ResourceArn"), true)
+        .thenApply(
+            topic ->
+                new Result().put(
+                    TAGS,
+                    new TreeMap<>(topic.getAttributesMap()).entrySet().stream()
+                        .filter(each -> each.getKey().startsWith(PREFIX))
+                        .map(tag -> new Result().put("Key", tag.getKey().substring(PREFIX.length())).put("Value", tag.getValue()))
+                        .toList()))
+        .exceptionally(Tags::fail);
+  }
+
+  static Map<String, String> read(Params params) {
+    Map<String, String> tags = new HashMap<>();
+    for (Params tag : params.structures(TAGS)) {
+      String key = tag.required("Key");
+      String value = tag.text("Value").orElse("");
+      if (key.length() > KEY_LENGTH_MAX || value.length() > VALUE_LENGTH_MAX || AwsText.firstForbidden(key + " " + value) >= 0) {
+        throw SnsErrors.invalid(
+            "the tag %s must have a key of at most %d characters, a value of at most %d, and no control characters".formatted(AwsText.quoted(key), KEY_LENGTH_MAX, VALUE_LENGTH_MAX));
+      }
+      if (tags.put(key, value) != null) {
+        throw SnsErrors.invalid("two tags have the key " + AwsText.quoted(key));
+      }
+    }
+    return tags;
+  }
+
+  /** Returns the exchange's attributes with the tags. */
+  static Map<String, String> with(Map<String, String> stored, Map<String, String> tags) {
+    Map<String, String> changed = new HashMap<>(stored);
+    tags.forEach((key, value) -> changed.put(PREFIX + key, value));
+    if (changed.keySet().stream().filter(name -> name.startsWith(PREFIX)).count() > COUNT_MAX) {
+      throw new AwsException(400, "TagLimitExceeded", "a topic must have at most " + COUNT_MAX + " tags");
+    }
+    return changed;
+  }
+
+  private static CompletableFuture<Result> alter(AwsCall call, Function<Exchange, Map<String, String>> change) {
+    return call.gateway().notifications()
+        .alter(SnsArns.topicName(call.params(), "ResourceArn"), change)
+        .thenApply(_ -> new Result())
+        .exceptionally(Tags::fail);
+  }
+
+  private static Result fail(Throwable failure) {
+    AwsException error = SnsErrors.explain(failure);
+    throw error.code().equals("NotFound") ? new AwsException(404, "ResourceNotFound", error.getMessage()) : error;
+  }
+}
