@@ -1,5 +1,6 @@
 package dev.funes.gateway;
 
+import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.GatewayException.Kind;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -24,7 +25,12 @@ public final class AllowedUrls {
     this.prefixes = prefixes.stream().map(AllowedUrls::prefix).toList();
   }
 
-  /** Returns the parsed URL. Throws INVALID if it is malformed, and ACCESS_DENIED if not allowed. */
+  /** Reads the node's setting. A node without the AWS port allows no URL. */
+  public static AllowedUrls of(ListenerContext node) {
+    return new AllowedUrls(node.address("aws").map(address -> address.setting("allowed-urls")).orElse(List.of()));
+  }
+
+/** Returns the parsed URL. Throws INVALID if it is malformed, and ACCESS_DENIED if not allowed. */
   public URI require(String url) {
     URI parsed = parse(url);
     if (prefixes.stream().noneMatch(prefix -> covers(prefix, parsed))) {

@@ -21,7 +21,10 @@ public interface GatewayClient {
   /** Succeeds if the exchange does not exist. */
   CompletableFuture<Void> deleteExchange(String name, boolean ifUnused);
 
-  /** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
+  /** Returns the operations on subscribers, which are bindings with filter policies. */
+  Notifications notifications();
+
+/** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
   CompletableFuture<QueueStatus> declareQueue(QueueSpec queue);
 
   /** Fails with NOT_FOUND unless the queue exists. */

@@ -7,8 +7,11 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
@@ -60,7 +63,10 @@ public final class Definitions {
         .thenCompose(
             found -> {
               Optional<Exchange> builtIn = builtIn(virtualHost, name);
-              return found.isPresent() || builtIn.isEmpty()
+              if (found.isPresent() && found.get().getOrdered()) {
+                return Futures.retry(() -> requireRouter(topic)).thenApply(_ -> found);
+              }
+return found.isPresent() || builtIn.isEmpty()
                   ? completedFuture(found)
                   : Futures.retry(() -> createIfAbsent(builtIn.get())).thenApply(Optional::of);
             });
@@ -127,7 +133,17 @@ CompletableFuture<Void> change(CatalogChange change) {
                         "other clients keep changing the same exchange or queue")));
   }
 
-  private static Optional<Exchange> builtIn(String virtualHost, String name) {
+  /** The router of an attached topic starts at its end, and would skip a message before that. */
+  private CompletableFuture<Void> requireRouter(String topic) {
+    Catalog catalog = routes.catalog();
+    CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
+    if (entry != null && !entry.ownsTopic() && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null) {
+      throw new GatewayException(GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
+    }
+    return completedFuture(null);
+  }
+
+private static Optional<Exchange> builtIn(String virtualHost, String name) {
     return Optional.ofNullable(BUILT_IN.get(name))
         .map(
             type ->

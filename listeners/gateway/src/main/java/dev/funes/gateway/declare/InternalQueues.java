@@ -1,16 +1,19 @@
 package dev.funes.gateway.declare;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.Subscriber;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,7 +21,17 @@ import java.util.concurrent.CompletableFuture;
 public final class InternalQueues {
   private InternalQueues() {}
 
-  /** Records are delivered until the gateway acks them. */
+  /** Returns the name of the queue from which the records of an exchange's topic are routed. */
+  public static String ofRouter(CatalogEntry exchange) {
+    return InternalNames.QUEUE_PREFIX + exchange.id();
+  }
+
+  /** Returns the name of the queue from which a confirmed URL is served. */
+  public static String ofUrl(Subscriber url) {
+    return InternalNames.QUEUE_PREFIX + url.getId();
+  }
+
+/** Records are delivered until the gateway acks them. */
   public static QueueSettings settings(long leaseMillis) {
     return QueueRules.DEFAULTS.toBuilder()
         .setLeaseMillis(leaseMillis)

@@ -68,10 +68,7 @@ public final class Subscribers {
     this.allowed = allowed;
   }
 
-  /** Returns the internal queue on the exchange's topic that a confirmed URL is served from. */
-  public static String queueOf(Subscriber url) {
-    return InternalNames.QUEUE_PREFIX + url.getId();
-  }
+  
 
   /** Deletes the subscriber, unless it has changed since the caller read it. */
   public CompletableFuture<Void> remove(Subscribed current) {
@@ -118,7 +115,7 @@ public final class Subscribers {
       return definitions.conflict();
     }
     Subscriber confirmed = current.subscriber().toBuilder().setPending(false).build();
-    CatalogKey queue = CatalogKind.QUEUE.key(queueOf(confirmed));
+    CatalogKey queue = CatalogKind.QUEUE.key(InternalQueues.ofUrl(confirmed));
     return InternalQueues.fromEnd(broker, node, topic, InternalQueues.settings(LEASE_MILLIS))
         .thenCompose(
             definition ->

@@ -12,11 +12,13 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * Routes the records that producers write directly to the topic of one exchange, at least once. An
  * internal queue selects them and stores the position. The catalog deletes it with the exchange.
  * The task runs until it fails or is interrupted.
+ *
+ * <p>For an ordered exchange it routes every record. The queue is then ordered by key, so a new
+ * leader cannot overtake the records that the old one has leased.
  */
 final class ExchangeRouter implements Workers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
@@ -53,7 +58,13 @@ final class ExchangeRouter implements Workers.Task {
     this.meters = meters;
     this.entry = entry;
     this.exchange = ExchangeEntries.exchange(entry);
-    this.queue = InternalNames.QUEUE_PREFIX + entry.id();
+    this.queue = InternalQueues.ofRouter(entry);
+  }
+
+  static List<LeaderTasks.Job> jobs(ForwardContext node, ForwardMeters meters) {
+    return node.routes().catalog().scan(CatalogKind.EXCHANGE, "").stream()
+        .map(entry -> new LeaderTasks.Job(entry.id(), entry.name(), () -> new ExchangeRouter(node, meters, entry)))
+        .toList();
   }
 
   @Override
@@ -69,7 +80,7 @@ final class ExchangeRouter implements Workers.Task {
             .setQueue(queue)
             .setRecordsMax(RECORDS_MAX)
             .setBytesMax(BYTES_MAX)
-            .setWaitMillis(WAIT_MILLIS)
+            .setWaitMillis(WAIT_MILLIS).setBatchKeys(exchange.getOrdered())
             .build();
     while (true) {
       var response = await(node.broker().queues().receive(node.own(), request));
@@ -81,25 +92,16 @@ final class ExchangeRouter implements Workers.Task {
 
   /** The records that a topic had before it became the exchange's are not routed. */
   private void createQueue() throws InterruptedException {
-    var settings =
-        QueueRules.DEFAULTS.toBuilder()
-            .setFilter(UNROUTED)
-            .setLeaseMillis(LEASE_MILLIS)
-            .setDeliveriesMax(-1)
-            .setDeadLetters(
-                DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.DISCARD));
-    var definition =
-        Queue.newBuilder().setTopic(exchange.getTopic()).setInternal(true).setSettings(settings);
+    QueueSettings settings =
+        InternalQueues.settings(LEASE_MILLIS).toBuilder()
+            .setFilter(exchange.getOrdered() ? "" : UNROUTED)
+            .setOrderedByKey(exchange.getOrdered())
+            .build();
     Topic topic = node.broker().view().topic(entry.topicId());
-    if (topic != null && !entry.ownsTopic()) {
-      List<OffsetQuery> ends =
-          topic
-              .partitions()
-              .map(each -> OffsetQuery.latest(topic.name(), each.partition()))
-              .toList();
-      await(node.broker().log().listOffsets(node.own(), ends))
-          .forEach(end -> definition.addStartOffsets(end.offset()));
-    }
+    Queue definition =
+        topic == null || entry.ownsTopic()
+            ? InternalQueues.fromStart(exchange.getTopic(), settings)
+            : await(InternalQueues.fromEnd(node.broker(), node.own(), topic, settings));
     CatalogEntry current = node.routes().catalog().get(entry.id());
     if (current != null) {
       // After a conflict, another node has created the queue, or the next receive fails.
@@ -109,7 +111,7 @@ final class ExchangeRouter implements Workers.Task {
               .put(
                   CatalogKind.QUEUE.key(queue),
                   CatalogChange.ABSENT,
-                  definition.build().toByteArray(),
+                  definition.toByteArray(),
                   entry.topicId(),
                   List.of(entry.key()));
       await(node.broker().catalog().change(change));
@@ -146,10 +148,7 @@ final class ExchangeRouter implements Workers.Task {
   }
 
   private CompletableFuture<Boolean> publish(Delivery delivery) {
-    Message read = Message.of(delivery.getRecord(), "");
-    var message =
-        new Message(
-            exchange.getName(), read.routingKey(), read.key(), read.value(), read.headers());
+    Message message = StoredMessages.toRoute(exchange, delivery);
     return node.dispatcher().forward(exchange.getVirtualHost(), message, _ -> false, false);
   }
 

@@ -10,6 +10,7 @@ import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Notifications;
 import dev.funes.gateway.Published;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
@@ -38,6 +39,7 @@ import java.util.function.Supplier;
  */
 final class LocalClient implements GatewayClient {
   private final ClientExchanges exchanges;
+  private final Notifications notifications;
   private final ClientQueues queues;
   private final ExclusiveQueues exclusive;
   private final ClientBindings bindings;
@@ -51,7 +53,7 @@ final class LocalClient implements GatewayClient {
   private volatile boolean closing;
 
   LocalClient(
-      ClientExchanges exchanges,
+      ClientExchanges exchanges, Notifications notifications,
       ClientQueues queues,
       ExclusiveQueues exclusive,
       ClientBindings bindings,
@@ -59,6 +61,7 @@ final class LocalClient implements GatewayClient {
       ClientConsumers consumers,
       Runnable onClosed) {
     this.exchanges = exchanges;
+    this.notifications = notifications;
     this.queues = queues;
     this.exclusive = exclusive;
     this.bindings = bindings;
@@ -83,6 +86,11 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
+  public Notifications notifications() {
+    return notifications;
+  }
+
+@Override
   public CompletableFuture<QueueStatus> declareQueue(QueueSpec queue) {
     return run(() -> queues.declare(queue));
   }

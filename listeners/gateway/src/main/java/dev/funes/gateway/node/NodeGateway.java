@@ -5,6 +5,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.NodeId;
+import dev.funes.gateway.AllowedUrls;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.Gateway;
@@ -14,16 +15,19 @@ import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.consume.ClientConsumers;
 import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
+import dev.funes.gateway.declare.ClientNotifications;
 import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.Removals;
+import dev.funes.gateway.declare.Subscribers;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.Forwarding;
 import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.tap.Taps;
+import dev.funes.gateway.webhook.Webhooks;
 import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -50,6 +54,8 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final Dispatcher dispatcher;
   private final Taps taps;
   private final Forwarding forwarding;
+  private final Subscribers subscribers;
+  private final Webhooks webhooks;
   private final AtomicLong connected = new AtomicLong();
   private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
 
@@ -63,9 +69,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.removals = new Removals(broker, own, routes, definitions);
     this.dispatcher = new Dispatcher(node, this::ownContext, routes, definitions);
     this.taps = new Taps(broker, own, this.self, node.clock());
-    this.forwarding =
-        new Forwarding(
-            new ForwardContext(
+    var background = new ForwardContext(
                 broker,
                 own,
                 this.self,
@@ -74,7 +78,11 @@ final class NodeGateway implements Gateway, NodeService.Running {
                 dispatcher,
                 removals,
                 taps,
-                clients::contains));
+                clients::contains);
+    this.forwarding = new Forwarding(background);
+    AllowedUrls allowed = AllowedUrls.of(node);
+    this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);
+    this.webhooks = new Webhooks(background, node.clock(), subscribers, allowed);
     MeterRegistry registry = broker.metrics().registry();
     Gauge.builder("gateway.exchanges", routes, Routes::exchangeCount)
         .description("Exchanges in the cluster")
@@ -100,7 +108,8 @@ final class NodeGateway implements Gateway, NodeService.Running {
 
   @Override
   public void close() {
-    forwarding.close();
+    webhooks.close();
+forwarding.close();
     taps.close();
     dispatcher.close();
     own.connection().close();
@@ -111,9 +120,11 @@ final class NodeGateway implements Gateway, NodeService.Running {
     var owner = new DeclaredQueue.Owner(self, taps.incarnation(), number);
     var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);
     var queues = new ClientQueues(caller, routes, definitions, removals, exclusive);
+    var exchanges = new ClientExchanges(caller, routes, definitions, removals);
     clients.add(owner);
     return new LocalClient(
-        new ClientExchanges(caller, routes, definitions, removals),
+        exchanges,
+        new ClientNotifications(caller, routes, definitions, subscribers, exchanges, queues),
         queues,
         exclusive,
         new ClientBindings(caller, routes, definitions, removals, queues),

@@ -98,7 +98,7 @@ public final class Dispatcher implements AutoCloseable {
     this.node = node;
     this.contexts = contexts;
     this.routes = routes;
-    this.router = new Router(routes);
+    this.router = new Router(routes, node.clock());
     this.definitions = definitions;
     MeterRegistry registry = node.broker().metrics().registry();
     this.routed = counter(registry, "routed");
@@ -136,10 +136,9 @@ public final class Dispatcher implements AutoCloseable {
           Targets targets =
               router.route(
                   virtualHost,
-                  message.exchange(),
-                  List.of(message.routingKey()),
-                  message.headers());
+                  message, List.of(message.routingKey()));
           targets.queues().removeIf(skipQueue);
+          targets.notified().removeIf(each -> skipQueue.test(each.queue()));
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
           String kept = keepInExchangeTopic && routes.exchangeOfTopic(topic) != null ? topic : null;
           Outgoing record =
@@ -195,26 +194,33 @@ public final class Dispatcher implements AutoCloseable {
       @Nullable String exchangeTopic,
       Targets targets) {
     GatewayLimits.require(
-        "the stored queues of a message", targets.queues().size(), GatewayLimits.COPIES_MAX);
+        "the stored queues of a message", (long) targets.queues().size() + targets.notified().size(), GatewayLimits.COPIES_MAX);
     long bytes = record.bytes();
     List<Copy> copies = new ArrayList<>(targets.queues().size() + 1);
     Set<String> topics = HashSet.newHashSet(targets.queues().size());
-    for (String queue : targets.queues()) {
-      Topic topic = topicOf(queue);
-      // Queues that read the same topic share one copy.
-      if (topic != null && !ResourceNames.isReserved(topic.name()) && topics.add(topic.name())) {
-        copies.add(new Copy(topic, record, bytes));
-      }
+    targets.queues().forEach(queue -> addQueueCopy(queue, record, bytes, topics, copies));
+    for (Targets.Notified each : targets.notified()) {
+      Outgoing copy = record(each.message()).withDeduplicationId(record.deduplicationId());
+      addQueueCopy(each.queue(), copy, copy.bytes(), topics, copies);
     }
     if (!targets.taps().isEmpty()) {
       addInboxCopies(record, targets.taps(), copies);
     }
-    boolean isRouted = !copies.isEmpty();
+    boolean isRouted = !copies.isEmpty() || targets.reachesUrl();
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null) {
       copies.add(new Copy(kept, record, bytes));
     }
-    return append(listener, sender, copies, isRouted);
+    // The router of an ordered exchange makes the other copies, from the exchange's topic.
+    return append(listener, sender, copies, kept != null && targets.isOrdered() ? copies.size() - 1 : 0, isRouted);
+  }
+
+  /** Queues that read the same topic share one copy. */
+  private void addQueueCopy(String queue, Outgoing record, long bytes, Set<String> topics, List<Copy> copies) {
+    Topic topic = topicOf(queue);
+    if (topic != null && !ResourceNames.isReserved(topic.name()) && topics.add(topic.name())) {
+      copies.add(new Copy(topic, record, bytes));
+    }
   }
 
   /** Appends a reply to the topic that a native requester reads, if that exists. */
@@ -228,15 +234,16 @@ public final class Dispatcher implements AutoCloseable {
     var record =
         new Outgoing(
             node.clock().millis(), ReplyAddress.key(headers), reply.value(), to.headers(headers));
-    return append(listener, sender, List.of(new Copy(topic, record, record.bytes())), true);
+    return append(listener, sender, List.of(new Copy(topic, record, record.bytes())), 0, true);
   }
 
-  private Dispatched append(String listener, Sender sender, List<Copy> copies, boolean isRouted) {
+  /** Checks all copies, and appends those from the index {@code first} on. */
+  private Dispatched append(String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
     Queued last = null;
-    for (Copy copy : copies) {
+    for (Copy copy : copies.subList(first, copies.size())) {
       last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
       // A queue that is deleted meanwhile would have lost the message anyway.
       appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));

@@ -7,6 +7,7 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
 import dev.funes.gateway.NotificationFormat;
+import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.declare.Subscribers;
 import dev.funes.gateway.forward.Calls;
 import dev.funes.gateway.forward.ForwardContext;
@@ -91,8 +92,7 @@ final class Webhook implements Workers.Task {
     slots.acquire();
     slots.release();
     var request =
-        ReceiveRequest.newBuilder()
-            .setQueue(Subscribers.queueOf(current.subscriber()))
+        ReceiveRequest.newBuilder().setQueue(InternalQueues.ofUrl(current.subscriber()))
             .setRecordsMax(Math.min(slots.availablePermits(), rate == 0 ? REQUESTS_MAX : rate))
             .setBytesMax(RECEIVE_BYTES_MAX)
             .setWaitMillis(WAIT_MILLIS);
@@ -182,7 +182,7 @@ final class Webhook implements Workers.Task {
 
   private void settle(Current current, List<Settlement> settlements) throws InterruptedException {
     if (!settlements.isEmpty()) {
-      var request = SettleRequest.newBuilder().setQueue(Subscribers.queueOf(current.subscriber())).addAllSettlements(settlements);
+      var request = SettleRequest.newBuilder().setQueue(InternalQueues.ofUrl(current.subscriber())).addAllSettlements(settlements);
       await(node.broker().queues().settle(node.own(), request.build()));
     }
   }

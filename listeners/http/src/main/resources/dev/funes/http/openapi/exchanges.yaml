@@ -71,7 +71,7 @@ components:
       type: object
       required: [destinationType, destination, resource, routingKey, arguments, presentHeaders]
       properties:
-        destinationType: {type: string, enum: [queue, exclusive-queue, exchange]}
+        destinationType: {type: string, enum: [queue, exclusive-queue, exchange, url]}
         destination: {type: string, description: "The name that the AMQP client gave the destination."}
         resource: {type: string, description: "The name of the queue in this API, or the exchange's topic."}
         routingKey: {type: string}

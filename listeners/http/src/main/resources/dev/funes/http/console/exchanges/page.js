@@ -10,7 +10,12 @@ import { empty, failure, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { exchangeLink, flags } from "./common.js";
 
-const KINDS = { queue: "Queue", "exclusive-queue": "Exclusive queue", exchange: "Exchange" };
+const KINDS = {
+  queue: "Queue",
+  "exclusive-queue": "Exclusive queue",
+  exchange: "Exchange",
+  url: "URL",
+};
 
 /** @type {import("../app/page.js").PageFunction} */
 export default function exchangePage(page) {
