@@ -15,12 +15,12 @@ public final class ExchangeBinding {
     this.message = message;
   }
 
-  /** Returns queue, exclusive-queue or exchange. */
+  /** Returns queue, exclusive-queue, exchange or url. */
   public String destinationType() {
     return message.getDestinationType().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the name that the AMQP client gave the destination. */
+  /** Returns the name that the client gave the destination. */
   public String destination() {
     return message.getDestination();
   }
@@ -30,7 +30,7 @@ public final class ExchangeBinding {
     return message.getRoutingKey();
   }
 
-  /** Returns the headers that a headers exchange matches, and x-match. */
+  /** Returns the headers that a headers exchange matches, or an SNS subscription's settings. */
   public SortedMap<String, String> arguments() {
     return Collections.unmodifiableSortedMap(new TreeMap<>(message.getArgumentsMap()));
   }

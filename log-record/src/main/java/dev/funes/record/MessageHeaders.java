@@ -39,7 +39,7 @@ public final class MessageHeaders {
   /** In a copy from an ordered exchange: the offset of the message in the exchange's topic. */
   public static final String SEQUENCE = "funes-sequence";
 
-/** The media type of the record's value. */
+  /** The media type of the record's value. */
   public static final String CONTENT_TYPE = "content-type";
 
   /** Headers with this prefix belong to Funes. Messaging clients neither write nor see them. */

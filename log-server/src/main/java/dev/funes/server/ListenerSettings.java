@@ -24,10 +24,17 @@ final class ListenerSettings {
   private static final String ORIGINS = "origins such as https://app.example.com, or \"*\"";
 
   private static final Predicate<String> IS_URL_PREFIX =
-      Pattern.compile("https?://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?(/[\\w~-][\\w.~-]*)*/?").asMatchPredicate();
+      Pattern.compile(
+              "https?://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?(/[\\w~-][\\w.~-]*)*/?")
+          .asMatchPredicate();
 
-private static final List<Setting> ALL =
-      List.of( new Setting("aws", "allowed-urls", IS_URL_PREFIX, "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
+  private static final List<Setting> ALL =
+      List.of(
+          new Setting(
+              "aws",
+              "allowed-urls",
+              IS_URL_PREFIX,
+              "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
           new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
 

@@ -27,14 +27,18 @@ public final class AllowedUrls {
 
   /** Reads the node's setting. A node without the AWS port allows no URL. */
   public static AllowedUrls of(ListenerContext node) {
-    return new AllowedUrls(node.address("aws").map(address -> address.setting("allowed-urls")).orElse(List.of()));
+    return new AllowedUrls(
+        node.address("aws").map(address -> address.setting("allowed-urls")).orElse(List.of()));
   }
 
-/** Returns the parsed URL. Throws INVALID if it is malformed, and ACCESS_DENIED if not allowed. */
+  /**
+   * Returns the parsed URL. Throws INVALID if it is malformed, and ACCESS_DENIED if not allowed.
+   */
   public URI require(String url) {
     URI parsed = parse(url);
     if (prefixes.stream().noneMatch(prefix -> covers(prefix, parsed))) {
-      throw new GatewayException(Kind.ACCESS_DENIED, "the URL is not under a prefix in the node's setting " + SETTING);
+      throw new GatewayException(
+          Kind.ACCESS_DENIED, "the URL is not under a prefix in the node's setting " + SETTING);
     }
     return parsed;
   }
@@ -47,7 +51,8 @@ public final class AllowedUrls {
       }
       return prefix;
     } catch (GatewayException e) {
-      throw new IllegalArgumentException("%s has '%s': %s".formatted(SETTING, GatewayException.shown(text), e.getMessage()), e);
+      throw new IllegalArgumentException(
+          "%s has '%s': %s".formatted(SETTING, GatewayException.shown(text), e.getMessage()), e);
     }
   }
 
@@ -61,7 +66,8 @@ public final class AllowedUrls {
     } catch (URISyntaxException e) {
       throw invalid("is malformed at index " + e.getIndex());
     }
-    boolean isHttp = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
+    boolean isHttp =
+        "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
     if (!isHttp || url.getHost() == null || url.getPort() > 0xffff) {
       throw invalid("must start with http:// or https://, a host and an optional port");
     }
@@ -69,13 +75,15 @@ public final class AllowedUrls {
       throw invalid("must not have a user, a password or a fragment");
     }
     if (AMBIGUOUS.matcher(url.getPath()).find()) {
-      throw invalid("must not have dot segments, backslashes, control characters or %25 in its path");
+      throw invalid(
+          "must not have dot segments, backslashes, control characters or %25 in its path");
     }
     return url;
   }
 
   private static boolean covers(URI prefix, URI url) {
-    String directory = prefix.getRawPath().endsWith("/") ? prefix.getRawPath() : prefix.getRawPath() + "/";
+    String directory =
+        prefix.getRawPath().endsWith("/") ? prefix.getRawPath() : prefix.getRawPath() + "/";
     return prefix.getScheme().equalsIgnoreCase(url.getScheme())
         && prefix.getHost().equalsIgnoreCase(url.getHost())
         && port(prefix) == port(url)
@@ -83,7 +91,9 @@ public final class AllowedUrls {
   }
 
   private static int port(URI url) {
-    return url.getPort() >= 0 ? url.getPort() : url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
+    return url.getPort() >= 0
+        ? url.getPort()
+        : url.getScheme().equalsIgnoreCase("https") ? 443 : 80;
   }
 
   private static GatewayException invalid(String problem) {

@@ -24,7 +24,7 @@ public interface GatewayClient {
   /** Returns the operations on subscribers, which are bindings with filter policies. */
   Notifications notifications();
 
-/** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
+  /** Creates the queue, unless an equivalent one exists. An empty name is replaced by a new one. */
   CompletableFuture<QueueStatus> declareQueue(QueueSpec queue);
 
   /** Fails with NOT_FOUND unless the queue exists. */

@@ -36,7 +36,7 @@ public final class GatewayLimits {
 
   public static final int EXCHANGE_URLS_MAX = 100;
 
-private GatewayLimits() {}
+  private GatewayLimits() {}
 
   /** Throws LIMIT if the count exceeds the limit. */
   public static void require(String what, long count, long limit) {

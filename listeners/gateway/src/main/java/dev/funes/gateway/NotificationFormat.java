@@ -24,9 +24,13 @@ public interface NotificationFormat {
   /** Returns a lookup that throws UNSUPPORTED if no module provides the service. */
   static Supplier<NotificationFormat> installed() {
     Optional<NotificationFormat> format =
-        ServiceLoader.load(NotificationFormat.class, NotificationFormat.class.getClassLoader()).findFirst();
+        ServiceLoader.load(NotificationFormat.class, NotificationFormat.class.getClassLoader())
+            .findFirst();
     return () ->
-        format.orElseThrow(() -> new GatewayException(GatewayException.Kind.UNSUPPORTED, "this node lacks the module for SNS"));
+        format.orElseThrow(
+            () ->
+                new GatewayException(
+                    GatewayException.Kind.UNSUPPORTED, "this node lacks the module for SNS"));
   }
 
   Notification read(Exchange exchange, Message message, long timestampMillis);

@@ -23,6 +23,8 @@ public interface Notifications {
   CompletableFuture<Exchange> create(String name, boolean ordered, Map<String, String> attributes);
 
   /**
+   * Fails with NOT_FOUND unless the exchange exists.
+   *
    * @param latest false to accept attributes that a node which was cut off has not updated yet
    */
   CompletableFuture<Exchange> describe(String name, boolean latest);
@@ -48,7 +50,8 @@ public interface Notifications {
   CompletableFuture<List<Listed>> subscribers(Optional<String> exchange);
 
   /** The function must keep the subscriber's id and destination. */
-  CompletableFuture<Void> alterSubscriber(String exchange, String id, UnaryOperator<Subscriber> change);
+  CompletableFuture<Void> alterSubscriber(
+      String exchange, String id, UnaryOperator<Subscriber> change);
 
   /** Succeeds if the subscriber does not exist. */
   CompletableFuture<Void> unsubscribe(String exchange, String id);

@@ -40,12 +40,13 @@ public final class ExchangeEntries {
             stored.getSourceTopic(),
             Integer.toString(binding.getDestinationTypeValue()),
             binding.getResource(),
-            ResourceNames.hash(stored.hasSubscriber() ? List.of(binding.getDestination()) : identity(binding))));
+            ResourceNames.hash(
+                stored.hasSubscriber() ? List.of(binding.getDestination()) : identity(binding))));
   }
 
   /** Independent of the order of the arguments. */
   private static List<String> identity(Binding binding) {
-List<String> identity = new ArrayList<>();
+    List<String> identity = new ArrayList<>();
     identity.add(binding.getRoutingKey());
     identity.add(Integer.toString(binding.getArgumentsCount()));
     new TreeMap<>(binding.getArgumentsMap())

@@ -26,7 +26,8 @@ final class DeliveryPolicy {
   private static final String FIXED = "disableSubscriptionOverrides";
   private static final int SECONDS_MAX = 3_600;
   private static final int RETRIES_MAX = 100;
-  private static final Pattern CONTENT_TYPE = Pattern.compile("[\\w.+-]{1,64}/[\\w.+-]{1,64}(; ?charset=[\\w-]{1,32})?");
+  private static final Pattern CONTENT_TYPE =
+      Pattern.compile("[\\w.+-]{1,64}/[\\w.+-]{1,64}(; ?charset=[\\w-]{1,32})?");
 
   /** The sections by their names in a subscription's policy, with every default filled in. */
   private final ObjectNode effective = JsonNodeFactory.instance.objectNode();
@@ -38,14 +39,18 @@ final class DeliveryPolicy {
   private DeliveryPolicy(JsonNode topic, JsonNode own) {
     isFixed = topic.path(FIXED).asBoolean();
     for (String section : List.of(RETRY, THROTTLE, REQUEST)) {
-      JsonNode given = own.hasNonNull(section) && !isFixed ? own.path(section) : topic.path(inTopic(section));
+      JsonNode given =
+          own.hasNonNull(section) && !isFixed ? own.path(section) : topic.path(inTopic(section));
       if (given.isObject()) {
         effective.set(section, given);
       } else if (!given.isMissingNode() && !given.isNull()) {
         throw invalid(section + " must be an object");
       }
     }
-    int rate = effective.path(THROTTLE).hasNonNull("maxReceivesPerSecond") ? integer(THROTTLE, "maxReceivesPerSecond", 1, 1_000_000, 1) : 0;
+    int rate =
+        effective.path(THROTTLE).hasNonNull("maxReceivesPerSecond")
+            ? integer(THROTTLE, "maxReceivesPerSecond", 1, 1_000_000, 1)
+            : 0;
     pacing = new NotificationFormat.Pacing(delays(), rate);
     contentType = text(REQUEST, "headerContentType", "text/plain; charset=UTF-8");
     if (!CONTENT_TYPE.matcher(contentType).matches()) {
@@ -58,13 +63,15 @@ final class DeliveryPolicy {
     JsonNode http = Values.object(NAME, topic.isEmpty() ? "{}" : topic);
     JsonNode own = Values.object(NAME, subscription.isEmpty() ? "{}" : subscription);
     requireOnly(http, List.of("http"));
-    requireOnly(http.path("http"), List.of(inTopic(RETRY), inTopic(THROTTLE), inTopic(REQUEST), FIXED));
+    requireOnly(
+        http.path("http"), List.of(inTopic(RETRY), inTopic(THROTTLE), inTopic(REQUEST), FIXED));
     requireOnly(own, List.of(RETRY, THROTTLE, REQUEST, "sicklyRetryPolicy", "guaranteed"));
     return new DeliveryPolicy(http.path("http"), own);
   }
 
   static DeliveryPolicy of(Exchange topic, Subscriber subscriber) {
-    return of(TopicAttributes.deliveryPolicy(topic), SubscriptionAttributes.deliveryPolicy(subscriber));
+    return of(
+        TopicAttributes.deliveryPolicy(topic), SubscriptionAttributes.deliveryPolicy(subscriber));
   }
 
   NotificationFormat.Pacing pacing() {
@@ -95,19 +102,31 @@ final class DeliveryPolicy {
     int early = integer(RETRY, "numMinDelayRetries", 0, retries - immediate, 0);
     int late = integer(RETRY, "numMaxDelayRetries", 0, retries - immediate - early, 0);
     String function = text(RETRY, "backoffFunction", "linear");
-    requireOnly(effective.path(RETRY), List.of("minDelayTarget", "maxDelayTarget", "numRetries", "numNoDelayRetries", "numMinDelayRetries", "numMaxDelayRetries", "backoffFunction"));
+    requireOnly(
+        effective.path(RETRY),
+        List.of(
+            "minDelayTarget",
+            "maxDelayTarget",
+            "numRetries",
+            "numNoDelayRetries",
+            "numMinDelayRetries",
+            "numMaxDelayRetries",
+            "backoffFunction"));
     DoubleUnaryOperator curve =
         switch (function.toLowerCase(Locale.ROOT)) {
           case "linear" -> x -> least + (greatest - least) * x;
           case "arithmetic" -> x -> least + (greatest - least) * x * x;
           case "geometric", "exponential" -> x -> least * Math.pow((double) greatest / least, x);
-          default -> throw invalid("backoffFunction must be linear, arithmetic, geometric or exponential");
+          default ->
+              throw invalid("backoffFunction must be linear, arithmetic, geometric or exponential");
         };
     List<Duration> delays = new ArrayList<>(Collections.nCopies(immediate, Duration.ZERO));
     delays.addAll(Collections.nCopies(early, Duration.ofSeconds(least)));
     int growing = retries - immediate - early - late;
     for (int i = 0; i < growing; i++) {
-      delays.add(Duration.ofMillis(Math.round(1_000 * curve.applyAsDouble((double) i / Math.max(1, growing - 1)))));
+      delays.add(
+          Duration.ofMillis(
+              Math.round(1_000 * curve.applyAsDouble((double) i / Math.max(1, growing - 1)))));
     }
     delays.addAll(Collections.nCopies(late, Duration.ofSeconds(greatest)));
     if (delays.stream().reduce(Duration.ZERO, Duration::plus).toSeconds() > SECONDS_MAX) {
@@ -119,7 +138,8 @@ final class DeliveryPolicy {
   private int integer(String section, String name, int min, int max, int absent) {
     int value =
         AwsText.integer(text(section, name, Integer.toString(absent)), min, max)
-            .orElseThrow(() -> invalid("%s must be an integer from %d to %d".formatted(name, min, max)));
+            .orElseThrow(
+                () -> invalid("%s must be an integer from %d to %d".formatted(name, min, max)));
     effective.withObjectProperty(section).put(name, value);
     return value;
   }
@@ -135,7 +155,8 @@ final class DeliveryPolicy {
   private static void requireOnly(JsonNode object, List<String> names) {
     for (Map.Entry<String, JsonNode> field : object.properties()) {
       if (!names.contains(field.getKey())) {
-        throw invalid(AwsText.quoted(field.getKey()) + " is not one of " + String.join(", ", names));
+        throw invalid(
+            AwsText.quoted(field.getKey()) + " is not one of " + String.join(", ", names));
       }
     }
   }

@@ -17,14 +17,17 @@ import java.util.regex.Pattern;
 
 /** What the envelopes of notifications and confirmations have in common. They are not signed. */
 final class Envelopes {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
   private static final Pattern HEADER_VALUE = Pattern.compile("[!-~]*");
   private static final int HEADER_LENGTH_MAX = 512;
 
   private Envelopes() {}
 
   static ObjectNode start(String type, String messageId, Exchange topic, long timestampMillis) {
-    return JsonNodeFactory.instance.objectNode()
+    return JsonNodeFactory.instance
+        .objectNode()
         .put("Type", type)
         .put("MessageId", messageId)
         .put("TopicArn", SnsArns.topic(topic.getName()))
@@ -37,18 +40,25 @@ final class Envelopes {
 
   static String link(Subscriber subscriber, String action, String parameter, String value) {
     return "%s/?Action=%s&Version=2010-03-31&%s=%s"
-        .formatted(subscriber.getAttributesOrDefault(SubscriptionAttributes.SERVICE_URL, ""), action, parameter, URLEncoder.encode(value, UTF_8));
+        .formatted(
+            subscriber.getAttributesOrDefault(SubscriptionAttributes.SERVICE_URL, ""),
+            action,
+            parameter,
+            URLEncoder.encode(value, UTF_8));
   }
 
   /** Returns a new map, to which the caller may add. */
-  static Map<String, String> httpHeaders(String type, String messageId, Exchange topic, Subscriber subscriber) {
+  static Map<String, String> httpHeaders(
+      String type, String messageId, Exchange topic, Subscriber subscriber) {
     Map<String, String> headers = new HashMap<>();
     headers.put("Content-Type", DeliveryPolicy.of(topic, subscriber).contentType());
     headers.put("x-amz-sns-message-type", type);
     headers.put("x-amz-sns-message-id", headerValue(messageId));
     headers.put("x-amz-sns-topic-arn", headerValue(SnsArns.topic(topic.getName())));
     if (!subscriber.getPending()) {
-      headers.put("x-amz-sns-subscription-arn", headerValue(SnsArns.subscription(topic.getName(), subscriber)));
+      headers.put(
+          "x-amz-sns-subscription-arn",
+          headerValue(SnsArns.subscription(topic.getName(), subscriber)));
     }
     return headers;
   }

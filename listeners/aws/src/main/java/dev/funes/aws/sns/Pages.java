@@ -15,12 +15,23 @@ final class Pages {
 
   private Pages() {}
 
-  static <T> Result of(Params params, String member, List<T> sorted, Function<T, String> key, Function<T, Result> item) {
+  static <T> Result of(
+      Params params,
+      String member,
+      List<T> sorted,
+      Function<T, String> key,
+      Function<T, Result> item) {
     String after = params.text("NextToken").map(Pages::decode).orElse("");
-    List<T> rest = sorted.stream().dropWhile(each -> key.apply(each).compareTo(after) <= 0).toList();
-    Result page = new Result().put(Shape.members(member), rest.stream().limit(ITEMS_MAX).map(item).toList());
+    List<T> rest =
+        sorted.stream().dropWhile(each -> key.apply(each).compareTo(after) <= 0).toList();
+    Result page =
+        new Result().put(Shape.members(member), rest.stream().limit(ITEMS_MAX).map(item).toList());
     if (rest.size() > ITEMS_MAX) {
-      page.put("NextToken", Base64.getUrlEncoder().withoutPadding().encodeToString(key.apply(rest.get(ITEMS_MAX - 1)).getBytes(UTF_8)));
+      page.put(
+          "NextToken",
+          Base64.getUrlEncoder()
+              .withoutPadding()
+              .encodeToString(key.apply(rest.get(ITEMS_MAX - 1)).getBytes(UTF_8)));
     }
     return page;
   }

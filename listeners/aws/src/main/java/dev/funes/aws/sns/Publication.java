@@ -46,11 +46,16 @@ final class Publication {
     given = text.getBytes(UTF_8);
     bytes = given.length + attributes.bytes();
     if (bytes > BYTES_MAX) {
-      throw SnsErrors.invalid("Message must have at most %d bytes with its attributes, had %d".formatted(BYTES_MAX, bytes));
+      throw SnsErrors.invalid(
+          "Message must have at most %d bytes with its attributes, had %d"
+              .formatted(BYTES_MAX, bytes));
     }
     headers = AwsHeaders.of(attributes);
     params.text("Subject").map(Publication::subject).ifPresent(headers::add);
-    Optional<String> structure = params.text("MessageStructure").map(value -> Values.oneOf("MessageStructure", value, "json"));
+    Optional<String> structure =
+        params
+            .text("MessageStructure")
+            .map(value -> Values.oneOf("MessageStructure", value, "json"));
     body = structure.isPresent() ? split(Values.object("Message", text), headers) : given;
     group = FifoIds.read(params, "MessageGroupId");
     deduplicationId = FifoIds.read(params, "MessageDeduplicationId");
@@ -76,26 +81,35 @@ final class Publication {
     List<Header> all = new ArrayList<>(headers);
     all.add(AwsHeaders.text(MessageHeaders.MESSAGE_ID, messageId));
     if (topic.getOrdered()) {
-      String groupId = group.orElseThrow(() -> SnsErrors.invalid("a FIFO topic requires MessageGroupId"));
+      String groupId =
+          group.orElseThrow(() -> SnsErrors.invalid("a FIFO topic requires MessageGroupId"));
       if (deduplicationId.isEmpty() && !TopicAttributes.deduplicatesByContent(topic)) {
-        throw SnsErrors.invalid("a FIFO topic without ContentBasedDeduplication requires MessageDeduplicationId");
+        throw SnsErrors.invalid(
+            "a FIFO topic without ContentBasedDeduplication requires MessageDeduplicationId");
       }
       String id = deduplicationId.orElseGet(() -> AwsText.sha256(given));
       String scope = TopicAttributes.deduplicatesByGroup(topic) ? groupId : "";
       all.add(AwsHeaders.text(AwsHeaders.DEDUPLICATION_ID, id));
-      all.add(AwsHeaders.text(MessageHeaders.DEDUP_ID, "sns:" + ResourceNames.hash(List.of(scope, id))));
+      all.add(
+          AwsHeaders.text(
+              MessageHeaders.DEDUP_ID, "sns:" + ResourceNames.hash(List.of(scope, id))));
     } else if (deduplicationId.isPresent()) {
       throw SnsErrors.invalid("MessageDeduplicationId applies only to FIFO topics");
     }
-    return new Message(topic.getName(), routingKey, group.map(key -> key.getBytes(UTF_8)).orElse(null), body, all);
+    return new Message(
+        topic.getName(), routingKey, group.map(key -> key.getBytes(UTF_8)).orElse(null), body, all);
   }
 
   private static MessageAttributes attributes(Params params) {
     try {
-      MessageAttributes attributes = MessageAttributes.read(params.structureMap(Shape.entries("MessageAttributes", "Name", "Value")));
+      MessageAttributes attributes =
+          MessageAttributes.read(
+              params.structureMap(Shape.entries("MessageAttributes", "Name", "Value")));
       for (MessageAttribute each : attributes.all()) {
-        if (each.dataType().equals(SnsNotification.ARRAY) && !FilterPolicy.read(each.value()).isArray()) {
-          throw AwsException.invalid("the message attribute " + AwsText.quoted(each.name()) + " must be a JSON array");
+        if (each.dataType().equals(SnsNotification.ARRAY)
+            && !FilterPolicy.read(each.value()).isArray()) {
+          throw AwsException.invalid(
+              "the message attribute " + AwsText.quoted(each.name()) + " must be a JSON array");
         }
       }
       return attributes;
@@ -114,7 +128,8 @@ final class Publication {
   /** Adds a header for each protocol that has a body of its own, and returns the default body. */
   private static byte[] split(JsonNode bodies, List<Header> headers) {
     if (!bodies.path("default").isTextual()) {
-      throw SnsErrors.invalid("with MessageStructure json, Message must have a string under the key 'default'");
+      throw SnsErrors.invalid(
+          "with MessageStructure json, Message must have a string under the key 'default'");
     }
     for (String protocol : List.of("sqs", "http", "https")) {
       if (bodies.path(protocol).isTextual()) {

@@ -29,17 +29,31 @@ final class PublishActions {
     boolean byTarget = params.text("TopicArn").isEmpty() && params.text("TargetArn").isPresent();
     String name = SnsArns.topicName(params, byTarget ? "TargetArn" : "TopicArn");
     Publication message = Publication.read(params);
-    return call.gateway().notifications().describe(name, false).thenCompose(topic -> send(call, topic, message));
+    return call.gateway()
+        .notifications()
+        .describe(name, false)
+        .thenCompose(topic -> send(call, topic, message));
   }
 
   static CompletableFuture<Result> publishBatch(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
     List<Params> entries = call.params().structures(Shape.members("PublishBatchRequestEntries"));
     Batches.check(entries, "");
-    List<CompletableFuture<Publication>> messages = entries.stream().map(entry -> Futures.call(() -> completedFuture(Publication.read(entry)))).toList();
-    int bytes = messages.stream().filter(each -> !each.isCompletedExceptionally()).mapToInt(each -> each.resultNow().bytes()).sum();
+    List<CompletableFuture<Publication>> messages =
+        entries.stream()
+            .map(entry -> Futures.call(() -> completedFuture(Publication.read(entry))))
+            .toList();
+    int bytes =
+        messages.stream()
+            .filter(each -> !each.isCompletedExceptionally())
+            .mapToInt(each -> each.resultNow().bytes())
+            .sum();
     if (bytes > Publication.BYTES_MAX) {
-      throw new AwsException(400, "BatchRequestTooLong", "the messages of a batch must have at most %d bytes together, had %d".formatted(Publication.BYTES_MAX, bytes));
+      throw new AwsException(
+          400,
+          "BatchRequestTooLong",
+          "the messages of a batch must have at most %d bytes together, had %d"
+              .formatted(Publication.BYTES_MAX, bytes));
     }
     return call.caller()
         .requireOnExchange(Operation.WRITE, name)
@@ -48,7 +62,9 @@ final class PublishActions {
             topic ->
                 Batches.collect(
                     entries,
-                    messages.stream().map(each -> each.thenCompose(message -> send(call, topic, message))).toList(),
+                    messages.stream()
+                        .map(each -> each.thenCompose(message -> send(call, topic, message)))
+                        .toList(),
                     Shape.members("Successful"),
                     Shape.members("Failed"),
                     SnsErrors::explain));
@@ -60,9 +76,13 @@ final class PublishActions {
         .publishAndLocate(message.to(topic, id), List.of())
         .thenApply(
             published -> {
-              Published.Position position = published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
-              Result result = new Result().put("MessageId", position.duplicate() ? position.messageId() : id);
-              return topic.getOrdered() ? result.put("SequenceNumber", FifoIds.sequenceNumber(position.offset())) : result;
+              Published.Position position =
+                  published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
+              Result result =
+                  new Result().put("MessageId", position.duplicate() ? position.messageId() : id);
+              return topic.getOrdered()
+                  ? result.put("SequenceNumber", FifoIds.sequenceNumber(position.offset()))
+                  : result;
             });
   }
 }

@@ -20,7 +20,8 @@ final class SnsErrors {
   static AwsException explain(Throwable failure) {
     AwsException error = AwsException.from(failure);
     String message = error.getMessage();
-    if (!(Errors.unwrap(failure) instanceof AwsException) && GatewayException.from(failure).kind() == Kind.NOT_FOUND) {
+    if (!(Errors.unwrap(failure) instanceof AwsException)
+        && GatewayException.from(failure).kind() == Kind.NOT_FOUND) {
       return new AwsException(404, "NotFound", message);
     }
     return switch (error.code()) {

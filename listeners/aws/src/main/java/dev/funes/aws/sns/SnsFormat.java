@@ -24,8 +24,13 @@ public final class SnsFormat implements NotificationFormat {
         Envelopes.start(type, id, exchange, subscriber.getRequestedMillis())
             .put("Token", subscriber.getToken())
             .put("Message", "To receive the messages of " + arn + ", open the SubscribeURL.")
-            .put("SubscribeURL", Envelopes.link(subscriber, "ConfirmSubscription", "TopicArn", arn) + "&Token=" + subscriber.getToken());
-    return new Notification.Post(Envelopes.httpHeaders(type, id, exchange, subscriber), Envelopes.bytes(body));
+            .put(
+                "SubscribeURL",
+                Envelopes.link(subscriber, "ConfirmSubscription", "TopicArn", arn)
+                    + "&Token="
+                    + subscriber.getToken());
+    return new Notification.Post(
+        Envelopes.httpHeaders(type, id, exchange, subscriber), Envelopes.bytes(body));
   }
 
   @Override

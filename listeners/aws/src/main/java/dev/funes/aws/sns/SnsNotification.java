@@ -37,7 +37,13 @@ final class SnsNotification implements Notification {
 
   /** The headers that queues act on, which an envelope keeps. */
   private static final Set<String> KEPT =
-      Set.of(MessageHeaders.MESSAGE_ID, MessageHeaders.DEDUP_ID, MessageHeaders.DELIVER_AT, MessageHeaders.EXPIRES_AT, AwsHeaders.DEDUPLICATION_ID, AwsHeaders.TRACE);
+      Set.of(
+          MessageHeaders.MESSAGE_ID,
+          MessageHeaders.DEDUP_ID,
+          MessageHeaders.DELIVER_AT,
+          MessageHeaders.EXPIRES_AT,
+          AwsHeaders.DEDUPLICATION_ID,
+          AwsHeaders.TRACE);
 
   private record Form(String protocol, boolean raw) {}
 
@@ -59,11 +65,15 @@ final class SnsNotification implements Notification {
   @Override
   public JsonNode filtered(Subscriber subscriber) {
     if (subscriber.getFiltersBody()) {
-      return parsedBodies.computeIfAbsent(SubscriptionAttributes.protocol(subscriber), protocol -> FilterPolicy.read(body(protocol)));
+      return parsedBodies.computeIfAbsent(
+          SubscriptionAttributes.protocol(subscriber),
+          protocol -> FilterPolicy.read(body(protocol)));
     }
     if (parsedAttributes == null) {
       ObjectNode values = JsonNodeFactory.instance.objectNode();
-      attributes().stream().filter(each -> !each.isBinary()).forEach(each -> values.set(each.name(), value(each)));
+      attributes().stream()
+          .filter(each -> !each.isBinary())
+          .forEach(each -> values.set(each.name(), value(each)));
       parsedAttributes = values;
     }
     return parsedAttributes;
@@ -71,7 +81,8 @@ final class SnsNotification implements Notification {
 
   @Override
   public Message toQueue(Subscriber subscriber) {
-    return copies.computeIfAbsent(new Form(SubscriptionAttributes.protocol(subscriber), subscriber.getRaw()), this::copy);
+    return copies.computeIfAbsent(
+        new Form(SubscriptionAttributes.protocol(subscriber), subscriber.getRaw()), this::copy);
   }
 
   @Override
@@ -82,13 +93,24 @@ final class SnsNotification implements Notification {
       headers.put("x-amz-sns-rawdelivery", "true");
       return new Post(headers, body(protocol));
     }
-    String link = Envelopes.link(subscriber, "Unsubscribe", "SubscriptionArn", SnsArns.subscription(topic.getName(), subscriber));
+    String link =
+        Envelopes.link(
+            subscriber,
+            "Unsubscribe",
+            "SubscriptionArn",
+            SnsArns.subscription(topic.getName(), subscriber));
     return new Post(headers, Envelopes.bytes(envelope(protocol).put("UnsubscribeURL", link)));
   }
 
   private Message copy(Form form) {
     List<Header> headers =
-        message.headers().stream().filter(each -> form.raw() ? !each.name().startsWith(Publication.BODY_FOR) : KEPT.contains(each.name())).toList();
+        message.headers().stream()
+            .filter(
+                each ->
+                    form.raw()
+                        ? !each.name().startsWith(Publication.BODY_FOR)
+                        : KEPT.contains(each.name()))
+            .toList();
     byte[] value = form.raw() ? body(form.protocol()) : Envelopes.bytes(envelope(form.protocol()));
     return new Message(message.exchange(), message.routingKey(), message.key(), value, headers);
   }
@@ -97,7 +119,9 @@ final class SnsNotification implements Notification {
     ObjectNode envelope = Envelopes.start(TYPE, id, topic, timestampMillis);
     header(MessageHeaders.SEQUENCE)
         .filter(offset -> topic.getOrdered() && offset.matches("[0-9]{1,18}"))
-        .ifPresent(offset -> envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
+        .ifPresent(
+            offset ->
+                envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
     header(Publication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
     byte[] body = body(protocol);
     String text = new String(body, UTF_8);
@@ -108,7 +132,11 @@ final class SnsNotification implements Notification {
     }
     envelope.put("Message", text);
     for (MessageAttribute each : attributes) {
-      envelope.withObjectProperty("MessageAttributes").putObject(each.name()).put("Type", each.dataType()).put("Value", each.text());
+      envelope
+          .withObjectProperty("MessageAttributes")
+          .putObject(each.name())
+          .put("Type", each.dataType())
+          .put("Value", each.text());
     }
     return envelope;
   }
@@ -136,6 +164,8 @@ final class SnsNotification implements Notification {
     if (attribute.dataType().startsWith("Number")) {
       return DecimalNode.valueOf(new BigDecimal(attribute.text()));
     }
-    return attribute.dataType().equals(ARRAY) ? FilterPolicy.read(attribute.value()) : TextNode.valueOf(attribute.text());
+    return attribute.dataType().equals(ARRAY)
+        ? FilterPolicy.read(attribute.value())
+        : TextNode.valueOf(attribute.text());
   }
 }

@@ -23,7 +23,8 @@ final class SubscriptionActions {
     String name = SnsArns.topicName(params, "TopicArn");
     Map<String, String> given = params.textMap(Values.ATTRIBUTES);
     Subscriber wanted = SubscriptionAttributes.with(destination(call), given);
-    boolean alwaysArn = Values.bool("ReturnSubscriptionArn", params.text("ReturnSubscriptionArn").orElse("false"));
+    boolean alwaysArn =
+        Values.bool("ReturnSubscriptionArn", params.text("ReturnSubscriptionArn").orElse("false"));
     Notifications notifications = call.gateway().notifications();
     return notifications
         .describe(name, true)
@@ -40,37 +41,56 @@ final class SubscriptionActions {
         .thenApply(
             current -> {
               if (!SubscriptionAttributes.with(current, given).equals(current)) {
-                throw SnsErrors.invalid("the subscription already exists with different attributes");
+                throw SnsErrors.invalid(
+                    "the subscription already exists with different attributes");
               }
-              return new Result().put(ARN, current.getPending() && !alwaysArn ? "pending confirmation" : SnsArns.subscription(name, current));
+              return new Result()
+                  .put(
+                      ARN,
+                      current.getPending() && !alwaysArn
+                          ? "pending confirmation"
+                          : SnsArns.subscription(name, current));
             });
   }
 
   static CompletableFuture<Result> confirm(AwsCall call) {
     String name = SnsArns.topicName(call.params(), "TopicArn");
-    return call.gateway().notifications()
+    return call.gateway()
+        .notifications()
         .confirm(name, call.params().required("Token"))
         .thenApply(confirmed -> new Result().put(ARN, SnsArns.subscription(name, confirmed)));
   }
 
   static CompletableFuture<Result> unsubscribe(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
-    return call.gateway().notifications().unsubscribe(name.topic(), name.id()).thenApply(_ -> Result.none());
+    return call.gateway()
+        .notifications()
+        .unsubscribe(name.topic(), name.id())
+        .thenApply(_ -> Result.none());
   }
 
   static CompletableFuture<Result> attributes(AwsCall call) {
     var name = SnsArns.subscriptionName(call.params());
-    return call.gateway().notifications()
+    return call.gateway()
+        .notifications()
         .subscriber(name.topic(), name.id())
-        .thenApply(found -> new Result().put(Values.ATTRIBUTES, SubscriptionAttributes.shown(found.exchange(), found.subscriber())));
+        .thenApply(
+            found ->
+                new Result()
+                    .put(
+                        Values.ATTRIBUTES,
+                        SubscriptionAttributes.shown(found.exchange(), found.subscriber())));
   }
 
   static CompletableFuture<Result> setAttribute(AwsCall call) {
     Params params = call.params();
     var name = SnsArns.subscriptionName(params);
-    Map<String, String> given = Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
-    return call.gateway().notifications()
-        .alterSubscriber(name.topic(), name.id(), current -> SubscriptionAttributes.with(current, given))
+    Map<String, String> given =
+        Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
+    return call.gateway()
+        .notifications()
+        .alterSubscriber(
+            name.topic(), name.id(), current -> SubscriptionAttributes.with(current, given))
         .thenApply(_ -> Result.none());
   }
 
@@ -83,16 +103,28 @@ final class SubscriptionActions {
   }
 
   private static CompletableFuture<Result> list(AwsCall call, Optional<String> topic) {
-    return call.gateway().notifications()
+    return call.gateway()
+        .notifications()
         .subscribers(topic)
-        .thenApply(all -> Pages.of(call.params(), "Subscriptions", all, each -> each.exchange().getName() + "\0" + each.subscriber().getId(), SubscriptionActions::item));
+        .thenApply(
+            all ->
+                Pages.of(
+                    call.params(),
+                    "Subscriptions",
+                    all,
+                    each -> each.exchange().getName() + "\0" + each.subscriber().getId(),
+                    SubscriptionActions::item));
   }
 
   private static Result item(Listed listed) {
     String topic = listed.exchange().getName();
     Subscriber subscriber = listed.subscriber();
     return new Result()
-        .put(ARN, subscriber.getPending() ? "PendingConfirmation" : SnsArns.subscription(topic, subscriber))
+        .put(
+            ARN,
+            subscriber.getPending()
+                ? "PendingConfirmation"
+                : SnsArns.subscription(topic, subscriber))
         .put("Owner", Arns.ACCOUNT)
         .put("Protocol", SubscriptionAttributes.protocol(subscriber))
         .put("Endpoint", SubscriptionAttributes.endpoint(subscriber))
@@ -102,15 +134,23 @@ final class SubscriptionActions {
   private static Subscriber destination(AwsCall call) {
     String protocol = call.params().required("Protocol");
     return switch (protocol) {
-      case "sqs" -> Subscriber.newBuilder().setQueue(SnsArns.resource("sqs", "Endpoint", call.params().required("Endpoint"))).build();
+      case "sqs" ->
+          Subscriber.newBuilder()
+              .setQueue(SnsArns.resource("sqs", "Endpoint", call.params().required("Endpoint")))
+              .build();
       case "http", "https" -> {
         String url = call.params().required("Endpoint");
         if (!url.startsWith(protocol + "://")) {
           throw SnsErrors.invalid("Endpoint must start with " + protocol + "://");
         }
-        yield Subscriber.newBuilder().setUrl(url).putAttributes(SubscriptionAttributes.SERVICE_URL, call.endpoint()).build();
+        yield Subscriber.newBuilder()
+            .setUrl(url)
+            .putAttributes(SubscriptionAttributes.SERVICE_URL, call.endpoint())
+            .build();
       }
-      default -> throw SnsErrors.unsupported("the Protocol " + AwsText.quoted(protocol) + "; use sqs, http or https");
+      default ->
+          throw SnsErrors.unsupported(
+              "the Protocol " + AwsText.quoted(protocol) + "; use sqs, http or https");
     };
   }
 }

@@ -43,7 +43,12 @@ final class SubscriptionAttributes {
       shown.put("FilterPolicyScope", subscriber.getFiltersBody() ? BODY : ATTRIBUTES);
     }
     if (!subscriber.getDeadLetterQueue().isEmpty()) {
-      shown.put("RedrivePolicy", JsonNodeFactory.instance.objectNode().put(TARGET, Arns.of("sqs", subscriber.getDeadLetterQueue())).toString());
+      shown.put(
+          "RedrivePolicy",
+          JsonNodeFactory.instance
+              .objectNode()
+              .put(TARGET, Arns.of("sqs", subscriber.getDeadLetterQueue()))
+              .toString());
     }
     if (!deliveryPolicy(subscriber).isEmpty()) {
       shown.put(DELIVERY_POLICY, deliveryPolicy(subscriber));
@@ -55,7 +60,9 @@ final class SubscriptionAttributes {
   }
 
   static String protocol(Subscriber subscriber) {
-    return subscriber.hasQueue() ? "sqs" : subscriber.getUrl().startsWith("https:") ? "https" : "http";
+    return subscriber.hasQueue()
+        ? "sqs"
+        : subscriber.getUrl().startsWith("https:") ? "https" : "http";
   }
 
   static String endpoint(Subscriber subscriber) {
@@ -69,10 +76,15 @@ final class SubscriptionAttributes {
   private static void set(Subscriber.Builder subscriber, String name, String text) {
     switch (name) {
       case "RawMessageDelivery" -> subscriber.setRaw(Values.bool(name, text));
-      case "FilterPolicyScope" -> subscriber.setFiltersBody(Values.oneOf(name, text, ATTRIBUTES, BODY).equals(BODY));
-      case "FilterPolicy" -> subscriber.setFilterPolicy(filterPolicy(text, subscriber.getFilterPolicy()));
+      case "FilterPolicyScope" ->
+          subscriber.setFiltersBody(Values.oneOf(name, text, ATTRIBUTES, BODY).equals(BODY));
+      case "FilterPolicy" ->
+          subscriber.setFilterPolicy(filterPolicy(text, subscriber.getFilterPolicy()));
       case "RedrivePolicy" -> {
-        String queue = text.isEmpty() ? "" : SnsArns.resource("sqs", TARGET, Values.object(name, text).path(TARGET).asText());
+        String queue =
+            text.isEmpty()
+                ? ""
+                : SnsArns.resource("sqs", TARGET, Values.object(name, text).path(TARGET).asText());
         if (!queue.equals(subscriber.getDeadLetterQueue())) {
           subscriber.setDeadLetterQueue(queue).clearDeadLetterQueueId();
         }
@@ -84,11 +96,15 @@ final class SubscriptionAttributes {
           throw SnsErrors.invalid("DeliveryPolicy applies only to the protocols http and https");
         } else {
           var _ = DeliveryPolicy.of("", text);
-          subscriber.putAttributes(name, Values.json(name, text, subscriber.getAttributesOrDefault(name, "")));
+          subscriber.putAttributes(
+              name, Values.json(name, text, subscriber.getAttributesOrDefault(name, "")));
         }
       }
-      case "ReplayPolicy", "SubscriptionRoleArn" -> throw SnsErrors.unsupported("the attribute " + name);
-      default -> throw SnsErrors.invalid(AwsText.quoted(name) + " is not a subscription attribute that can be set");
+      case "ReplayPolicy", "SubscriptionRoleArn" ->
+          throw SnsErrors.unsupported("the attribute " + name);
+      default ->
+          throw SnsErrors.invalid(
+              AwsText.quoted(name) + " is not a subscription attribute that can be set");
     }
   }
 

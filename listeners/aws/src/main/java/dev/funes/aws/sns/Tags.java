@@ -41,16 +41,23 @@ final class Tags {
   }
 
   static CompletableFuture<Result> list(AwsCall call) {
-    return call.gateway().notifications()
+    return call.gateway()
+        .notifications()
         .describe(SnsArns.topicName(call.params(), "ResourceArn"), true)
         .thenApply(
             topic ->
-                new Result().put(
-                    TAGS,
-                    new TreeMap<>(topic.getAttributesMap()).entrySet().stream()
-                        .filter(each -> each.getKey().startsWith(PREFIX))
-                        .map(tag -> new Result().put("Key", tag.getKey().substring(PREFIX.length())).put("Value", tag.getValue()))
-                        .toList()))
+                new Result()
+                    .put(
+                        TAGS,
+                        new TreeMap<>(topic.getAttributesMap())
+                            .entrySet().stream()
+                                .filter(each -> each.getKey().startsWith(PREFIX))
+                                .map(
+                                    tag ->
+                                        new Result()
+                                            .put("Key", tag.getKey().substring(PREFIX.length()))
+                                            .put("Value", tag.getValue()))
+                                .toList()))
         .exceptionally(Tags::fail);
   }
 
@@ -59,9 +66,12 @@ final class Tags {
     for (Params tag : params.structures(TAGS)) {
       String key = tag.required("Key");
       String value = tag.text("Value").orElse("");
-      if (key.length() > KEY_LENGTH_MAX || value.length() > VALUE_LENGTH_MAX || AwsText.firstForbidden(key + " " + value) >= 0) {
+      if (key.length() > KEY_LENGTH_MAX
+          || value.length() > VALUE_LENGTH_MAX
+          || AwsText.firstForbidden(key + " " + value) >= 0) {
         throw SnsErrors.invalid(
-            "the tag %s must have a key of at most %d characters, a value of at most %d, and no control characters".formatted(AwsText.quoted(key), KEY_LENGTH_MAX, VALUE_LENGTH_MAX));
+            "the tag %s must have a key of at most %d characters, a value of at most %d, and no control characters"
+                .formatted(AwsText.quoted(key), KEY_LENGTH_MAX, VALUE_LENGTH_MAX));
       }
       if (tags.put(key, value) != null) {
         throw SnsErrors.invalid("two tags have the key " + AwsText.quoted(key));
@@ -75,13 +85,16 @@ final class Tags {
     Map<String, String> changed = new HashMap<>(stored);
     tags.forEach((key, value) -> changed.put(PREFIX + key, value));
     if (changed.keySet().stream().filter(name -> name.startsWith(PREFIX)).count() > COUNT_MAX) {
-      throw new AwsException(400, "TagLimitExceeded", "a topic must have at most " + COUNT_MAX + " tags");
+      throw new AwsException(
+          400, "TagLimitExceeded", "a topic must have at most " + COUNT_MAX + " tags");
     }
     return changed;
   }
 
-  private static CompletableFuture<Result> alter(AwsCall call, Function<Exchange, Map<String, String>> change) {
-    return call.gateway().notifications()
+  private static CompletableFuture<Result> alter(
+      AwsCall call, Function<Exchange, Map<String, String>> change) {
+    return call.gateway()
+        .notifications()
         .alter(SnsArns.topicName(call.params(), "ResourceArn"), change)
         .thenApply(_ -> new Result())
         .exceptionally(Tags::fail);
@@ -89,6 +102,8 @@ final class Tags {
 
   private static Result fail(Throwable failure) {
     AwsException error = SnsErrors.explain(failure);
-    throw error.code().equals("NotFound") ? new AwsException(404, "ResourceNotFound", error.getMessage()) : error;
+    throw error.code().equals("NotFound")
+        ? new AwsException(404, "ResourceNotFound", error.getMessage())
+        : error;
   }
 }

@@ -26,36 +26,54 @@ final class TopicActions {
     String name = params.required("Name");
     if (name.length() > GatewayLimits.NAME_BYTES_MAX || !NAME.matcher(name).matches()) {
       throw SnsErrors.invalid(
-          "Name must be 1 to 255 letters, digits, hyphens or underscores, including .fifo at the end for a FIFO topic; was " + AwsText.quoted(name));
+          "Name must be 1 to 255 letters, digits, hyphens or underscores, including .fifo at the end for a FIFO topic; was "
+              + AwsText.quoted(name));
     }
     if (!params.text("DataProtectionPolicy").orElse("").isEmpty()) {
       throw SnsErrors.unsupported("DataProtectionPolicy");
     }
     Map<String, String> given = new HashMap<>(params.textMap(Values.ATTRIBUTES));
-    boolean fifo = Values.bool("FifoTopic", Objects.requireNonNullElse(given.remove("FifoTopic"), "false"));
+    boolean fifo =
+        Values.bool("FifoTopic", Objects.requireNonNullElse(given.remove("FifoTopic"), "false"));
     if (fifo != name.endsWith(".fifo")) {
-      throw SnsErrors.invalid("Name must end with .fifo if, and only if, the attribute FifoTopic is true");
+      throw SnsErrors.invalid(
+          "Name must end with .fifo if, and only if, the attribute FifoTopic is true");
     }
     Map<String, String> tags = Tags.read(params);
-    UnaryOperator<Map<String, String>> configure = stored -> Tags.with(TopicAttributes.with(stored, given, fifo), tags);
-    return call.gateway().notifications()
+    UnaryOperator<Map<String, String>> configure =
+        stored -> Tags.with(TopicAttributes.with(stored, given, fifo), tags);
+    return call.gateway()
+        .notifications()
         .create(name, fifo, configure.apply(Map.of()))
         .thenApply(
             topic -> {
-              if (topic.getOrdered() != fifo || !configure.apply(topic.getAttributesMap()).equals(topic.getAttributesMap())) {
-                throw SnsErrors.invalid("topic %s already exists with different attributes or tags".formatted(name));
+              if (topic.getOrdered() != fifo
+                  || !configure.apply(topic.getAttributesMap()).equals(topic.getAttributesMap())) {
+                throw SnsErrors.invalid(
+                    "topic %s already exists with different attributes or tags".formatted(name));
               }
               return new Result().put("TopicArn", SnsArns.topic(name));
             });
   }
 
   static CompletableFuture<Result> delete(AwsCall call) {
-    return call.gateway().deleteExchange(SnsArns.topicName(call.params(), "TopicArn"), false).thenApply(_ -> Result.none());
+    return call.gateway()
+        .deleteExchange(SnsArns.topicName(call.params(), "TopicArn"), false)
+        .thenApply(_ -> Result.none());
   }
 
   static CompletableFuture<Result> list(AwsCall call) {
-    return call.gateway().notifications().list()
-        .thenApply(topics -> Pages.of(call.params(), "Topics", topics, Exchange::getName, topic -> new Result().put("TopicArn", SnsArns.topic(topic.getName()))));
+    return call.gateway()
+        .notifications()
+        .list()
+        .thenApply(
+            topics ->
+                Pages.of(
+                    call.params(),
+                    "Topics",
+                    topics,
+                    Exchange::getName,
+                    topic -> new Result().put("TopicArn", SnsArns.topic(topic.getName()))));
   }
 
   static CompletableFuture<Result> attributes(AwsCall call) {
@@ -65,10 +83,12 @@ final class TopicActions {
         .subscribers(Optional.of(name))
         .thenCompose(
             all ->
-                notifications.describe(name, false)
+                notifications
+                    .describe(name, false)
                     .thenApply(
                         topic -> {
-                          long pending = all.stream().filter(each -> each.subscriber().getPending()).count();
+                          long pending =
+                              all.stream().filter(each -> each.subscriber().getPending()).count();
                           Map<String, String> shown = TopicAttributes.shown(topic);
                           shown.put("SubscriptionsConfirmed", Long.toString(all.size() - pending));
                           shown.put("SubscriptionsPending", Long.toString(pending));
@@ -79,9 +99,13 @@ final class TopicActions {
 
   static CompletableFuture<Result> setAttribute(AwsCall call) {
     Params params = call.params();
-    Map<String, String> given = Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
-    return call.gateway().notifications()
-        .alter(SnsArns.topicName(params, "TopicArn"), topic -> TopicAttributes.with(topic.getAttributesMap(), given, topic.getOrdered()))
+    Map<String, String> given =
+        Map.of(params.required("AttributeName"), params.text("AttributeValue").orElse(""));
+    return call.gateway()
+        .notifications()
+        .alter(
+            SnsArns.topicName(params, "TopicArn"),
+            topic -> TopicAttributes.with(topic.getAttributesMap(), given, topic.getOrdered()))
         .thenApply(_ -> Result.none());
   }
 }

@@ -16,12 +16,14 @@ final class TopicAttributes {
   private static final String DELIVERY_POLICY = "DeliveryPolicy";
   private static final int TEXT_LENGTH_MAX = 256;
   private static final Pattern FEEDBACK =
-      Pattern.compile("(HTTP|SQS|Lambda|Firehose|Application)(SuccessFeedback(RoleArn|SampleRate)|FailureFeedbackRoleArn)");
+      Pattern.compile(
+          "(HTTP|SQS|Lambda|Firehose|Application)(SuccessFeedback(RoleArn|SampleRate)|FailureFeedbackRoleArn)");
 
   private TopicAttributes() {}
 
   /** Returns the exchange's attributes with the given ones, which it checks. */
-  static Map<String, String> with(Map<String, String> stored, Map<String, String> given, boolean fifo) {
+  static Map<String, String> with(
+      Map<String, String> stored, Map<String, String> given, boolean fifo) {
     Map<String, String> changed = new HashMap<>(stored);
     given.forEach(
         (name, value) -> {
@@ -42,7 +44,8 @@ final class TopicAttributes {
       shown.put("FifoTopic", "true");
       shown.put(BY_CONTENT, "false");
     }
-    topic.getAttributesMap()
+    topic
+        .getAttributesMap()
         .forEach(
             (name, value) -> {
               if (name.startsWith(PREFIX)) {
@@ -69,7 +72,9 @@ final class TopicAttributes {
     String text = Values.stripped(value);
     return switch (name) {
       case BY_CONTENT -> onlyFifo(name, Values.bool(name, text), "true", fifo);
-      case SCOPE -> onlyFifo(name, !Values.oneOf(name, text, "Topic", "MessageGroup").equals("Topic"), text, fifo);
+      case SCOPE ->
+          onlyFifo(
+              name, !Values.oneOf(name, text, "Topic", "MessageGroup").equals("Topic"), text, fifo);
       case "DisplayName", "TracingConfig" -> shortText(name, value);
       case "Policy" -> text.isEmpty() ? "" : policy(text, current);
       case DELIVERY_POLICY -> {
@@ -84,7 +89,8 @@ final class TopicAttributes {
       }
       default -> {
         if (!FEEDBACK.matcher(name).matches()) {
-          throw SnsErrors.invalid(AwsText.quoted(name) + " is not a topic attribute that can be set");
+          throw SnsErrors.invalid(
+              AwsText.quoted(name) + " is not a topic attribute that can be set");
         }
         yield shortText(name, value);
       }
@@ -100,14 +106,18 @@ final class TopicAttributes {
 
   private static String shortText(String name, String value) {
     if (value.length() > TEXT_LENGTH_MAX || AwsText.firstForbidden(value) >= 0) {
-      throw SnsErrors.invalid("%s must have at most %d characters, and no control characters".formatted(name, TEXT_LENGTH_MAX));
+      throw SnsErrors.invalid(
+          "%s must have at most %d characters, and no control characters"
+              .formatted(name, TEXT_LENGTH_MAX));
     }
     return value;
   }
 
   private static String policy(String text, String current) {
-    if (Values.object("Policy", text).findValuesAsText("Effect").stream().anyMatch("Deny"::equalsIgnoreCase)) {
-      throw SnsErrors.unsupported("a Policy that denies, because it does not enforce policies; use access rules");
+    if (Values.object("Policy", text).findValuesAsText("Effect").stream()
+        .anyMatch("Deny"::equalsIgnoreCase)) {
+      throw SnsErrors.unsupported(
+          "a Policy that denies, because it does not enforce policies; use access rules");
     }
     return Values.json("Policy", text, current);
   }

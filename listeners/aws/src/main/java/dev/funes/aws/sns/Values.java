@@ -23,7 +23,9 @@ final class Values {
 
   static String oneOf(String name, String text, String... allowed) {
     if (!List.of(allowed).contains(text)) {
-      throw SnsErrors.invalid("%s must be %s, was %s".formatted(name, String.join(" or ", allowed), AwsText.quoted(text)));
+      throw SnsErrors.invalid(
+          "%s must be %s, was %s"
+              .formatted(name, String.join(" or ", allowed), AwsText.quoted(text)));
     }
     return text;
   }

@@ -53,7 +53,7 @@ public final class ClientExchanges {
         .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted));
   }
 
-public CompletableFuture<Void> check(String name) {
+  public CompletableFuture<Void> check(String name) {
     if (name.isEmpty()) {
       return completedFuture(null);
     }

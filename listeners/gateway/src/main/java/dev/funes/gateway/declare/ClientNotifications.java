@@ -31,8 +31,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * One client's operations on exchanges with attributes and their subscribers. A subscriber needs the
- * permissions of a binding. That of a URL can be changed by its owner, or with ALTER on the
+ * One client's operations on exchanges with attributes and their subscribers. A subscriber needs
+ * the permissions of a binding. That of a URL can be changed by its owner, or with ALTER on the
  * exchange. Thread-safe.
  */
 public final class ClientNotifications implements Notifications {
@@ -44,7 +44,12 @@ public final class ClientNotifications implements Notifications {
   private final ClientQueues queues;
 
   public ClientNotifications(
-      Caller caller, Routes routes, Definitions definitions, Subscribers subscribers, ClientExchanges exchanges, ClientQueues queues) {
+      Caller caller,
+      Routes routes,
+      Definitions definitions,
+      Subscribers subscribers,
+      ClientExchanges exchanges,
+      ClientQueues queues) {
     this.caller = caller;
     this.routes = routes;
     this.definitions = definitions;
@@ -54,19 +59,27 @@ public final class ClientNotifications implements Notifications {
   }
 
   @Override
-  public CompletableFuture<Exchange> create(String name, boolean ordered, Map<String, String> attributes) {
-    var spec = new ExchangeSpec(name, ExchangeType.EXCHANGE_TYPE_FANOUT, true, false, false, Optional.empty());
+  public CompletableFuture<Exchange> create(
+      String name, boolean ordered, Map<String, String> attributes) {
+    var spec =
+        new ExchangeSpec(
+            name, ExchangeType.EXCHANGE_TYPE_FANOUT, true, false, false, Optional.empty());
     return Futures.call(
             () -> {
               ClientExchanges.requireNotDefault(name);
               Subscribers.requireSize(attributes);
               return exchanges.findOrCreate(
-                  exchanges.exchange(spec).toBuilder().setOrdered(ordered).putAllAttributes(attributes).build());
+                  exchanges.exchange(spec).toBuilder()
+                      .setOrdered(ordered)
+                      .putAllAttributes(attributes)
+                      .build());
             })
         .thenApply(
             exchange -> {
               if (!isUsable(exchange)) {
-                throw new GatewayException(Kind.INVALID, caller.exchange(name) + " exists, and is internal or auto-delete");
+                throw new GatewayException(
+                    Kind.INVALID,
+                    caller.exchange(name) + " exists, and is internal or auto-delete");
               }
               return exchange;
             });
@@ -79,19 +92,26 @@ public final class ClientNotifications implements Notifications {
 
   @Override
   public CompletableFuture<List<Exchange>> list() {
-    return caller.broker().authorizer().ready(caller.context())
+    return caller
+        .broker()
+        .authorizer()
+        .ready(caller.context())
         .thenCompose(_ -> Futures.retry(routes::sync))
         .thenApply(
             _ ->
                 routes.exchanges().stream()
-                    .filter(each -> each.getVirtualHost().equals(caller.virtualHost()) && isUsable(each))
-                    .filter(each -> caller.allows(Operation.DESCRIBE, Resource.topic(each.getTopic())))
+                    .filter(
+                        each ->
+                            each.getVirtualHost().equals(caller.virtualHost()) && isUsable(each))
+                    .filter(
+                        each -> caller.allows(Operation.DESCRIBE, Resource.topic(each.getTopic())))
                     .sorted(Comparator.comparing(Exchange::getName))
                     .toList());
   }
 
   @Override
-  public CompletableFuture<Void> alter(String name, Function<Exchange, Map<String, String>> attributes) {
+  public CompletableFuture<Void> alter(
+      String name, Function<Exchange, Map<String, String>> attributes) {
     return Futures.retry(
         () ->
             use(Operation.ALTER, name, true)
@@ -103,8 +123,18 @@ public final class ClientNotifications implements Notifications {
                       }
                       Map<String, String> changed = attributes.apply(exchange);
                       Subscribers.requireSize(changed);
-                      byte[] value = exchange.toBuilder().clearAttributes().putAllAttributes(changed).build().toByteArray();
-                      return audited("AlterExchange", name, "", definitions.change(CatalogChange.NONE.put(entry.key(), entry.version(), value)));
+                      byte[] value =
+                          exchange.toBuilder()
+                              .clearAttributes()
+                              .putAllAttributes(changed)
+                              .build()
+                              .toByteArray();
+                      return audited(
+                          "AlterExchange",
+                          name,
+                          "",
+                          definitions.change(
+                              CatalogChange.NONE.put(entry.key(), entry.version(), value)));
                     }));
   }
 
@@ -114,18 +144,29 @@ public final class ClientNotifications implements Notifications {
     return Futures.retry(
         () ->
             use(Operation.READ, name, true)
-                .thenCompose(exchange -> withDeadLetterQueue(owned).thenCompose(subscriber -> add(exchange, subscriber))));
+                .thenCompose(
+                    exchange ->
+                        withDeadLetterQueue(owned)
+                            .thenCompose(subscriber -> add(exchange, subscriber))));
   }
 
   @Override
   public CompletableFuture<Subscriber> confirm(String name, String token) {
-    return Futures.retry(() -> routes.sync().thenCompose(_ -> subscribers.confirm(caller.exchangeTopic(name), token)))
-        .thenCompose(confirmed -> audited("ConfirmSubscription", name, confirmed.getId(), completedFuture(confirmed)));
+    return Futures.retry(
+            () ->
+                routes
+                    .sync()
+                    .thenCompose(_ -> subscribers.confirm(caller.exchangeTopic(name), token)))
+        .thenCompose(
+            confirmed ->
+                audited(
+                    "ConfirmSubscription", name, confirmed.getId(), completedFuture(confirmed)));
   }
 
   @Override
   public CompletableFuture<Listed> subscriber(String name, String id) {
-    return describe(name, true).thenApply(exchange -> new Listed(exchange, find(name, id).subscriber()));
+    return describe(name, true)
+        .thenApply(exchange -> new Listed(exchange, find(name, id).subscriber()));
   }
 
   @Override
@@ -135,7 +176,8 @@ public final class ClientNotifications implements Notifications {
   }
 
   @Override
-  public CompletableFuture<Void> alterSubscriber(String name, String id, UnaryOperator<Subscriber> change) {
+  public CompletableFuture<Void> alterSubscriber(
+      String name, String id, UnaryOperator<Subscriber> change) {
     return Futures.retry(
         () ->
             authorizeChange(name, id)
@@ -143,24 +185,52 @@ public final class ClientNotifications implements Notifications {
                     current -> {
                       Subscriber changed = change.apply(current.subscriber());
                       boolean isAuthorized =
-                          changed.getDeadLetterQueueId() != 0 && changed.getDeadLetterQueue().equals(current.subscriber().getDeadLetterQueue());
-                      return (isAuthorized ? completedFuture(changed) : withDeadLetterQueue(changed))
-                          .thenCompose(after -> audited("AlterSubscription", name, id, subscribers.replace(current, after)));
+                          changed.getDeadLetterQueueId() != 0
+                              && changed
+                                  .getDeadLetterQueue()
+                                  .equals(current.subscriber().getDeadLetterQueue());
+                      return (isAuthorized
+                              ? completedFuture(changed)
+                              : withDeadLetterQueue(changed))
+                          .thenCompose(
+                              after ->
+                                  audited(
+                                      "AlterSubscription",
+                                      name,
+                                      id,
+                                      subscribers.replace(current, after)));
                     }));
   }
 
   @Override
   public CompletableFuture<Void> unsubscribe(String name, String id) {
-    return Futures.retry(() -> authorizeChange(name, id).thenCompose(current -> audited("Unsubscribe", name, id, subscribers.remove(current))))
+    return Futures.retry(
+            () ->
+                authorizeChange(name, id)
+                    .thenCompose(
+                        current -> audited("Unsubscribe", name, id, subscribers.remove(current))))
         .exceptionallyCompose(
-            failure -> GatewayException.from(failure).kind() == Kind.NOT_FOUND ? completedFuture(null) : failedFuture(failure));
+            failure ->
+                GatewayException.from(failure).kind() == Kind.NOT_FOUND
+                    ? completedFuture(null)
+                    : failedFuture(failure));
   }
 
   private CompletableFuture<Subscriber> add(Exchange exchange, Subscriber subscriber) {
     return subscriber.hasUrl()
-        ? audited("Subscribe", exchange.getName(), "URL", Futures.call(() -> subscribers.addUrl(exchange, subscriber)))
+        ? audited(
+            "Subscribe",
+            exchange.getName(),
+            "URL",
+            Futures.call(() -> subscribers.addUrl(exchange, subscriber)))
         : writable(subscriber.getQueue())
-            .thenCompose(queue -> audited("Subscribe", exchange.getName(), queue.getName(), subscribers.addQueue(exchange, subscriber, queue)));
+            .thenCompose(
+                queue ->
+                    audited(
+                        "Subscribe",
+                        exchange.getName(),
+                        queue.getName(),
+                        subscribers.addQueue(exchange, subscriber, queue)));
   }
 
   private CompletableFuture<Exchange> use(Operation operation, String name, boolean latest) {
@@ -168,7 +238,11 @@ public final class ClientNotifications implements Notifications {
         .requireOnExchange(operation, name)
         .thenCompose(_ -> latest ? Futures.retry(routes::sync) : completedFuture(null))
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
-        .thenApply(found -> found.filter(ClientNotifications::isUsable).orElseThrow(() -> caller.noExchange(name)));
+        .thenApply(
+            found ->
+                found
+                    .filter(ClientNotifications::isUsable)
+                    .orElseThrow(() -> caller.noExchange(name)));
   }
 
   private CompletableFuture<Subscribed> authorizeChange(String name, String id) {
@@ -190,7 +264,9 @@ public final class ClientNotifications implements Notifications {
   private CompletableFuture<Subscriber> withDeadLetterQueue(Subscriber subscriber) {
     return subscriber.getDeadLetterQueue().isEmpty()
         ? completedFuture(subscriber)
-        : writable(subscriber.getDeadLetterQueue()).thenApply(queue -> subscriber.toBuilder().setDeadLetterQueueId(queue.getQueueId()).build());
+        : writable(subscriber.getDeadLetterQueue())
+            .thenApply(
+                queue -> subscriber.toBuilder().setDeadLetterQueueId(queue.getQueueId()).build());
   }
 
   private CompletableFuture<Queue> writable(String name) {
@@ -209,7 +285,8 @@ public final class ClientNotifications implements Notifications {
   private Subscribed find(String name, String id) {
     Subscribed found = routes.subscribers(caller.exchangeTopic(name)).get(id);
     if (found == null || !isVisible(found)) {
-      throw new GatewayException(Kind.NOT_FOUND, "no subscription '%s'".formatted(GatewayException.shown(id)));
+      throw new GatewayException(
+          Kind.NOT_FOUND, "no subscription '%s'".formatted(GatewayException.shown(id)));
     }
     return found;
   }
@@ -223,10 +300,12 @@ public final class ClientNotifications implements Notifications {
   }
 
   private boolean isVisible(Subscribed subscribed) {
-    return ShownBindings.isVisible(caller.broker().authorizer(), caller.context(), subscribed.stored().getBinding());
+    return ShownBindings.isVisible(
+        caller.broker().authorizer(), caller.context(), subscribed.stored().getBinding());
   }
 
-  private <T> CompletableFuture<T> audited(String call, String name, String detail, CompletableFuture<T> change) {
+  private <T> CompletableFuture<T> audited(
+      String call, String name, String detail, CompletableFuture<T> change) {
     return caller.audited(call, Resource.topic(caller.exchangeTopic(name)), detail, change);
   }
 

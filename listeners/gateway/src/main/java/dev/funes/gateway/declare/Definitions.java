@@ -66,7 +66,7 @@ public final class Definitions {
               if (found.isPresent() && found.get().getOrdered()) {
                 return Futures.retry(() -> requireRouter(topic)).thenApply(_ -> found);
               }
-return found.isPresent() || builtIn.isEmpty()
+              return found.isPresent() || builtIn.isEmpty()
                   ? completedFuture(found)
                   : Futures.retry(() -> createIfAbsent(builtIn.get())).thenApply(Optional::of);
             });
@@ -109,7 +109,7 @@ return found.isPresent() || builtIn.isEmpty()
         GatewayLimits.EXCHANGE_BINDINGS_MAX);
   }
 
-CompletableFuture<Void> change(CatalogChange change) {
+  CompletableFuture<Void> change(CatalogChange change) {
     return Futures.call(() -> broker.catalog().change(change))
         .thenApply(result -> result instanceof CatalogResult.Changed)
         .exceptionallyCompose(
@@ -137,13 +137,16 @@ CompletableFuture<Void> change(CatalogChange change) {
   private CompletableFuture<Void> requireRouter(String topic) {
     Catalog catalog = routes.catalog();
     CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
-    if (entry != null && !entry.ownsTopic() && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null) {
-      throw new GatewayException(GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
+    if (entry != null
+        && !entry.ownsTopic()
+        && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null) {
+      throw new GatewayException(
+          GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
     }
     return completedFuture(null);
   }
 
-private static Optional<Exchange> builtIn(String virtualHost, String name) {
+  private static Optional<Exchange> builtIn(String virtualHost, String name) {
     return Optional.ofNullable(BUILT_IN.get(name))
         .map(
             type ->

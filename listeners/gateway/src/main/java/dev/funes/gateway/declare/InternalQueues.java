@@ -31,7 +31,7 @@ public final class InternalQueues {
     return InternalNames.QUEUE_PREFIX + url.getId();
   }
 
-/** Records are delivered until the gateway acks them. */
+  /** Records are delivered until the gateway acks them. */
   public static QueueSettings settings(long leaseMillis) {
     return QueueRules.DEFAULTS.toBuilder()
         .setLeaseMillis(leaseMillis)
@@ -45,13 +45,18 @@ public final class InternalQueues {
   }
 
   /** The queue skips the records that the topic has now. */
-  public static CompletableFuture<Queue> fromEnd(Broker broker, RequestContext node, Topic topic, QueueSettings settings) {
-    List<OffsetQuery> queries = topic.partitions().map(each -> OffsetQuery.latest(topic.name(), each.partition())).toList();
-    return broker.log().listOffsets(node, queries)
+  public static CompletableFuture<Queue> fromEnd(
+      Broker broker, RequestContext node, Topic topic, QueueSettings settings) {
+    List<OffsetQuery> queries =
+        topic.partitions().map(each -> OffsetQuery.latest(topic.name(), each.partition())).toList();
+    return broker
+        .log()
+        .listOffsets(node, queries)
         .thenApply(
             ends -> {
               if (ends.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
-                throw new GatewayException(Kind.UNAVAILABLE, "a partition of the topic has no leader");
+                throw new GatewayException(
+                    Kind.UNAVAILABLE, "a partition of the topic has no leader");
               }
               Queue.Builder queue = fromStart(topic.name(), settings).toBuilder();
               ends.forEach(end -> queue.addStartOffsets(end.offset()));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.InternalNames;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.CatalogChange;
@@ -59,7 +58,13 @@ public final class Subscribers {
   private final Definitions definitions;
   private final AllowedUrls allowed;
 
-  public Subscribers(Broker broker, RequestContext node, InstantSource clock, Routes routes, Definitions definitions, AllowedUrls allowed) {
+  public Subscribers(
+      Broker broker,
+      RequestContext node,
+      InstantSource clock,
+      Routes routes,
+      Definitions definitions,
+      AllowedUrls allowed) {
     this.broker = broker;
     this.node = node;
     this.clock = clock;
@@ -68,27 +73,41 @@ public final class Subscribers {
     this.allowed = allowed;
   }
 
-  
-
   /** Deletes the subscriber, unless it has changed since the caller read it. */
   public CompletableFuture<Void> remove(Subscribed current) {
     CatalogEntry entry = unchanged(current);
-    return entry == null ? definitions.conflict() : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
+    return entry == null
+        ? definitions.conflict()
+        : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
   }
 
   CompletableFuture<Subscriber> addQueue(Exchange exchange, Subscriber wanted, Queue queue) {
-    var binding = Binding.newBuilder().setDestinationType(DestinationType.QUEUE).setDestination(wanted.getQueue()).setResource(queue.getName());
+    var binding =
+        Binding.newBuilder()
+            .setDestinationType(DestinationType.QUEUE)
+            .setDestination(wanted.getQueue())
+            .setResource(queue.getName());
     CatalogEntry to = routes.catalog().get(queue.getQueueId());
-    return to == null ? definitions.conflict() : add(stored(exchange, binding, wanted.toBuilder()), List.of(to));
+    return to == null
+        ? definitions.conflict()
+        : add(stored(exchange, binding, wanted.toBuilder()), List.of(to));
   }
 
   CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted) {
     var _ = allowed.require(wanted.getUrl());
-    
+
     byte[] token = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(token);
-    var binding = Binding.newBuilder().setDestinationType(DestinationType.URL).setDestination(wanted.getUrl()).setResource(exchange.getTopic());
-    var pending = wanted.toBuilder().setPending(true).setToken(HexFormat.of().formatHex(token)).setRequestedMillis(clock.millis());
+    var binding =
+        Binding.newBuilder()
+            .setDestinationType(DestinationType.URL)
+            .setDestination(wanted.getUrl())
+            .setResource(exchange.getTopic());
+    var pending =
+        wanted.toBuilder()
+            .setPending(true)
+            .setToken(HexFormat.of().formatHex(token))
+            .setRequestedMillis(clock.millis());
     return add(stored(exchange, binding, pending), List.of());
   }
 
@@ -103,9 +122,13 @@ public final class Subscribers {
     Subscribed current =
         routes.subscribers(topicName).values().stream()
             .filter(each -> each.subscriber().hasUrl())
-            .filter(each -> MessageDigest.isEqual(token.getBytes(UTF_8), each.subscriber().getToken().getBytes(UTF_8)))
+            .filter(
+                each ->
+                    MessageDigest.isEqual(
+                        token.getBytes(UTF_8), each.subscriber().getToken().getBytes(UTF_8)))
             .findAny()
-            .orElseThrow(() -> new GatewayException(Kind.INVALID, "the token is wrong or has expired"));
+            .orElseThrow(
+                () -> new GatewayException(Kind.INVALID, "the token is wrong or has expired"));
     if (!current.subscriber().getPending()) {
       return completedFuture(current.subscriber());
     }
@@ -119,13 +142,24 @@ public final class Subscribers {
     return InternalQueues.fromEnd(broker, node, topic, InternalQueues.settings(LEASE_MILLIS))
         .thenCompose(
             definition ->
-                definitions.change(put(entry, confirmed).put(queue, CatalogChange.ABSENT, definition.toByteArray(), topic.topicId(), List.of(entry.key()))))
+                definitions.change(
+                    put(entry, confirmed)
+                        .put(
+                            queue,
+                            CatalogChange.ABSENT,
+                            definition.toByteArray(),
+                            topic.topicId(),
+                            List.of(entry.key()))))
         .thenApply(_ -> confirmed);
   }
 
   static void requireSize(Map<String, String> attributes) {
-    long bytes = Stream.concat(attributes.keySet().stream(), attributes.values().stream()).mapToLong(text -> text.getBytes(UTF_8).length).sum();
-    GatewayLimits.require("the bytes of all attributes and tags", bytes, GatewayLimits.ATTRIBUTES_BYTES_MAX);
+    long bytes =
+        Stream.concat(attributes.keySet().stream(), attributes.values().stream())
+            .mapToLong(text -> text.getBytes(UTF_8).length)
+            .sum();
+    GatewayLimits.require(
+        "the bytes of all attributes and tags", bytes, GatewayLimits.ATTRIBUTES_BYTES_MAX);
   }
 
   private CompletableFuture<Subscriber> add(StoredBinding binding, List<CatalogEntry> destination) {
@@ -135,14 +169,21 @@ public final class Subscribers {
     if (existing != null) {
       Subscriber current = ExchangeEntries.binding(existing).getSubscriber();
       return current.getPending()
-          ? definitions.change(put(existing, current.toBuilder().setRequestedMillis(clock.millis()).build())).thenApply(_ -> current)
+          ? definitions
+              .change(put(existing, current.toBuilder().setRequestedMillis(clock.millis()).build()))
+              .thenApply(_ -> current)
           : completedFuture(current);
     }
     validate(topic, binding.getSubscriber());
     definitions.requireRoomForBinding(topic);
     if (binding.getSubscriber().hasUrl()) {
-      GatewayLimits.require("the number of subscribed URLs", routes.urls().size() + 1L, GatewayLimits.URLS_MAX);
-      requireRoom("the number of subscribed URLs of a topic", topic, Subscriber::hasUrl, GatewayLimits.EXCHANGE_URLS_MAX);
+      GatewayLimits.require(
+          "the number of subscribed URLs", routes.urls().size() + 1L, GatewayLimits.URLS_MAX);
+      requireRoom(
+          "the number of subscribed URLs of a topic",
+          topic,
+          Subscriber::hasUrl,
+          GatewayLimits.EXCHANGE_URLS_MAX);
     }
     List<CatalogKey> parents = new ArrayList<>(List.of(CatalogKind.EXCHANGE.key(topic)));
     CatalogChange change = CatalogChange.NONE;
@@ -150,7 +191,9 @@ public final class Subscribers {
       change = change.require(queue.key(), queue.version());
       parents.add(queue.key());
     }
-    return definitions.change(change.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, parents)).thenApply(_ -> binding.getSubscriber());
+    return definitions
+        .change(change.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, parents))
+        .thenApply(_ -> binding.getSubscriber());
   }
 
   private void validate(String topic, Subscriber subscriber) {
@@ -165,7 +208,11 @@ public final class Subscribers {
   }
 
   private void requireRoom(String what, String topic, Predicate<Subscriber> counted, int limit) {
-    long count = routes.subscribers(topic).values().stream().map(Subscribed::subscriber).filter(counted).count();
+    long count =
+        routes.subscribers(topic).values().stream()
+            .map(Subscribed::subscriber)
+            .filter(counted)
+            .count();
     GatewayLimits.require(what, count + 1, limit);
   }
 
@@ -175,11 +222,13 @@ public final class Subscribers {
   }
 
   private static CatalogChange put(CatalogEntry entry, Subscriber changed) {
-    StoredBinding binding = ExchangeEntries.binding(entry).toBuilder().setSubscriber(changed).build();
+    StoredBinding binding =
+        ExchangeEntries.binding(entry).toBuilder().setSubscriber(changed).build();
     return CatalogChange.NONE.put(entry.key(), entry.version(), binding.toByteArray());
   }
 
-  private static StoredBinding stored(Exchange exchange, Binding.Builder binding, Subscriber.Builder subscriber) {
+  private static StoredBinding stored(
+      Exchange exchange, Binding.Builder binding, Subscriber.Builder subscriber) {
     return StoredBinding.newBuilder()
         .setSourceTopic(exchange.getTopic())
         .setBinding(binding)

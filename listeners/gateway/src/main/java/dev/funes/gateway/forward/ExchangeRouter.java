@@ -2,10 +2,7 @@ package dev.funes.gateway.forward;
 
 import static dev.funes.gateway.forward.Calls.await;
 
-import dev.funes.broker.InternalNames;
-import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.exchange.ExchangeEntries;
-import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -14,7 +11,6 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
@@ -63,7 +59,10 @@ final class ExchangeRouter implements Workers.Task {
 
   static List<LeaderTasks.Job> jobs(ForwardContext node, ForwardMeters meters) {
     return node.routes().catalog().scan(CatalogKind.EXCHANGE, "").stream()
-        .map(entry -> new LeaderTasks.Job(entry.id(), entry.name(), () -> new ExchangeRouter(node, meters, entry)))
+        .map(
+            entry ->
+                new LeaderTasks.Job(
+                    entry.id(), entry.name(), () -> new ExchangeRouter(node, meters, entry)))
         .toList();
   }
 
@@ -80,7 +79,7 @@ final class ExchangeRouter implements Workers.Task {
             .setQueue(queue)
             .setRecordsMax(RECORDS_MAX)
             .setBytesMax(BYTES_MAX)
-            .setWaitMillis(WAIT_MILLIS).setBatchKeys(exchange.getOrdered())
+            .setWaitMillis(WAIT_MILLIS)
             .build();
     while (true) {
       var response = await(node.broker().queues().receive(node.own(), request));

@@ -15,7 +15,9 @@ public final class Forwarding implements AutoCloseable {
     node.broker().queues().watchDeadLetters(deadLetters::report);
 
     Runnable assign =
-        workers.repeat("assign exchanges", new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters)));
+        workers.repeat(
+            "assign exchanges",
+            new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters)));
     var abandoned = new AbandonedQueues(node, meters);
     var unused = new UnusedQueues(node, meters, GONE_MILLIS);
     var _ = workers.repeat("sweep", new Sweeper(node, abandoned, unused, GONE_MILLIS));

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
  */
 public final class LeaderTasks implements Workers.Task {
   /**
+   * The work on one topic.
+   *
    * @param id that of the job's catalog entry
    */
   public record Job(long id, String topic, Supplier<Workers.Task> task) {}
@@ -41,7 +43,11 @@ public final class LeaderTasks implements Workers.Task {
         NodeId leader = topic == null ? null : topology.replicasOf(topic.partition(0)).leader();
         if (topology.self().equals(leader)) {
           Future<?> task = running.get(job.id());
-          led.put(job.id(), task == null || task.isDone() ? workers.start("forward from " + job.topic(), job.task().get()) : task);
+          led.put(
+              job.id(),
+              task == null || task.isDone()
+                  ? workers.start("forward from " + job.topic(), job.task().get())
+                  : task);
         }
       }
     }

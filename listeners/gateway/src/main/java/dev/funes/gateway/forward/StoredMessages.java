@@ -14,7 +14,8 @@ import java.util.UUID;
 
 /** Reads the records of an exchange's topic as its messages. */
 public final class StoredMessages {
-  private static final Set<String> POSITIONAL = Set.of(MessageHeaders.DEDUP_ID, MessageHeaders.SEQUENCE);
+  private static final Set<String> POSITIONAL =
+      Set.of(MessageHeaders.DEDUP_ID, MessageHeaders.SEQUENCE);
 
   private StoredMessages() {}
 
@@ -23,7 +24,10 @@ public final class StoredMessages {
     Message read = Message.of(delivery.getRecord(), "");
     List<Header> headers = new ArrayList<>(read.headers());
     if (headers.stream().noneMatch(header -> header.name().equals(MessageHeaders.MESSAGE_ID))) {
-      headers.add(text(MessageHeaders.MESSAGE_ID, UUID.nameUUIDFromBytes(position(delivery).getBytes(UTF_8)).toString()));
+      headers.add(
+          text(
+              MessageHeaders.MESSAGE_ID,
+              UUID.nameUUIDFromBytes(position(delivery).getBytes(UTF_8)).toString()));
     }
     return in(exchange, read, headers);
   }

@@ -53,7 +53,8 @@ final class LocalClient implements GatewayClient {
   private volatile boolean closing;
 
   LocalClient(
-      ClientExchanges exchanges, Notifications notifications,
+      ClientExchanges exchanges,
+      Notifications notifications,
       ClientQueues queues,
       ExclusiveQueues exclusive,
       ClientBindings bindings,
@@ -90,7 +91,7 @@ final class LocalClient implements GatewayClient {
     return notifications;
   }
 
-@Override
+  @Override
   public CompletableFuture<QueueStatus> declareQueue(QueueSpec queue) {
     return run(() -> queues.declare(queue));
   }

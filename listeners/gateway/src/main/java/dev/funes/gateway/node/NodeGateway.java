@@ -69,16 +69,17 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.removals = new Removals(broker, own, routes, definitions);
     this.dispatcher = new Dispatcher(node, this::ownContext, routes, definitions);
     this.taps = new Taps(broker, own, this.self, node.clock());
-    var background = new ForwardContext(
-                broker,
-                own,
-                this.self,
-                routes,
-                definitions,
-                dispatcher,
-                removals,
-                taps,
-                clients::contains);
+    var background =
+        new ForwardContext(
+            broker,
+            own,
+            this.self,
+            routes,
+            definitions,
+            dispatcher,
+            removals,
+            taps,
+            clients::contains);
     this.forwarding = new Forwarding(background);
     AllowedUrls allowed = AllowedUrls.of(node);
     this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);
@@ -109,7 +110,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   @Override
   public void close() {
     webhooks.close();
-forwarding.close();
+    forwarding.close();
     taps.close();
     dispatcher.close();
     own.connection().close();

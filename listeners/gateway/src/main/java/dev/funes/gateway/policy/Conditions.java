@@ -18,7 +18,8 @@ final class Conditions {
   private static final int WILDCARD_LENGTH_MAX = 256;
   private static final Pattern ADDRESS =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F]{0,4}:[0-9a-fA-F:.]{1,44}");
-  private static final Set<String> NEGATABLE = Set.of("prefix", "suffix", "equals-ignore-case", "wildcard");
+  private static final Set<String> NEGATABLE =
+      Set.of("prefix", "suffix", "equals-ignore-case", "wildcard");
 
   private final String key;
 
@@ -65,11 +66,17 @@ final class Conditions {
     boolean hasOperator = NEGATABLE.contains(operator);
     JsonNode values = hasOperator ? operand.path(operator) : operand;
     List<JsonNode> all = values.isArray() ? values.valueStream().toList() : List.of(values);
-    if (all.isEmpty() || all.size() > FilterPolicy.COMBINATIONS_MAX || !all.stream().allMatch(JsonNode::isValueNode)) {
+    if (all.isEmpty()
+        || all.size() > FilterPolicy.COMBINATIONS_MAX
+        || !all.stream().allMatch(JsonNode::isValueNode)) {
       throw invalid(
-          "anything-but takes 1 to %d values, or prefix, suffix, equals-ignore-case or wildcard".formatted(FilterPolicy.COMBINATIONS_MAX));
+          "anything-but takes 1 to %d values, or prefix, suffix, equals-ignore-case or wildcard"
+              .formatted(FilterPolicy.COMBINATIONS_MAX));
     }
-    return all.stream().map(each -> hasOperator ? text(operator, each) : condition(each)).reduce(Predicate::or).orElseThrow();
+    return all.stream()
+        .map(each -> hasOperator ? text(operator, each) : condition(each))
+        .reduce(Predicate::or)
+        .orElseThrow();
   }
 
   private Predicate<JsonNode> numeric(JsonNode operand) {
@@ -126,7 +133,9 @@ final class Conditions {
   private Predicate<String> wildcard(String pattern) {
     List<String> parts = List.of(pattern.split("\\*", -1));
     if (parts.size() > WILDCARDS_MAX + 1 || pattern.length() > WILDCARD_LENGTH_MAX) {
-      throw invalid("wildcard takes at most %d characters and %d asterisks".formatted(WILDCARD_LENGTH_MAX, WILDCARDS_MAX));
+      throw invalid(
+          "wildcard takes at most %d characters and %d asterisks"
+              .formatted(WILDCARD_LENGTH_MAX, WILDCARDS_MAX));
     }
     return parts.size() == 1 ? pattern::equals : text -> hasParts(text, parts);
   }
@@ -158,14 +167,17 @@ final class Conditions {
     BigInteger prefix = new BigInteger(1, network).shiftRight(hostBits);
     return text -> {
       byte[] address = address(text);
-      return address.length == network.length && new BigInteger(1, address).shiftRight(hostBits).equals(prefix);
+      return address.length == network.length
+          && new BigInteger(1, address).shiftRight(hostBits).equals(prefix);
     };
   }
 
   /** Empty unless the text is an IP address. No name is resolved. */
   private static byte[] address(String text) {
     try {
-      return ADDRESS.matcher(text).matches() ? InetAddress.ofLiteral(text).getAddress() : new byte[0];
+      return ADDRESS.matcher(text).matches()
+          ? InetAddress.ofLiteral(text).getAddress()
+          : new byte[0];
     } catch (IllegalArgumentException notAnAddress) {
       return new byte[0];
     }

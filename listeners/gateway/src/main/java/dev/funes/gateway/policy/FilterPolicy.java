@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.util.function.Predicate;
 
 /**
- * Selects messages by a JSON object of their attributes, or by their JSON body. All keys of a policy
- * must match, and a key matches if one of its conditions does. Immutable.
+ * Selects messages by a JSON object of their attributes, or by their JSON body. All keys of a
+ * policy must match, and a key matches if one of its conditions does. Immutable.
  */
 public final class FilterPolicy {
   public static final int BYTES_MAX = 8 << 10;
@@ -29,10 +29,13 @@ public final class FilterPolicy {
   private static final JsonMapper JSON =
       JsonMapper.builder(
               JsonFactory.builder()
-                  .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
                   .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                   .build())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(
+              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+              DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
 
   /** A part of a policy, with the most keys that one alternative tests. */
@@ -51,7 +54,8 @@ public final class FilterPolicy {
     }
 
     Rule or(Rule other) {
-      return new Rule(test.or(other.test), Math.max(keys, other.keys), combinations + other.combinations);
+      return new Rule(
+          test.or(other.test), Math.max(keys, other.keys), combinations + other.combinations);
     }
   }
 
@@ -71,7 +75,8 @@ public final class FilterPolicy {
       throw invalid("must not have more than " + BYTES_MAX + " bytes");
     }
     try {
-      JsonNode policy = JSON.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(text);
+      JsonNode policy =
+          JSON.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(text);
       return new FilterPolicy(object(policy, onBody).test());
     } catch (JsonProcessingException e) {
       throw invalid("is not valid JSON: " + GatewayException.shown(e.getOriginalMessage()));
@@ -80,7 +85,9 @@ public final class FilterPolicy {
     }
   }
 
-  /** Returns a missing node unless the bytes are JSON that nests at most {@link #DEPTH_MAX} deep. */
+  /**
+   * Returns a missing node unless the bytes are JSON that nests at most {@link #DEPTH_MAX} deep.
+   */
   public static JsonNode read(byte[] json) {
     try {
       return JSON.readTree(json);
@@ -121,14 +128,20 @@ public final class FilterPolicy {
         throw invalid("has a nested object in " + shown + ", which only a policy on the body may");
       }
       Rule nested = object(value, true);
-      return new Rule(node -> anyElement(node.path(name), nested.test()), nested.keys(), nested.combinations());
+      return new Rule(
+          node -> anyElement(node.path(name), nested.test()), nested.keys(), nested.combinations());
     }
     if (!value.isArray() || value.isEmpty()) {
       throw invalid("must have a list with at least one value in " + shown);
     }
     Rule conditions =
-        value.valueStream().map(each -> new Rule(Conditions.parse(shown, each), 1, 1)).reduce(Rule::or).orElseThrow();
-    return new Rule(node -> anyElement(node.path(name), conditions.test()), 1, conditions.combinations());
+        value
+            .valueStream()
+            .map(each -> new Rule(Conditions.parse(shown, each), 1, 1))
+            .reduce(Rule::or)
+            .orElseThrow();
+    return new Rule(
+        node -> anyElement(node.path(name), conditions.test()), 1, conditions.combinations());
   }
 
   /** An array stands for each of its elements, and an empty one for a missing value. */

@@ -148,8 +148,7 @@ public final class ClientPublisher {
   }
 
   private CompletableFuture<Targets> route(Message message, List<String> keys) {
-    Supplier<Targets> lookup =
-        () -> router.route(caller.virtualHost(), message, keys);
+    Supplier<Targets> lookup = () -> router.route(caller.virtualHost(), message, keys);
     boolean byName = message.exchange().isEmpty();
     CompletableFuture<Targets> found =
         (byName ? routes.ready() : authorizeExchange(message.exchange()))

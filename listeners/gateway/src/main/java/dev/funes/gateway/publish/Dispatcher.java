@@ -133,10 +133,7 @@ public final class Dispatcher implements AutoCloseable {
       boolean keepInExchangeTopic) {
     return Futures.call(
         () -> {
-          Targets targets =
-              router.route(
-                  virtualHost,
-                  message, List.of(message.routingKey()));
+          Targets targets = router.route(virtualHost, message, List.of(message.routingKey()));
           targets.queues().removeIf(skipQueue);
           targets.notified().removeIf(each -> skipQueue.test(each.queue()));
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
@@ -194,7 +191,9 @@ public final class Dispatcher implements AutoCloseable {
       @Nullable String exchangeTopic,
       Targets targets) {
     GatewayLimits.require(
-        "the stored queues of a message", (long) targets.queues().size() + targets.notified().size(), GatewayLimits.COPIES_MAX);
+        "the stored queues of a message",
+        (long) targets.queues().size() + targets.notified().size(),
+        GatewayLimits.COPIES_MAX);
     long bytes = record.bytes();
     List<Copy> copies = new ArrayList<>(targets.queues().size() + 1);
     Set<String> topics = HashSet.newHashSet(targets.queues().size());
@@ -212,11 +211,17 @@ public final class Dispatcher implements AutoCloseable {
       copies.add(new Copy(kept, record, bytes));
     }
     // The router of an ordered exchange makes the other copies, from the exchange's topic.
-    return append(listener, sender, copies, kept != null && targets.isOrdered() ? copies.size() - 1 : 0, isRouted);
+    return append(
+        listener,
+        sender,
+        copies,
+        kept != null && targets.isOrdered() ? copies.size() - 1 : 0,
+        isRouted);
   }
 
   /** Queues that read the same topic share one copy. */
-  private void addQueueCopy(String queue, Outgoing record, long bytes, Set<String> topics, List<Copy> copies) {
+  private void addQueueCopy(
+      String queue, Outgoing record, long bytes, Set<String> topics, List<Copy> copies) {
     Topic topic = topicOf(queue);
     if (topic != null && !ResourceNames.isReserved(topic.name()) && topics.add(topic.name())) {
       copies.add(new Copy(topic, record, bytes));
@@ -238,7 +243,8 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   /** Checks all copies, and appends those from the index {@code first} on. */
-  private Dispatched append(String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
+  private Dispatched append(
+      String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());

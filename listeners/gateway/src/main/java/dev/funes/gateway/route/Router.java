@@ -11,14 +11,12 @@ import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.proto.v1.Subscriber;
-import dev.funes.record.Header;
 import java.net.URL;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,8 +49,7 @@ public final class Router {
   }
 
   /** Visits each exchange once, so cycles end. An exchange that does not exist routes nothing. */
-  public Targets route(
-      String virtualHost, Message message, List<String> keys) {
+  public Targets route(String virtualHost, Message message, List<String> keys) {
     Targets targets = new Targets();
     String exchange = message.exchange();
     if (exchange.isEmpty()) {
@@ -93,7 +90,8 @@ public final class Router {
   }
 
   /** URLs read the exchange's topic, which has only what was published to this exchange itself. */
-  private boolean notifySubscribers(Routes.Source source, Message message, boolean isInTopic, Targets targets) {
+  private boolean notifySubscribers(
+      Routes.Source source, Message message, boolean isInTopic, Targets targets) {
     if (source.subscribers().isEmpty()) {
       return false;
     }
@@ -105,7 +103,11 @@ public final class Router {
         String queue = each.stored().getBinding().getResource();
         targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
         selected = true;
-      } else if (subscriber.hasUrl() && isInTopic && !subscriber.getPending() && !targets.reachesUrl() && each.selects(notification)) {
+      } else if (subscriber.hasUrl()
+          && isInTopic
+          && !subscriber.getPending()
+          && !targets.reachesUrl()
+          && each.selects(notification)) {
         targets.addUrl();
         selected = true;
       }
@@ -113,7 +115,7 @@ public final class Router {
     return selected;
   }
 
-private void follow(Binding binding, Targets targets, Deque<String> topics) {
+  private void follow(Binding binding, Targets targets, Deque<String> topics) {
     switch (binding.getDestinationType()) {
       case EXCHANGE -> topics.add(binding.getResource());
       case EXCLUSIVE_QUEUE -> addTap(binding.getResource(), targets);

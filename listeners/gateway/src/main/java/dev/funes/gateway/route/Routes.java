@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,12 @@ public final class Routes {
   private static final long SYNC_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** An exchange, and the bindings whose source it is. */
-  record Source(long id, Exchange exchange, Matcher matcher, Map<String, Subscribed> subscribers, AtomicInteger bindingCount) {}
+  record Source(
+      long id,
+      Exchange exchange,
+      Matcher matcher,
+      Map<String, Subscribed> subscribers,
+      AtomicInteger bindingCount) {}
 
   private final CatalogApi catalog;
   private final Supplier<NotificationFormat> format = NotificationFormat.installed();
@@ -128,7 +132,7 @@ public final class Routes {
     return format.get();
   }
 
-public int exchangeCount() {
+  public int exchangeCount() {
     return sources.size();
   }
 
@@ -212,8 +216,14 @@ public int exchangeCount() {
   private static Source source(CatalogEntry entry, @Nullable Source known) {
     Exchange exchange = ExchangeEntries.exchange(entry);
     if (known != null && known.id() == entry.id()) { // Only its attributes can change.
-      return new Source(entry.id(), exchange, known.matcher(), known.subscribers(), known.bindingCount());
+      return new Source(
+          entry.id(), exchange, known.matcher(), known.subscribers(), known.bindingCount());
     }
-    return new Source(entry.id(), exchange, Matcher.of(exchange.getType()), new ConcurrentHashMap<>(), new AtomicInteger());
+    return new Source(
+        entry.id(),
+        exchange,
+        Matcher.of(exchange.getType()),
+        new ConcurrentHashMap<>(),
+        new AtomicInteger());
   }
 }

@@ -37,11 +37,17 @@ final class Confirmation {
     long now = shared.clock().millis();
     if (now - requestedMillis > Subscribers.PENDING_MAX.toMillis()) {
       Calls.await(shared.subscribers().remove(pending));
-    } else if (now >= dueMillis && now - requestedMillis <= ASKING_MAX.toMillis() && shared.poster().allows(subscriber.getUrl())) {
+    } else if (now >= dueMillis
+        && now - requestedMillis <= ASKING_MAX.toMillis()
+        && shared.poster().allows(subscriber.getUrl())) {
       NotificationFormat format = shared.node().routes().format();
-      Poster.Result result = shared.poster().post(subscriber.getUrl(), format.confirmation(exchange, subscriber));
+      Poster.Result result =
+          shared.poster().post(subscriber.getUrl(), format.confirmation(exchange, subscriber));
       List<Duration> delays = format.pacing(exchange, subscriber).retryDelays();
-      dueMillis = result == Poster.Result.FAILED && attempts < delays.size() ? shared.clock().millis() + delays.get(attempts).toMillis() : Long.MAX_VALUE;
+      dueMillis =
+          result == Poster.Result.FAILED && attempts < delays.size()
+              ? shared.clock().millis() + delays.get(attempts).toMillis()
+              : Long.MAX_VALUE;
       attempts++;
     }
   }

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends requests to allowed URLs only, without a proxy and without following redirects. Thread-safe. */
+/**
+ * Sends requests to allowed URLs only, without a proxy and without following redirects.
+ * Thread-safe.
+ */
 final class Poster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Poster.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -52,15 +55,22 @@ final class Poster implements AutoCloseable {
   /** Blocks until the response has ended. Throws ACCESS_DENIED if the URL is not allowed. */
   Result post(String url, Notification.Post post) throws InterruptedException {
     URI target = allowed.require(url);
-    var request = HttpRequest.newBuilder(target).header("User-Agent", "Funes").POST(HttpRequest.BodyPublishers.ofByteArray(post.body()));
+    var request =
+        HttpRequest.newBuilder(target)
+            .header("User-Agent", "Funes")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(post.body()));
     post.headers().forEach(request::header);
     var response = client().sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
     Result result;
     try {
       int status = response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode();
-      result = status / 100 == 2 ? Result.ACCEPTED : status >= 500 || status == TOO_MANY_REQUESTS ? Result.FAILED : Result.REJECTED;
+      result =
+          status / 100 == 2
+              ? Result.ACCEPTED
+              : status >= 500 || status == TOO_MANY_REQUESTS ? Result.FAILED : Result.REJECTED;
     } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("no response from {}: {}", target.getAuthority(), GatewayException.shown(e.toString()));
+      LOG.debug(
+          "no response from {}: {}", target.getAuthority(), GatewayException.shown(e.toString()));
       result = Result.FAILED;
     } finally {
       response.cancel(true);

@@ -8,7 +8,6 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
 import dev.funes.gateway.NotificationFormat;
 import dev.funes.gateway.declare.InternalQueues;
-import dev.funes.gateway.declare.Subscribers;
 import dev.funes.gateway.forward.Calls;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.StoredMessages;
@@ -74,7 +73,9 @@ final class Webhook implements Workers.Task {
     for (Current current = current(); current != null; current = current()) {
       boolean isAllowed = shared.poster().allows(current.subscriber().getUrl());
       if (!isAllowed) {
-        warn(current, "is not called, because this node's " + AllowedUrls.SETTING + " does not allow it");
+        warn(
+            current,
+            "is not called, because this node's " + AllowedUrls.SETTING + " does not allow it");
       }
       if (current.subscriber().getPending()) {
         confirmation.advance(current.exchange(), current.subscribed());
@@ -92,13 +93,17 @@ final class Webhook implements Workers.Task {
     slots.acquire();
     slots.release();
     var request =
-        ReceiveRequest.newBuilder().setQueue(InternalQueues.ofUrl(current.subscriber()))
+        ReceiveRequest.newBuilder()
+            .setQueue(InternalQueues.ofUrl(current.subscriber()))
             .setRecordsMax(Math.min(slots.availablePermits(), rate == 0 ? REQUESTS_MAX : rate))
             .setBytesMax(RECEIVE_BYTES_MAX)
             .setWaitMillis(WAIT_MILLIS);
-    int lacking = start(await(node.broker().queues().receive(node.own(), request.build())).getDeliveriesList(), rate);
+    int lacking =
+        start(
+            await(node.broker().queues().receive(node.own(), request.build())).getDeliveriesList(),
+            rate);
     if (lacking > 0) { // Waits without a lease, which could run out meanwhile.
-      
+
       shared.bytes().acquire(lacking);
       shared.bytes().release(lacking);
     }
@@ -115,23 +120,26 @@ final class Webhook implements Workers.Task {
     int lacking = 0;
     for (Delivery delivery : deliveries) {
       Notification notification = read(current.exchange(), delivery);
-      int bytes = Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
+      int bytes =
+          Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
       if (!current.subscribed().selects(notification)) {
         shared.meters().count(Outcome.FILTERED);
         unsent.add(settlement(delivery, Settlement.Action.ACK).build());
       } else if (shared.bytes().tryAcquire(bytes)) {
         slots.acquireUninterruptibly(); // Never waits: only this thread takes slots.
         var _ =
-            shared.workers().start(
-                "call a URL",
-                () -> {
-                  try {
-                    settle(current, List.of(deliver(current, delivery, notification).build()));
-                  } finally {
-                    shared.bytes().release(bytes);
-                    slots.release();
-                  }
-                });
+            shared
+                .workers()
+                .start(
+                    "call a URL",
+                    () -> {
+                      try {
+                        settle(current, List.of(deliver(current, delivery, notification).build()));
+                      } finally {
+                        shared.bytes().release(bytes);
+                        slots.release();
+                      }
+                    });
         if (rate > 0) {
           Thread.sleep(Duration.ofSeconds(1).dividedBy(rate));
         }
@@ -144,15 +152,20 @@ final class Webhook implements Workers.Task {
     return lacking;
   }
 
-  private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification) throws InterruptedException {
+  private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification)
+      throws InterruptedException {
     Subscriber subscriber = current.subscriber();
-    Poster.Result result = shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
+    Poster.Result result =
+        shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
     List<Duration> delays = pacing(current).retryDelays();
     int retries = delivery.getDeliveryCount() - 1;
     if (result == Poster.Result.FAILED && retries < delays.size()) {
       return settlement(delivery, Settlement.Action.NACK).setMillis(delays.get(retries).toMillis());
     }
-    shared.meters().count(result == Poster.Result.ACCEPTED ? Outcome.DELIVERED : giveUp(current, notification));
+    shared
+        .meters()
+        .count(
+            result == Poster.Result.ACCEPTED ? Outcome.DELIVERED : giveUp(current, notification));
     return settlement(delivery, Settlement.Action.ACK);
   }
 
@@ -163,7 +176,9 @@ final class Webhook implements Workers.Task {
     if (queue != null) {
       Message message = notification.toQueue(current.subscriber());
       try {
-        await(node.dispatcher().append(queue.getTopic(), message.key(), message.value(), message.recordHeaders()));
+        await(
+            node.dispatcher()
+                .append(queue.getTopic(), message.key(), message.value(), message.recordHeaders()));
         return Outcome.DEAD_LETTER;
       } catch (GatewayException e) {
         if (!Calls.isPermanent(e)) {
@@ -177,12 +192,20 @@ final class Webhook implements Workers.Task {
   }
 
   private Notification read(Exchange exchange, Delivery delivery) {
-    return node.routes().format().read(exchange, StoredMessages.identified(exchange, delivery), delivery.getRecord().getTimestampMillis());
+    return node.routes()
+        .format()
+        .read(
+            exchange,
+            StoredMessages.identified(exchange, delivery),
+            delivery.getRecord().getTimestampMillis());
   }
 
   private void settle(Current current, List<Settlement> settlements) throws InterruptedException {
     if (!settlements.isEmpty()) {
-      var request = SettleRequest.newBuilder().setQueue(InternalQueues.ofUrl(current.subscriber())).addAllSettlements(settlements);
+      var request =
+          SettleRequest.newBuilder()
+              .setQueue(InternalQueues.ofUrl(current.subscriber()))
+              .addAllSettlements(settlements);
       await(node.broker().queues().settle(node.own(), request.build()));
     }
   }
@@ -193,14 +216,19 @@ final class Webhook implements Workers.Task {
 
   private @Nullable Current current() {
     Subscribed url = node.routes().urls().get(entryId);
-    Exchange exchange = url == null ? null : node.routes().exchangeOfTopic(url.stored().getSourceTopic());
+    Exchange exchange =
+        url == null ? null : node.routes().exchangeOfTopic(url.stored().getSourceTopic());
     return url == null || exchange == null ? null : new Current(exchange, url);
   }
 
   /** The URL is left out, because it may contain a secret. */
   private void warn(Current current, String problem) {
     if (!hasWarned.getAndSet(true)) {
-      LOG.warn("the URL of subscription {} to topic {} {}", current.subscriber().getId(), current.exchange().getTopic(), problem);
+      LOG.warn(
+          "the URL of subscription {} to topic {} {}",
+          current.subscriber().getId(),
+          current.exchange().getTopic(),
+          problem);
     }
   }
 

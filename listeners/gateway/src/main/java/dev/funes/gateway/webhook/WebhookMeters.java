@@ -21,8 +21,20 @@ final class WebhookMeters {
   private final Map<Outcome, Counter> messages;
 
   WebhookMeters(MeterRegistry registry) {
-    requests = ForwardMeters.counters(registry, "gateway.http.requests", "Requests that this node has sent to subscribed URLs", "result", Poster.Result.class);
-    messages = ForwardMeters.counters(registry, "gateway.http.messages", "Messages for subscribed URLs that this node has finished", "result", Outcome.class);
+    requests =
+        ForwardMeters.counters(
+            registry,
+            "gateway.http.requests",
+            "Requests that this node has sent to subscribed URLs",
+            "result",
+            Poster.Result.class);
+    messages =
+        ForwardMeters.counters(
+            registry,
+            "gateway.http.messages",
+            "Messages for subscribed URLs that this node has finished",
+            "result",
+            Outcome.class);
   }
 
   void count(Poster.Result result) {

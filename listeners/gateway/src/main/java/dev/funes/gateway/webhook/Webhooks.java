@@ -10,27 +10,47 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 
-/** Runs a {@link Webhook} for each subscribed URL whose topic this node leads, until it is closed. */
+/**
+ * Runs a {@link Webhook} for each subscribed URL whose topic this node leads, until it is closed.
+ */
 public final class Webhooks implements AutoCloseable {
   /** Of the records that all requests in flight were made from. */
   private static final int IN_FLIGHT_BYTES_MAX = 16 << 20;
 
   /** What the webhooks of a node share. */
-  record Shared(ForwardContext node, InstantSource clock, Subscribers subscribers, Poster poster, Workers workers, Semaphore bytes, WebhookMeters meters) {}
+  record Shared(
+      ForwardContext node,
+      InstantSource clock,
+      Subscribers subscribers,
+      Poster poster,
+      Workers workers,
+      Semaphore bytes,
+      WebhookMeters meters) {}
 
   private final Workers workers = new Workers();
   private final Poster poster;
 
-  public Webhooks(ForwardContext node, InstantSource clock, Subscribers subscribers, AllowedUrls allowed) {
+  public Webhooks(
+      ForwardContext node, InstantSource clock, Subscribers subscribers, AllowedUrls allowed) {
     var meters = new WebhookMeters(node.broker().metrics().registry());
     this.poster = new Poster(allowed, meters);
-    var shared = new Shared(node, clock, subscribers, poster, workers, new Semaphore(IN_FLIGHT_BYTES_MAX, true), meters);
-    Runnable assign = workers.repeat("assign URLs", new LeaderTasks(node, workers, () -> jobs(shared)));
+    var shared =
+        new Shared(
+            node,
+            clock,
+            subscribers,
+            poster,
+            workers,
+            new Semaphore(IN_FLIGHT_BYTES_MAX, true),
+            meters);
+    Runnable assign =
+        workers.repeat("assign URLs", new LeaderTasks(node, workers, () -> jobs(shared)));
     node.broker()
         .catalog()
         .addListener(
             update -> {
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.BINDING) && !node.routes().urls().isEmpty()) {
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.BINDING)
+                  && !node.routes().urls().isEmpty()) {
                 assign.run();
               }
             });
@@ -44,7 +64,12 @@ public final class Webhooks implements AutoCloseable {
 
   private static List<LeaderTasks.Job> jobs(Shared shared) {
     return shared.node().routes().urls().values().stream()
-        .map(url -> new LeaderTasks.Job(url.entryId(), url.stored().getSourceTopic(), () -> new Webhook(shared, url.entryId())))
+        .map(
+            url ->
+                new LeaderTasks.Job(
+                    url.entryId(),
+                    url.stored().getSourceTopic(),
+                    () -> new Webhook(shared, url.entryId())))
         .toList();
   }
 }
