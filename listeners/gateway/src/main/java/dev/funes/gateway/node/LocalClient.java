@@ -18,6 +18,7 @@ import dev.funes.gateway.Received;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.Subscription;
 import dev.funes.gateway.Taken;
+import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.consume.ClientConsumers;
@@ -123,7 +124,9 @@ final class LocalClient implements GatewayClient {
 
   @Override
   public CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys) {
-    return closing ? isClosed() : Futures.call(() -> publisher.publish(message, moreRoutingKeys));
+    return closing
+        ? isClosed()
+        : Futures.call(() -> publisher.publish(TopicAddress.resolve(message), moreRoutingKeys));
   }
 
   @Override

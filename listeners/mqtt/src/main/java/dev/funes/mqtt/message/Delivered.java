@@ -1,0 +1,154 @@
+package dev.funes.mqtt.message;
+
+import dev.funes.gateway.Message;
+import dev.funes.gateway.TopicAddress;
+import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttProperties.BinaryProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
+import io.netty.handler.codec.mqtt.MqttProperties.UserProperty;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Gives a message, which any protocol may have written, its MQTT topic and properties. */
+public final class Delivered {
+  /** Counts the headers that were left out because MQTT cannot carry them. */
+  private static final String OMITTED = "x-funes-omitted-headers";
+
+  private static final long EXPIRY_SECONDS_MAX = 0xFFFF_FFFFL;
+
+  private final Message message;
+  private final MqttProperties properties = new MqttProperties();
+  private int omitted;
+
+  private Delivered(Message message) {
+    this.message = message;
+  }
+
+  public static String topic(Message message) {
+    return Topics.nameOf(message.routingKey());
+  }
+
+  public static byte[] payload(Message message) {
+    return Objects.requireNonNullElse(message.value(), new byte[0]);
+  }
+
+  /** Returns the QoS with which the message was published; 1 for other protocols. */
+  public static int qos(Message message) {
+    return switch (Objects.requireNonNullElse(text(message, MessageHeaders.QOS), "1")) {
+      case "0" -> 0;
+      case "2" -> 2;
+      default -> 1;
+    };
+  }
+
+  public static boolean wasRetained(Message message) {
+    return "true".equals(text(message, MessageHeaders.RETAIN));
+  }
+
+  /** Returns the properties of MQTT 5. */
+  public static MqttProperties properties(
+      Message message, List<Integer> subscriptionIds, long nowMillis) {
+    Delivered delivered = new Delivered(message);
+    delivered.addHeaders();
+    delivered.addRequest();
+    delivered.addExpiry(nowMillis);
+    MqttProperties properties = delivered.properties;
+    if (delivered.omitted > 0) {
+      properties.add(new UserProperty(OMITTED, Integer.toString(delivered.omitted)));
+    }
+    subscriptionIds.forEach(
+        id -> properties.add(new IntegerProperty(MqttProperties.SUBSCRIPTION_IDENTIFIER, id)));
+    return properties;
+  }
+
+  private void addHeaders() {
+    if (hasNote(HeaderNames.UTF8) && Texts.isUtf8(payload(message))) {
+      properties.add(new IntegerProperty(MqttProperties.PAYLOAD_FORMAT_INDICATOR, 1));
+    }
+    boolean needsType = !hasNote(HeaderNames.UNTYPED);
+    for (Header header : message.headers()) {
+      String name = header.name();
+      if (needsType && name.equals(MessageHeaders.CONTENT_TYPE)) {
+        needsType = false;
+        addText(MqttProperties.CONTENT_TYPE, Texts.decode(header.value()));
+      } else if (!name.startsWith(HeaderNames.RESERVED_PREFIX)
+          || name.equals(MessageHeaders.MESSAGE_ID)) {
+        addUserProperty(name, header.value());
+      }
+    }
+    if (message.key() != null) {
+      addUserProperty(HeaderNames.KEY, message.key());
+    }
+  }
+
+  private void addRequest() {
+    String requester = ReplyAddress.of(message.headers());
+    String address = requester != null ? requester : text(message, HeaderNames.REPLY_TO);
+    if (address != null) {
+      String key = TopicAddress.routingKey(address);
+      String topic = key == null ? Topics.QUEUE + address : Topics.swap(key);
+      boolean valid = !Topics.hasWildcard(topic) && Topics.problem(topic) == null;
+      addText(MqttProperties.RESPONSE_TOPIC, valid ? topic : null);
+    }
+    byte[] correlation = value(message, HeaderNames.CORRELATION_ID);
+    if (correlation != null && correlation.length > Texts.BYTES_MAX) {
+      omitted++;
+    } else if (correlation != null) {
+      properties.add(new BinaryProperty(MqttProperties.CORRELATION_DATA, correlation));
+    }
+  }
+
+  private void addExpiry(long nowMillis) {
+    String time = text(message, MessageHeaders.EXPIRES_AT);
+    if (time != null && time.matches("\\d{1,18}")) {
+      long seconds =
+          Math.clamp(Math.ceilDiv(Long.parseLong(time) - nowMillis, 1_000), 1, EXPIRY_SECONDS_MAX);
+      properties.add(
+          new IntegerProperty(MqttProperties.PUBLICATION_EXPIRY_INTERVAL, (int) seconds));
+    }
+  }
+
+  private void addText(int id, @Nullable String text) {
+    if (text == null) {
+      omitted++;
+    } else {
+      properties.add(new StringProperty(id, text));
+    }
+  }
+
+  private void addUserProperty(String name, byte @Nullable [] value) {
+    String text = value == null ? "" : Texts.decode(value);
+    if (text == null || !Texts.isValid(name) || ByteBufUtil.utf8Bytes(name) > Texts.BYTES_MAX) {
+      omitted++;
+    } else {
+      properties.add(new UserProperty(name, text));
+    }
+  }
+
+  private boolean hasNote(String note) {
+    return message.headers().stream()
+        .anyMatch(
+            header ->
+                header.name().equals(HeaderNames.NOTE)
+                    && note.equals(Texts.decode(header.value())));
+  }
+
+  private static @Nullable String text(Message message, String name) {
+    return Texts.decode(value(message, name));
+  }
+
+  private static byte @Nullable [] value(Message message, String name) {
+    for (Header header : message.headers()) {
+      if (header.name().equals(name)) {
+        return header.value();
+      }
+    }
+    return null;
+  }
+}

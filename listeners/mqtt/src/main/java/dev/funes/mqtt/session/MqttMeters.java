@@ -1,0 +1,59 @@
+package dev.funes.mqtt.session;
+
+import dev.funes.mqtt.wire.Reason;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The metrics of the listener. Thread-safe. */
+public final class MqttMeters {
+  /** What can happen to a message. */
+  enum Event {
+    PUBLISHED,
+    FAILED,
+    DELIVERED,
+    ACKED,
+    DROPPED
+  }
+
+  final AtomicInteger sessions = new AtomicInteger();
+
+  private final MeterRegistry registry;
+  private final Map<Event, Counter> messages = new EnumMap<>(Event.class);
+
+  public MqttMeters(MeterRegistry registry) {
+    this.registry = registry;
+    Gauge.builder("mqtt.sessions", sessions::get)
+        .description("Connected sessions")
+        .register(registry);
+    for (Event event : Event.values()) {
+      messages.put(
+          event,
+          Counter.builder("mqtt.messages")
+              .description("Messages, by what happened to them")
+              .tag("event", event.name().toLowerCase(Locale.ROOT))
+              .register(registry));
+    }
+    errors(Reason.UNSPECIFIED_ERROR); // So that the metric exists before the first error.
+  }
+
+  public void countError(Reason reason) {
+    errors(reason).increment();
+  }
+
+  void count(Event event) {
+    Objects.requireNonNull(messages.get(event)).increment();
+  }
+
+  private Counter errors(Reason reason) {
+    return Counter.builder("mqtt.errors")
+        .description("Connections, messages and topic filters that were rejected")
+        .tag("code", reason.name())
+        .register(registry);
+  }
+}

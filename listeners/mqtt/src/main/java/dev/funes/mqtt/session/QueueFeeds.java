@@ -1,0 +1,101 @@
+package dev.funes.mqtt.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.gateway.TopicSession;
+import dev.funes.mqtt.message.Filter;
+import dev.funes.mqtt.wire.MqttLimits;
+import dev.funes.mqtt.wire.Reason;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * A session's subscriptions to {@code $share} and {@code $queue}. Only the event loop calls it, and
+ * starts a change after the previous one has completed.
+ */
+final class QueueFeeds {
+  private final Link link;
+  private final TopicSession session;
+  private final Outbox outbox;
+  private final Map<String, QueueFeed> feeds = new HashMap<>();
+
+  QueueFeeds(Link link, TopicSession session, Outbox outbox) {
+    this.link = link;
+    this.session = session;
+    this.outbox = outbox;
+  }
+
+  /**
+   * Opens the subscriptions of a resumed session. One that is now rejected is removed before the
+   * result fails, so that the next connection succeeds.
+   */
+  CompletableFuture<Void> restore() {
+    CompletableFuture<Void> all = Link.DONE;
+    for (String note : session.notes()) {
+      all =
+          all.thenCompose(
+              _ ->
+                  open(QueueOptions.ofNote(note))
+                      .exceptionallyCompose(failure -> forget(note, failure)));
+    }
+    return all.thenRun(this::start);
+  }
+
+  CompletableFuture<Void> subscribe(QueueOptions options) {
+    return open(options).thenCompose(_ -> store());
+  }
+
+  /** Returns whether the session had the subscription. */
+  CompletableFuture<Boolean> unsubscribe(Filter.OfQueue filter) {
+    QueueFeed feed = feeds.remove(filter.text());
+    return feed == null
+        ? completedFuture(false)
+        : store().thenCombine(feed.cancel(), (_, _) -> true);
+  }
+
+  /** Starts the deliveries of new subscriptions. */
+  void start() {
+    feeds.values().forEach(QueueFeed::start);
+  }
+
+  void resume() {
+    feeds.values().forEach(QueueFeed::resume);
+  }
+
+  /** The result completes on the event loop. */
+  private CompletableFuture<Void> open(QueueOptions options) {
+    String text = options.filter().text();
+    QueueFeed known = feeds.get(text);
+    if (known != null) {
+      known.replace(options);
+      return Link.DONE;
+    }
+    if (feeds.size() == MqttLimits.QUEUE_SUBSCRIPTIONS_MAX) {
+      return failedFuture(
+          Reason.QUOTA_EXCEEDED.error(
+              "a session must not have more than %d subscriptions to $share and $queue"
+                  .formatted(MqttLimits.QUEUE_SUBSCRIPTIONS_MAX)));
+    }
+    QueueFeed feed = new QueueFeed(link, outbox, options);
+    return feed.open().thenRun(() -> feeds.put(text, feed));
+  }
+
+  private CompletableFuture<Void> forget(String note, Throwable failure) {
+    if (!Failures.of(failure).reason().rejectsFilter()) {
+      return failedFuture(failure);
+    }
+    Set<String> rest = new HashSet<>(session.notes());
+    rest.remove(note);
+    return session.storeNotes(rest).thenCompose(_ -> failedFuture(failure));
+  }
+
+  private CompletableFuture<Void> store() {
+    return session.storeNotes(
+        feeds.values().stream().map(feed -> feed.options().toNote()).collect(Collectors.toSet()));
+  }
+}

@@ -1,0 +1,316 @@
+package dev.funes.mqtt.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.RequestContext;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.listener.Client;
+import dev.funes.listener.Logins;
+import dev.funes.listener.MemoryBudget;
+import dev.funes.listener.ProtocolConnection;
+import dev.funes.listener.Silence;
+import dev.funes.mqtt.session.Failures;
+import dev.funes.mqtt.session.Link;
+import dev.funes.mqtt.session.Session;
+import dev.funes.mqtt.wire.Codec;
+import dev.funes.mqtt.wire.Input;
+import dev.funes.mqtt.wire.MqttException;
+import dev.funes.mqtt.wire.Output;
+import dev.funes.mqtt.wire.Reason;
+import dev.funes.security.Principal;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
+import io.netty.handler.codec.mqtt.MqttConnectPayload;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.util.ReferenceCountUtil;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client connection. It stops reading while too many of its packets wait, or while the client
+ * does not read its responses. All state belongs to the socket's event loop.
+ */
+final class MqttConnection extends ProtocolConnection {
+  /** How long a shutdown waits for acknowledgements. */
+  private static final int SHUTDOWN_MILLIS_MAX = 1_000;
+
+  private static final long SILENCE_MILLIS_PER_KEEP_ALIVE_SECOND = 1_500;
+
+  private enum State {
+    /** Waits for the CONNECT. */
+    NEW,
+    /** Reads nothing until the session is open. */
+    OPENING,
+    RUNNING,
+    /** Ignores all input. */
+    ENDED
+  }
+
+  private final MqttServer server;
+  private final Logins logins;
+  private final Codec codec = new Codec();
+  private final Input input = new Input(codec);
+  private final Output output;
+  private final Silence silence = new Silence();
+  private State state = State.NEW;
+  private String clientId = "";
+  private int keepAliveSeconds;
+  private @Nullable Principal principal;
+  private @Nullable Session session;
+
+  /** Completes on the event loop when the CONNECT has its result. Never fails. */
+  private CompletableFuture<?> opened = completedFuture(null);
+
+  MqttConnection(MqttServer server, Client client, MemoryBudget memory) {
+    super(client, memory);
+    this.server = server;
+    this.logins = new Logins(server.broker(), client);
+    this.output = new Output(client.channel(), codec, () -> execute(() -> {}));
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) {
+    input.add((ByteBuf) bytes);
+    run(silence::reset);
+  }
+
+  @Override
+  protected boolean proceed() {
+    if (output.hasRecovered() && session != null) {
+      session.resume();
+    }
+    while (state != State.ENDED && isReading() && readPacket()) {}
+    if (state == State.ENDED) {
+      input.clear();
+    }
+    input.compact();
+    return isReading();
+  }
+
+  @Override
+  protected long heldBytes() {
+    return input.capacityBytes()
+        + output.unreadBytes()
+        + (session == null ? 0 : session.heldBytes());
+  }
+
+  @Override
+  protected void tick() {
+    if (state != State.RUNNING) {
+      return;
+    }
+    // Pings cannot arrive during a pause. That excuses the client unless it caused the pause.
+    if (!isReading() && output.acceptsResponses()) {
+      silence.reset();
+    }
+    if (keepAliveSeconds > 0
+        && silence.exceeds(keepAliveSeconds * SILENCE_MILLIS_PER_KEEP_ALIVE_SECOND)) {
+      fail(
+          Reason.KEEP_ALIVE_TIMEOUT.error(
+              "it sent nothing for 1.5 times its keep-alive of " + keepAliveSeconds + " s"));
+    } else if (principal != null && logins.isRevoked(principal)) {
+      fail(Reason.NOT_AUTHORIZED.error("the credential has expired or was revoked"));
+    }
+  }
+
+  @Override
+  protected void shutDown() {
+    MqttException reason = Reason.SERVER_SHUTTING_DOWN.error("the node is shutting down");
+    if (state == State.NEW) {
+      closeSocket();
+    } else if (session == null) {
+      end(reason);
+    } else {
+      state = State.ENDED;
+      var _ =
+          session
+              .abort()
+              .copy()
+              .completeOnTimeout(null, SHUTDOWN_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .thenRunAsync(() -> end(reason), this);
+    }
+  }
+
+  /** The packets that arrived before the socket closed still take effect. */
+  @Override
+  protected CompletableFuture<?> release() {
+    run(
+        () -> {
+          while (state == State.RUNNING && readPacket()) {}
+        });
+    state = State.ENDED;
+    input.clear();
+    codec.close();
+    return opened.thenCompose(_ -> session == null ? completedFuture(null) : session.close());
+  }
+
+  @Override
+  protected void evict() {
+    if (session != null) {
+      var _ = session.abort();
+    }
+    super.evict();
+  }
+
+  private boolean isReading() {
+    return switch (state) {
+      case NEW, ENDED -> true;
+      case OPENING -> false;
+      case RUNNING -> output.acceptsResponses() && Objects.requireNonNull(session).acceptsPackets();
+    };
+  }
+
+  private boolean readPacket() {
+    MqttMessage packet = null;
+    try {
+      packet = input.next();
+      if (packet != null) {
+        accept(packet);
+      }
+    } catch (MqttException e) {
+      fail(e);
+    } finally {
+      ReferenceCountUtil.release(packet);
+    }
+    return packet != null;
+  }
+
+  private void accept(MqttMessage packet) {
+    if (session == null) {
+      open((MqttConnectMessage) packet);
+      return;
+    }
+    session.accept(packet);
+    if (packet.fixedHeader().messageType() == MqttMessageType.DISCONNECT) {
+      state = State.ENDED;
+      output.writeLast(_ -> {});
+      var _ = session.close().thenRunAsync(this::closeSocket, this);
+    }
+  }
+
+  private void open(MqttConnectMessage packet) {
+    output.adopt(packet.variableHeader());
+    Connect connect = Connect.of(packet, output.isVersion5());
+    clientId = connect.clientId();
+    state = State.OPENING;
+    keepAliveSeconds = connect.keepAliveSeconds();
+    opened =
+        logIn(packet.payload())
+            .thenComposeAsync(this::admit, this)
+            .thenCompose(gateway -> openSession(gateway, connect.session()))
+            .handleAsync(
+                (result, failure) -> {
+                  if (failure == null) {
+                    started(result, connect);
+                  } else {
+                    fail(Failures.of(failure));
+                  }
+                  return null;
+                },
+                this);
+  }
+
+  /** Many clients send a user name together with their certificate. */
+  private CompletableFuture<Principal> logIn(MqttConnectPayload credentials) {
+    byte[] password = credentials.passwordInBytes();
+    CompletableFuture<Principal> login =
+        password == null && client.hasCertificate()
+            ? logins.passwordOrCertificate(null, null)
+            : logins.passwordOrCertificate(
+                credentials.userName(), password == null ? null : new String(password, UTF_8));
+    return login.exceptionally(
+        failure -> {
+          GatewayException cause = GatewayException.from(failure);
+          throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
+              ? Reason.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
+              : cause;
+        });
+  }
+
+  private CompletableFuture<GatewayClient> admit(Principal verified) {
+    if (state != State.OPENING) {
+      throw Reason.SERVER_UNAVAILABLE.error("the connection has ended");
+    }
+    BrokerError limit = client.admit(verified);
+    if (limit != null) {
+      throw Reason.QUOTA_EXCEEDED.error(limit.message());
+    }
+    principal = verified;
+    return server.gateway().connect(RequestContext.ofClient(verified, client.connection()), "/");
+  }
+
+  private CompletableFuture<Session> openSession(GatewayClient gateway, SessionSpec spec) {
+    Link link = new Link(gateway, output, this, server.clock(), server.meters(), this::fail);
+    return Session.open(link, spec)
+        .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));
+  }
+
+  private void started(Session result, Connect connect) {
+    session = result;
+    if (state != State.OPENING) {
+      var _ = result.close();
+    } else if (output.connAck(result.isResumed(), connect.response())) {
+      state = State.RUNNING;
+      silence.reset();
+      result.start();
+    } else {
+      state = State.ENDED;
+      client.close("the CONNACK exceeds its Maximum Packet Size");
+    }
+  }
+
+  private void fail(MqttException error) {
+    if (output.isOpen()) {
+      String subject =
+          clientId.isEmpty() ? "" : "client id '" + GatewayException.shown(clientId) + "': ";
+      client.log(subject + error.getMessage(), null);
+      server.meters().countError(error.reason());
+    }
+    end(error);
+  }
+
+  private void end(MqttException reason) {
+    state = State.ENDED;
+    if (output.isOpen()) {
+      if (session == null) {
+        output.rejectConnect(reason);
+      } else {
+        output.disconnect(reason);
+      }
+      closeAfterOutput();
+    }
+    if (session != null) {
+      var _ = session.abort();
+      var _ = session.close();
+    }
+  }
+
+  /**
+   * MQTT 3.1.1 reports most errors only by closing, so the client must see that at once. Closing
+   * just the output keeps unread input from resetting the connection before the last packet.
+   */
+  private void closeAfterOutput() {
+    var socket = client.channel();
+    execute(
+        () -> {
+          var _ =
+              socket
+                  .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                  .addListener(
+                      _ -> {
+                        var _ = socket.shutdownOutput();
+                      });
+        });
+    closeSoon();
+  }
+}
