@@ -1,5 +1,6 @@
 package dev.funes.broker.queue;
 
+import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
@@ -57,11 +58,11 @@ final class QueueChanges {
                     .build());
   }
 
-  CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout) {
+  CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout, PurgeQueueRequest request) {
     return retries
         .changeAll(
             layout.parts(),
-            parts -> leaders.purge(PurgePartsRequest.newBuilder().setParts(parts).build()))
+            parts -> leaders.purge(PurgePartsRequest.newBuilder().setParts(parts).setIncludeLeased(request.getIncludeLeased()).build()))
         .thenApply(
             responses ->
                 PurgeQueueResponse.newBuilder()

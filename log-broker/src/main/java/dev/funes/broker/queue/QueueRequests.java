@@ -20,7 +20,6 @@ import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.security.Resource;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The limits of queue requests. Each method throws a {@link BrokerException} that names a field.
@@ -35,7 +34,6 @@ final class QueueRequests {
   private static final int PARTITIONS_MAX = 10_000;
   private static final int HOLDER_LENGTH_MAX = 128;
   private static final int REASON_BYTES_MAX = 1_024;
-  private static final long DELAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(7);
 
   private QueueRequests() {}
 
@@ -96,15 +94,15 @@ final class QueueRequests {
     }
     offset(settlement.getReceipt().getOffset());
     switch (settlement.getAction()) {
-      case ACK, REJECT, RETURN -> {
+      case ACK, REJECT, RETURN, EXPIRE -> {
         if (settlement.getMillis() != 0) {
           throw invalid("millis", "millis applies only to NACK and EXTEND");
         }
       }
-      case NACK -> range("millis", settlement.getMillis(), 0, DELAY_MILLIS_MAX);
+      case NACK -> range("millis", settlement.getMillis(), 0, QueueRules.DELAY_MILLIS_MAX);
       case EXTEND -> lease("millis", settlement.getMillis());
       case ACTION_UNSPECIFIED, UNRECOGNIZED ->
-          throw invalid("action", "action must be ACK, NACK, REJECT, EXTEND or RETURN");
+          throw invalid("action", "action must be ACK, NACK, REJECT, EXTEND, RETURN or EXPIRE");
     }
     if (!settlement.getReason().isEmpty()) {
       int bytes = settlement.getReason().getBytes(UTF_8).length;

@@ -140,7 +140,7 @@ final class Receive {
     return LeaseRecordsRequest.newBuilder()
         .setParts(to)
         .setWaitMillis(waitMillis)
-        .setLeaseMillis(request.getLeaseMillis())
+        .setLeaseMillis(request.getLeaseMillis()).setBatchKeys(request.getBatchKeys())
         .addAllPartitions(layout.among(request.getPartitionsList(), to));
   }
 

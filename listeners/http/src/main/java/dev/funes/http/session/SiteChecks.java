@@ -1,5 +1,6 @@
 package dev.funes.http.session;
 
+import dev.funes.listener.CrossSite;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Route;
@@ -47,28 +48,9 @@ public final class SiteChecks {
     }
   }
 
-  /** Browsers send Sec-Fetch-Site only to HTTPS and loopback addresses, and Origin to all. */
   private static void checkOrigin(HttpHeaders headers) {
-    String site = headers.get("Sec-Fetch-Site");
-    String origin = headers.get("Origin");
-    String host = headers.get("Host");
-    if (site != null) {
-      if (!site.equals("same-origin") && !site.equals("none")) {
-        throw crossSite("Sec-Fetch-Site", "Sec-Fetch-Site is " + site);
-      }
-    } else if (origin != null
-        && !origin.equalsIgnoreCase("http://" + host)
-        && !origin.equalsIgnoreCase("https://" + host)) {
-      throw crossSite("Origin", "Origin is %s, but Host is %s".formatted(origin, host));
-    }
-  }
-
-  private static Problem crossSite(String header, String evidence) {
-    return new Problem(
-        403,
-        "CROSS_SITE_REQUEST",
-        "a page of another site may not make changes: " + evidence,
-        header,
-        0);
+    CrossSite.of(headers::get).ifPresent(evidence -> {
+      throw new Problem(403, "CROSS_SITE_REQUEST", "a page of another site may not make changes: " + evidence.text(), evidence.header(), 0);
+    });
   }
 }

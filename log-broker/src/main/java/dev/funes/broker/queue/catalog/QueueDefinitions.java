@@ -208,14 +208,14 @@ public final class QueueDefinitions {
   public CompletableFuture<Queue> alter(AlterQueueRequest request, Predicate<String> mayWrite) {
     return change(
         current -> {
-          CatalogEntry entry = find(current, request.getName(), 0);
+          CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           Queue before = QueueCache.decode(entry);
           QueueSettings settings = QueueRules.override(before.getSettings(), request.getSettings());
           if (settings.getOrderedByKey() != before.getSettings().getOrderedByKey()) {
             throw QueueRules.invalid(
                 "ordered_by_key", "ordered_by_key cannot be changed; create a new queue");
           }
-          Queue after = before.toBuilder().setSettings(settings).build();
+          Queue after = QueueRules.withAttributes(before, request).setSettings(settings).build();
           if (after.equals(before)) {
             return completedFuture(Optional.of(before));
           }

@@ -3,6 +3,10 @@ package dev.funes.broker.queue.catalog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.UnknownFieldSet;
+import java.util.Map;
+import java.util.stream.Stream;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.TopicName;
@@ -22,6 +26,11 @@ public final class QueueRules {
 
   /** 100 years, so that adding it to a timestamp cannot overflow. */
   static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
+
+  public static final long DELAY_MILLIS_MAX = 7L * 24 * 60 * 60 * 1_000;
+
+  /** These attributes decide when the gateway deletes a queue, so only its creator sets them. */
+  private static final String DECLARED_PREFIX = "gateway.";
 
   static final int TARGET_BYTES_MAX = 1_024;
   static final int ROUTING_KEY_BYTES_MAX = 255;
@@ -53,15 +62,7 @@ public final class QueueRules {
         request.getPartitionCount() >= 0,
         "partition_count",
         "be 1 or more, was " + request.getPartitionCount());
-    require(
-        request.getAttributesCount() <= ATTRIBUTES_MAX,
-        "attributes",
-        "have at most %d entries, has %d".formatted(ATTRIBUTES_MAX, request.getAttributesCount()));
-    int bytes =
-        request.getAttributesMap().entrySet().stream()
-            .mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue()))
-            .sum();
-    requireBytes("attributes", bytes, ATTRIBUTE_BYTES_MAX);
+    requireAttributes(request.getAttributesMap());
     require(
         request.getStartOffsetsList().stream().allMatch(offset -> offset >= 0),
         "start_offsets",
@@ -70,6 +71,25 @@ public final class QueueRules {
         request.getStartOffsetsCount() == 0 || !request.getStartAtEnd(),
         "start_offsets",
         "be empty if start_at_end is set");
+  }
+
+  /** Returns the queue with the changes to its attributes, which it checks. */
+  static Queue.Builder withAttributes(Queue queue, AlterQueueRequest request) {
+    require(
+        Stream.concat(request.getAttributesMap().keySet().stream(), request.getRemovedAttributesList().stream())
+            .noneMatch(name -> name.startsWith(DECLARED_PREFIX)),
+        "attributes", "not change those whose names start with " + DECLARED_PREFIX);
+    Queue.Builder changed = queue.toBuilder();
+    request.getRemovedAttributesList().forEach(changed::removeAttributes);
+    requireAttributes(changed.putAllAttributes(request.getAttributesMap()).getAttributesMap());
+    return changed;
+  }
+
+  private static void requireAttributes(Map<String, String> attributes) {
+    require(attributes.size() <= ATTRIBUTES_MAX, "attributes",
+        "have at most %d entries, has %d".formatted(ATTRIBUTES_MAX, attributes.size()));
+    int bytes = attributes.entrySet().stream().mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue())).sum();
+    requireBytes("attributes", bytes, ATTRIBUTE_BYTES_MAX);
   }
 
   static void requireName(String field, String name) {
@@ -90,6 +110,8 @@ public final class QueueRules {
         lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
         "lease_millis",
         "be %d to %d (12 hours), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
+    require(merged.getDelayMillis() >= 0 && merged.getDelayMillis() <= DELAY_MILLIS_MAX, "delay_millis",
+        "be 0 to %d (7 days), was %d".formatted(DELAY_MILLIS_MAX, merged.getDelayMillis()));
     requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
     requireLimit("length_max", merged.getLengthMax(), 0);
     requireLimit("ttl_millis", merged.getTtlMillis(), 0);
@@ -109,7 +131,7 @@ public final class QueueRules {
   }
 
   private static DeadLetterPolicy checked(DeadLetterPolicy policy) {
-    DeadLetterPolicy.Builder checked = DeadLetterPolicy.newBuilder().setTarget(policy.getTarget());
+    DeadLetterPolicy.Builder checked = DeadLetterPolicy.newBuilder().setTarget(policy.getTarget()).setDiscardExpired(policy.getDiscardExpired());
     switch (policy.getAction()) {
       case ACTION_UNSPECIFIED, KEEP, DISCARD ->
           require(

@@ -24,8 +24,8 @@ final class Backlog {
   /**
    * The result must not depend on the time, because it is needed again when the record is passed.
    */
-  static boolean counts(LogRecord selected) {
-    return RecordRules.deliverAtMillis(selected) <= Math.max(0, selected.timestampMillis());
+  static boolean counts(RecordRules rules, LogRecord selected) {
+    return rules.deliverAtMillis(selected) <= Math.max(0, selected.timestampMillis());
   }
 
   void reset() {
@@ -59,7 +59,7 @@ final class Backlog {
       LogRecord record = found.record();
       step.countRead(record == null ? Grant.GAP_BYTES : Grant.sizeBytes(record));
       countedTo = record == null ? found.offset() : found.offset() + 1;
-      if (record != null && counts(record) && isSelected(step, record)) {
+      if (record != null && counts(step.rules(), record) && isSelected(step, record)) {
         counted++;
       }
     }

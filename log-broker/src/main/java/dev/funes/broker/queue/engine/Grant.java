@@ -5,6 +5,8 @@ import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class Grant {
   private final int recordsMax;
   private final int bytesMax;
   private final List<Delivery> deliveries = new ArrayList<>();
+  private final boolean batchesKeys;
+  private final Map<Long, Long> batchedKeys = new LinkedHashMap<>();
   private long bytes;
 
   /** The part that is being read, and its leased records that are not in its window yet. */
@@ -35,7 +39,8 @@ final class Grant {
   private long openTo;
   private long leaseId;
 
-  Grant(long queueId, String holder, long deadlineMillis, int recordsMax, int bytesMax) {
+  Grant(long queueId, String holder, long deadlineMillis, int recordsMax, int bytesMax, boolean batchesKeys) {
+ this.batchesKeys = batchesKeys;
     this.queueId = queueId;
     this.holder = holder;
     this.deadlineMillis = deadlineMillis;
@@ -54,6 +59,11 @@ final class Grant {
 
   List<Delivery> deliveries() {
     return deliveries;
+  }
+
+  /** The keys of the current part whose next record may follow, with their last leased offset. */
+  Map<Long, Long> batchedKeys() {
+    return batchedKeys;
   }
 
   boolean hasRoom() {
@@ -82,6 +92,9 @@ final class Grant {
         closeRun(); // The next record must find the key taken.
       }
     }
+    if (batchesKeys && taken.key() != 0) {
+ batchedKeys.put(taken.key(), taken.from());
+ }
     from.countDelivered();
     int size = sizeBytes(record);
     bytes += size;
@@ -104,6 +117,7 @@ final class Grant {
   /** Must follow the last record of each part. */
   void endPart() {
     closeRun();
+    batchedKeys.clear();
     part = null;
   }
 

@@ -55,6 +55,13 @@ final class KeyOrder {
     return line == null ? null : line.eligible();
   }
 
+  /** Returns the record of the key that follows the offset, if it is ready. */
+  @Nullable Run readyAfter(long key, long offset) {
+    Line line = lines.get(key);
+    Map.Entry<Long, Run> next = line == null ? null : line.runs.higherEntry(offset);
+    return next != null && next.getValue().state() == Run.State.READY ? next.getValue() : null;
+  }
+
   void add(Run run) {
     if (lines.isEmpty()) {
       lines = new HashMap<>(); // A HashMap never shrinks.

@@ -77,7 +77,7 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
         holder(),
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
         (int) Math.min(recordsMax, recordsMax()),
-        bytesMax);
+        bytesMax, request.getBatchKeys());
   }
 
   void failAsReplaced() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.filter.FilterCostException;
 import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.record.LogRecord;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,9 @@ final class PartFront {
   }
 
   private boolean leaseOne(Step step, Grant grant) {
+    if (leaseSuccessor(step, grant)) {
+ return true;
+ }
     Run run = inWindow(step);
     if (run != null) {
       LogRecord record = part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
@@ -123,6 +127,28 @@ final class PartFront {
       step.countWindowRecord();
       grant.add(step, part, pass(), record);
     }
+    return true;
+  }
+
+  /** Leases the next record of a key that the grant batches, or moves one into the window. */
+  private boolean leaseSuccessor(Step step, Grant grant) {
+    Map<Long, Long> batched = grant.batchedKeys();
+    for (Map.Entry<Long, Long> last : batched.entrySet()) {
+      Run run = part.window().keys().readyAfter(last.getKey(), last.getValue());
+      LogRecord record = run == null ? null : part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
+      if (run != null && record != null && (run.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
+        grant.add(step, part, part.window().cutFirst(run, 1), record);
+        return true;
+      }
+    }
+    if (!batched.isEmpty() && head == null && part.next() >= part.log().start() && part.next() < part.log().end()) {
+      var _ = readHead(step);
+    }
+    if (head == null || !batched.containsKey(head.key()) || !mayPassOver(step)) {
+      return false;
+    }
+    step.countWindowRecord();
+    part.window().add(pass());
     return true;
   }
 
@@ -245,7 +271,7 @@ final class PartFront {
       return true;
     }
     long expiresMillis = rules.expiresMillis(record);
-    long dueMillis = Math.min(RecordRules.deliverAtMillis(record), expiresMillis);
+    long dueMillis = Math.min(rules.deliverAtMillis(record), expiresMillis);
     boolean delayed = dueMillis > step.nowMillis();
     if (delayed && key != 0) {
       if (!mayPassOver(step)) {
@@ -253,7 +279,7 @@ final class PartFront {
       }
       step.countWindowRecord();
     }
-    head = new Checked(record.offset(), expiresMillis, key, Backlog.counts(record));
+    head = new Checked(record.offset(), expiresMillis, key, Backlog.counts(rules, record));
     if (delayed) {
       part.delay(pass(), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
     }

@@ -5,15 +5,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Drops the ready and delayed records that exist when it starts. */
+/** Drops the ready and delayed records that exist when it starts, and optionally the leased ones. */
 final class PurgeCall extends Call<PurgeQueueResponse> {
   /** For each partition, the offset below which records are dropped. */
   private final Map<Integer, Long> ends = new HashMap<>();
 
+  private final boolean includeLeased;
   private long count;
 
-  PurgeCall() {
-    super(Phase.SLICED);
+  PurgeCall(boolean includeLeased) {
+ super(Phase.SLICED);
+ this.includeLeased = includeLeased;
   }
 
   @Override
@@ -54,7 +56,7 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
       count += slice.size();
     }
     for (Run run : List.copyOf(part.window().from(0))) {
-      if (run.state() != Run.State.LEASED && run.from() < end) {
+      if ((includeLeased || run.state() != Run.State.LEASED) && run.from() < end) {
         if (!step.hasBudget()) {
           return false;
         }

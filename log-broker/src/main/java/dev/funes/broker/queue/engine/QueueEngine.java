@@ -147,7 +147,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
 
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
-    return submit(request.getParts(), new PurgeCall());
+    return submit(request.getParts(), new PurgeCall(request.getIncludeLeased()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -71,8 +72,10 @@ final class RecordRules {
     return settings.getDeliveriesMax() > 0 && deliveries >= settings.getDeliveriesMax();
   }
 
-  boolean keepsDeadLetters() {
-    return settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.DISCARD;
+  boolean keepsDeadLetters(DeadLetterReason reason) {
+    DeadLetterPolicy policy = settings.getDeadLetters();
+    return policy.getAction() != DeadLetterPolicy.Action.DISCARD
+        && !(policy.getDiscardExpired() && reason == DeadLetterReason.DEAD_LETTER_REASON_EXPIRED);
   }
 
   boolean hasDeadLetterTarget() {
@@ -93,8 +96,11 @@ final class RecordRules {
   }
 
   /** Returns 0 for a record without a delay. */
-  static long deliverAtMillis(LogRecord record) {
-    return time(record, MessageHeaders.DELIVER_AT, 0);
+  long deliverAtMillis(LogRecord record) {
+    long delay = settings.getDelayMillis();
+    long stamped = record.timestampMillis();
+    boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;
+    return time(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
   }
 
   /** The last header with the name counts, and only if it is a decimal number. */

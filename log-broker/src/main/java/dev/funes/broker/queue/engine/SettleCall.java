@@ -79,6 +79,7 @@ final class SettleCall extends Call<SettleResponse> {
               .add(
                   run.extended(
                       step.nowMillis() + step.rules().leaseMillis(settlement.getMillis())));
+      case EXPIRE -> part.retry(step, run.expired(), 0);
       case RETURN -> part.window().add(run.returned());
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> part.window().add(run);
     }

@@ -130,7 +130,7 @@ final class ShardModelTest {
       case 1 -> log.compact(offset);
       case 2 -> {
         records.forEach(each -> each.maybeDone = true);
-        var _ = send(new PurgeCall(), _ -> {});
+        var _ = send(new PurgeCall(false), _ -> {});
         finishCalls();
       }
       default -> {

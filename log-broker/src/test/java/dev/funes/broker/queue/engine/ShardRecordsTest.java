@@ -87,7 +87,7 @@ final class ShardRecordsTest {
     assertThat(test.shard.part(0).window().size()).isLessThanOrEqualTo(Step.SLICE_RECORDS);
     test.pass(RecordRules.DELAY_MILLIS_MAX - 1_000);
     assertThat(test.figures().delayed()).isZero();
-    assertThat(test.call(new PurgeCall()).getCount()).isEqualTo(20_001);
+    assertThat(test.call(new PurgeCall(false)).getCount()).isEqualTo(20_001);
     assertThat(test.rows).hasSize(1);
     assertThat(test.stepBytesMax).isLessThan(STEP_BYTES_MAX);
   }
