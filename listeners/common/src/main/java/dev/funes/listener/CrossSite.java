@@ -1,8 +1,9 @@
 package dev.funes.listener;
 
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+
 /**
  * The evidence that a browser has sent an HTTP request for a page of another site.
  *
@@ -19,8 +20,11 @@ public record CrossSite(String header, String text) {
           ? Optional.empty()
           : Optional.of(new CrossSite("Sec-Fetch-Site", "Sec-Fetch-Site is " + site));
     }
-    return origin == null || origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host)
+    return origin == null
+            || origin.equalsIgnoreCase("http://" + host)
+            || origin.equalsIgnoreCase("https://" + host)
         ? Optional.empty()
-        : Optional.of(new CrossSite("Origin", "Origin is %s, but Host is %s".formatted(origin, host)));
+        : Optional.of(
+            new CrossSite("Origin", "Origin is %s, but Host is %s".formatted(origin, host)));
   }
 }

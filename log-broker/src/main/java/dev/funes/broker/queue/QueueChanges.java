@@ -1,12 +1,12 @@
 package dev.funes.broker.queue;
 
-import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.proto.v1.PurgePartsRequest;
+import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.QueuePosition;
@@ -62,7 +62,12 @@ final class QueueChanges {
     return retries
         .changeAll(
             layout.parts(),
-            parts -> leaders.purge(PurgePartsRequest.newBuilder().setParts(parts).setIncludeLeased(request.getIncludeLeased()).build()))
+            parts ->
+                leaders.purge(
+                    PurgePartsRequest.newBuilder()
+                        .setParts(parts)
+                        .setIncludeLeased(request.getIncludeLeased())
+                        .build()))
         .thenApply(
             responses ->
                 PurgeQueueResponse.newBuilder()

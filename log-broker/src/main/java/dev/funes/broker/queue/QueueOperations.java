@@ -65,7 +65,7 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<AlterQueueResponse> alter(
       RequestContext context, AlterQueueRequest request) {
     return find(request.getName(), request.getQueueId())
-.thenCompose(_ -> node.definitions.alter(request, rules::mayWrite))
+        .thenCompose(_ -> node.definitions.alter(request, rules::mayWrite))
         .thenApply(queue -> AlterQueueResponse.newBuilder().setQueue(queue).build());
   }
 
@@ -259,7 +259,8 @@ final class QueueOperations implements QueueApi {
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(
       RequestContext context, PurgeQueueRequest request) {
-    return layout(request.getQueue(), 0, IntStream.empty()).thenCompose(layout -> node.changes.purge(layout, request));
+    return layout(request.getQueue(), 0, IntStream.empty())
+        .thenCompose(layout -> node.changes.purge(layout, request));
   }
 
   @Override

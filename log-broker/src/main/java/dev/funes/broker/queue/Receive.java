@@ -140,7 +140,8 @@ final class Receive {
     return LeaseRecordsRequest.newBuilder()
         .setParts(to)
         .setWaitMillis(waitMillis)
-        .setLeaseMillis(request.getLeaseMillis()).setBatchKeys(request.getBatchKeys())
+        .setLeaseMillis(request.getLeaseMillis())
+        .setBatchKeys(request.getBatchKeys())
         .addAllPartitions(layout.among(request.getPartitionsList(), to));
   }
 

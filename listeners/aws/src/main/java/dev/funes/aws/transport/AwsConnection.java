@@ -4,6 +4,8 @@ import dev.funes.aws.api.AwsException;
 import dev.funes.aws.auth.RequestAuthenticator;
 import dev.funes.listener.Client;
 import dev.funes.listener.MemoryBudget;
+import dev.funes.listener.ProtocolConnection;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -20,10 +22,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import io.netty.buffer.ByteBufUtil;
-import dev.funes.listener.ProtocolConnection;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the requests of one connection, and serves one at a time. It keeps reading during a long
@@ -60,7 +60,11 @@ final class AwsConnection extends ProtocolConnection {
     this.channel = client.channel();
     this.authenticator = new RequestAuthenticator(transport.node(), client);
     this.session = new Session(transport.gateway(), client);
-    var limits = new HttpDecoderConfig().setMaxInitialLineLength(HEAD_BYTES_MAX).setMaxHeaderSize(HEAD_BYTES_MAX).setMaxChunkSize(64 << 10);
+    var limits =
+        new HttpDecoderConfig()
+            .setMaxInitialLineLength(HEAD_BYTES_MAX)
+            .setMaxHeaderSize(HEAD_BYTES_MAX)
+            .setMaxChunkSize(64 << 10);
     channel.pipeline().addLast(new HttpServerCodec(limits));
   }
 
@@ -190,15 +194,21 @@ final class AwsConnection extends ProtocolConnection {
     HttpUtil.setKeepAlive(response.headers(), current.request().protocolVersion(), keepAlive);
     heldBytes = response.content().readableBytes();
     ticksLeft = IDLE_TICKS_MAX;
-    var _ = channel.writeAndFlush(response).addListener(written -> run(() -> {
-      serving = false;
-      exchange = null;
-      heldBytes = 0;
-      if (!written.isSuccess() || !keepAlive || stopping) {
-        discarding = true;
-        closeSocket();
-      }
-    }));
+    var _ =
+        channel
+            .writeAndFlush(response)
+            .addListener(
+                written ->
+                    run(
+                        () -> {
+                          serving = false;
+                          exchange = null;
+                          heldBytes = 0;
+                          if (!written.isSuccess() || !keepAlive || stopping) {
+                            discarding = true;
+                            closeSocket();
+                          }
+                        }));
   }
 
   private void rejectUnread(Exchange current, AwsException problem) {

@@ -1,14 +1,15 @@
 package dev.funes.aws.transport;
 
 import dev.funes.aws.api.AwsService;
-import dev.funes.gateway.Gateway;
-import java.io.IOException;
-import dev.funes.listener.KnownHosts;
-import java.util.List;
+import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
+import dev.funes.gateway.Gateway;
+import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolServer;
-import dev.funes.broker.Listener;
+import java.io.IOException;
+import java.util.List;
+
 /** Serves AWS services on one port. Thread-safe. */
 public final class AwsServer implements Listener.Running {
   private final Services services;
@@ -19,11 +20,19 @@ public final class AwsServer implements Listener.Running {
    *
    * @throws IOException if an address cannot be bound
    */
-  public AwsServer(ListenerContext node, ListenerAddress address, List<AwsService> served) throws IOException {
+  public AwsServer(ListenerContext node, ListenerAddress address, List<AwsService> served)
+      throws IOException {
     services = new Services(served, node.broker().metrics().registry());
-    Transport transport = new Transport(node, node.component(Gateway.class), services, new KnownHosts(address));
+    Transport transport =
+        new Transport(node, node.component(Gateway.class), services, new KnownHosts(address));
     try {
-      server = new ProtocolServer("AWS", node, address, null, (client, memory) -> new AwsConnection(transport, client, memory));
+      server =
+          new ProtocolServer(
+              "AWS",
+              node,
+              address,
+              null,
+              (client, memory) -> new AwsConnection(transport, client, memory));
     } catch (IOException e) {
       services.close();
       throw e;

@@ -115,7 +115,7 @@ final class LiveTap {
     boolean settled =
         switch (settlement.getAction()) {
           case ACK, REJECT -> messages.remove(offset, leaseId);
-          case NACK -> messages.requeue(offset, leaseId, true);
+          case NACK, EXPIRE -> messages.requeue(offset, leaseId, true);
           case RETURN -> messages.requeue(offset, leaseId, false);
           case EXTEND -> true;
           case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;

@@ -1,10 +1,10 @@
 package dev.funes.http.session;
 
-import dev.funes.listener.CrossSite;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.http.web.Problem;
 import dev.funes.http.web.Route;
 import dev.funes.listener.Authority;
+import dev.funes.listener.CrossSite;
 import dev.funes.listener.KnownHosts;
 import io.netty.handler.codec.http.HttpHeaders;
 
@@ -49,8 +49,15 @@ public final class SiteChecks {
   }
 
   private static void checkOrigin(HttpHeaders headers) {
-    CrossSite.of(headers::get).ifPresent(evidence -> {
-      throw new Problem(403, "CROSS_SITE_REQUEST", "a page of another site may not make changes: " + evidence.text(), evidence.header(), 0);
-    });
+    CrossSite.of(headers::get)
+        .ifPresent(
+            evidence -> {
+              throw new Problem(
+                  403,
+                  "CROSS_SITE_REQUEST",
+                  "a page of another site may not make changes: " + evidence.text(),
+                  evidence.header(),
+                  0);
+            });
   }
 }

@@ -3,18 +3,18 @@ package dev.funes.broker.queue.catalog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.UnknownFieldSet;
-import java.util.Map;
-import java.util.stream.Stream;
-import dev.funes.proto.v1.Queue;
-import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
+import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The defaults and limits of a queue's definition. Checks throw {@link BrokerException}. */
 public final class QueueRules {
@@ -76,9 +76,12 @@ public final class QueueRules {
   /** Returns the queue with the changes to its attributes, which it checks. */
   static Queue.Builder withAttributes(Queue queue, AlterQueueRequest request) {
     require(
-        Stream.concat(request.getAttributesMap().keySet().stream(), request.getRemovedAttributesList().stream())
+        Stream.concat(
+                request.getAttributesMap().keySet().stream(),
+                request.getRemovedAttributesList().stream())
             .noneMatch(name -> name.startsWith(DECLARED_PREFIX)),
-        "attributes", "not change those whose names start with " + DECLARED_PREFIX);
+        "attributes",
+        "not change those whose names start with " + DECLARED_PREFIX);
     Queue.Builder changed = queue.toBuilder();
     request.getRemovedAttributesList().forEach(changed::removeAttributes);
     requireAttributes(changed.putAllAttributes(request.getAttributesMap()).getAttributesMap());
@@ -86,9 +89,14 @@ public final class QueueRules {
   }
 
   private static void requireAttributes(Map<String, String> attributes) {
-    require(attributes.size() <= ATTRIBUTES_MAX, "attributes",
+    require(
+        attributes.size() <= ATTRIBUTES_MAX,
+        "attributes",
         "have at most %d entries, has %d".formatted(ATTRIBUTES_MAX, attributes.size()));
-    int bytes = attributes.entrySet().stream().mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue())).sum();
+    int bytes =
+        attributes.entrySet().stream()
+            .mapToInt(each -> bytes(each.getKey()) + bytes(each.getValue()))
+            .sum();
     requireBytes("attributes", bytes, ATTRIBUTE_BYTES_MAX);
   }
 
@@ -110,7 +118,9 @@ public final class QueueRules {
         lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
         "lease_millis",
         "be %d to %d (12 hours), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
-    require(merged.getDelayMillis() >= 0 && merged.getDelayMillis() <= DELAY_MILLIS_MAX, "delay_millis",
+    require(
+        merged.getDelayMillis() >= 0 && merged.getDelayMillis() <= DELAY_MILLIS_MAX,
+        "delay_millis",
         "be 0 to %d (7 days), was %d".formatted(DELAY_MILLIS_MAX, merged.getDelayMillis()));
     requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
     requireLimit("length_max", merged.getLengthMax(), 0);
@@ -131,7 +141,10 @@ public final class QueueRules {
   }
 
   private static DeadLetterPolicy checked(DeadLetterPolicy policy) {
-    DeadLetterPolicy.Builder checked = DeadLetterPolicy.newBuilder().setTarget(policy.getTarget()).setDiscardExpired(policy.getDiscardExpired());
+    DeadLetterPolicy.Builder checked =
+        DeadLetterPolicy.newBuilder()
+            .setTarget(policy.getTarget())
+            .setDiscardExpired(policy.getDiscardExpired());
     switch (policy.getAction()) {
       case ACTION_UNSPECIFIED, KEEP, DISCARD ->
           require(

@@ -5,10 +5,10 @@ import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +39,14 @@ final class Grant {
   private long openTo;
   private long leaseId;
 
-  Grant(long queueId, String holder, long deadlineMillis, int recordsMax, int bytesMax, boolean batchesKeys) {
- this.batchesKeys = batchesKeys;
+  Grant(
+      long queueId,
+      String holder,
+      long deadlineMillis,
+      int recordsMax,
+      int bytesMax,
+      boolean batchesKeys) {
+    this.batchesKeys = batchesKeys;
     this.queueId = queueId;
     this.holder = holder;
     this.deadlineMillis = deadlineMillis;
@@ -93,8 +99,8 @@ final class Grant {
       }
     }
     if (batchesKeys && taken.key() != 0) {
- batchedKeys.put(taken.key(), taken.from());
- }
+      batchedKeys.put(taken.key(), taken.from());
+    }
     from.countDelivered();
     int size = sizeBytes(record);
     bytes += size;

@@ -77,7 +77,8 @@ final class LeaseCall extends Call<LeaseRecordsResponse> {
         holder(),
         step.nowMillis() + step.rules().leaseMillis(request.getLeaseMillis()),
         (int) Math.min(recordsMax, recordsMax()),
-        bytesMax, request.getBatchKeys());
+        bytesMax,
+        request.getBatchKeys());
   }
 
   void failAsReplaced() {

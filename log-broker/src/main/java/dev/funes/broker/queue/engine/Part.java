@@ -120,7 +120,9 @@ final class Part {
   /** Makes dead letters of records that have been removed from their place. */
   void bury(Step step, Run run, DeadLetterReason reason, String detail) {
     deadTotal += run.size();
-    for (long offset = run.from(); offset < run.to() && step.rules().keepsDeadLetters(reason); offset++) {
+    for (long offset = run.from();
+        offset < run.to() && step.rules().keepsDeadLetters(reason);
+        offset++) {
       dead.add(new Dead(offset, reason, detail, run.deliveries(), step.nowMillis(), run.key()));
     }
   }

@@ -106,8 +106,8 @@ final class PartFront {
 
   private boolean leaseOne(Step step, Grant grant) {
     if (leaseSuccessor(step, grant)) {
- return true;
- }
+      return true;
+    }
     Run run = inWindow(step);
     if (run != null) {
       LogRecord record = part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
@@ -135,13 +135,19 @@ final class PartFront {
     Map<Long, Long> batched = grant.batchedKeys();
     for (Map.Entry<Long, Long> last : batched.entrySet()) {
       Run run = part.window().keys().readyAfter(last.getKey(), last.getValue());
-      LogRecord record = run == null ? null : part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
-      if (run != null && record != null && (run.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
+      LogRecord record =
+          run == null ? null : part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
+      if (run != null
+          && record != null
+          && (run.redriven() || step.rules().expiresMillis(record) > step.nowMillis())) {
         grant.add(step, part, part.window().cutFirst(run, 1), record);
         return true;
       }
     }
-    if (!batched.isEmpty() && head == null && part.next() >= part.log().start() && part.next() < part.log().end()) {
+    if (!batched.isEmpty()
+        && head == null
+        && part.next() >= part.log().start()
+        && part.next() < part.log().end()) {
       var _ = readHead(step);
     }
     if (head == null || !batched.containsKey(head.key()) || !mayPassOver(step)) {

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Drops the ready and delayed records that exist when it starts, and optionally the leased ones. */
+/**
+ * Drops the ready and delayed records that exist when it starts, and optionally the leased ones.
+ */
 final class PurgeCall extends Call<PurgeQueueResponse> {
   /** For each partition, the offset below which records are dropped. */
   private final Map<Integer, Long> ends = new HashMap<>();
@@ -14,8 +16,8 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   private long count;
 
   PurgeCall(boolean includeLeased) {
- super(Phase.SLICED);
- this.includeLeased = includeLeased;
+    super(Phase.SLICED);
+    this.includeLeased = includeLeased;
   }
 
   @Override

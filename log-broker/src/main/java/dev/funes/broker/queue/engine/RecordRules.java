@@ -2,10 +2,10 @@ package dev.funes.broker.queue.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.record.Header;
