@@ -75,6 +75,19 @@ class NodeAddressConfigTest {
   }
 
   @Test
+  void aListenerGetsItsOwnSettings() throws Exception {
+    String node = "host: a, stomp-port: 61613, stomp-allowed-origins: ";
+
+    assertThat(load("", node + "['https://app.example', '*']", "host: b").listeners())
+        .extracting(address -> address.setting("allowed-origins"))
+        .containsExactly(List.of("https://app.example", "*"));
+    assertThatThrownBy(() -> load("", node + "[app.example]", "host: b"))
+        .hasMessageContainingAll("nodes[0].stomp-allowed-origins", "entry 1");
+    assertThatThrownBy(() -> load("", "host: a, mqtt-allowed-origins: ['*']", "host: b"))
+        .hasMessageContaining("requires 'mqtt-port'");
+  }
+
+  @Test
   void rejectsAListenerThatIsNotOnTheClassPath() throws IOException {
     NodeConfig config = load("", "host: a, kafka-port: 9092", "host: b");
 

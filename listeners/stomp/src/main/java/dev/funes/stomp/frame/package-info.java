@@ -1,0 +1,5 @@
+/** Reads and writes STOMP frames. */
+@NullMarked
+package dev.funes.stomp.frame;
+
+import org.jspecify.annotations.NullMarked;

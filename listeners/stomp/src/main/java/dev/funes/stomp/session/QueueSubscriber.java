@@ -1,0 +1,121 @@
+package dev.funes.stomp.session;
+
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageSink;
+import dev.funes.gateway.Received;
+import dev.funes.gateway.Subscription;
+import dev.funes.record.Header;
+import dev.funes.stomp.message.Destination;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Consumes a queue. The gateway calls the sink's methods on its own threads. */
+final class QueueSubscriber extends Subscriber<Received> implements MessageSink {
+  private static final int OVERHEAD_BYTES = 128;
+
+  private final Deliveries deliveries;
+  private @Nullable Subscription subscription;
+  private boolean cancelled;
+
+  QueueSubscriber(SessionContext context, Options options, Deliveries deliveries) {
+    super(context, options);
+    this.deliveries = deliveries;
+  }
+
+  /** Starts deliveries when the gateway has accepted this sink, and returns the queue's name. */
+  CompletableFuture<String> start(CompletableFuture<Subscription> subscribing) {
+    return subscribing.thenApplyAsync(
+        started -> {
+          subscription = started;
+          started.grant(options.prefetch());
+          return started.queue();
+        },
+        context.loop());
+  }
+
+  @Override
+  public boolean isReady() {
+    return context.output().acceptsDeliveries();
+  }
+
+  @Override
+  public void deliver(List<Received> received) {
+    List<Message> messages = received.stream().map(Received::takeMessage).toList();
+    long bytes = messages.stream().mapToLong(QueueSubscriber::bytes).sum();
+    context.output().expect(bytes);
+    context
+        .loop()
+        .execute(
+            () -> {
+              context.output().expect(-bytes);
+              send(received, messages);
+            });
+  }
+
+  @Override
+  public void fail(GatewayException cause) {
+    context
+        .loop()
+        .execute(
+            () -> {
+              if (!cancelled) {
+                context.fail().accept(cause);
+              }
+            });
+  }
+
+  @Override
+  void resume() {
+    if (subscription != null) {
+      subscription.onReady();
+    }
+  }
+
+  @Override
+  CompletableFuture<Void> cancel() {
+    cancelled = true;
+    return subscription == null ? SessionContext.DONE : subscription.cancel();
+  }
+
+  @Override
+  CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
+    CompletableFuture<Void> settled = context.gateway().settle(messages, disposition);
+    if (subscription != null && !cancelled) {
+      subscription.grant(messages.size());
+    }
+    return settled;
+  }
+
+  private void send(List<Received> received, List<Message> messages) {
+    if (cancelled || !context.output().isOpen()) {
+      var _ = context.gateway().settle(received, Disposition.RETURN);
+      return;
+    }
+    for (int i = 0; i < received.size(); i++) {
+      Received each = received.get(i);
+      Destination sentTo =
+          options.destination().type() == Destination.Type.TEMP_QUEUE
+              ? options.destination()
+              : Destination.of(messages.get(i), each.queue());
+      deliveries.send(this, each, messages.get(i), sentTo, each.deliveryCount() > 1);
+    }
+    if (options.mode() == AckMode.AUTO) {
+      var _ = settle(received, Disposition.ACK); // If this fails, the queue delivers them again.
+    }
+  }
+
+  private static long bytes(Message message) {
+    long bytes = OVERHEAD_BYTES + length(message.key()) + length(message.value());
+    for (Header header : message.headers()) {
+      bytes += header.name().length() + length(header.value());
+    }
+    return bytes;
+  }
+
+  private static long length(byte @Nullable [] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+}

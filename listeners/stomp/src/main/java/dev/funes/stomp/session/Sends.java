@@ -1,0 +1,112 @@
+package dev.funes.stomp.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.QueueSpec;
+import dev.funes.stomp.frame.Frame;
+import dev.funes.stomp.frame.Rejections;
+import dev.funes.stomp.message.Destination;
+import dev.funes.stomp.message.HeaderMapping;
+import dev.funes.stomp.message.QueueHeaders;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes the messages of SEND frames, and creates their queues on first use. */
+final class Sends {
+  private static final int KNOWN_QUEUES_MAX = 100;
+
+  private final SessionContext context;
+  private final Subscriptions subscriptions;
+
+  /** Queues that have accepted a message of this connection. Sends to them are pipelined. */
+  private final Set<QueueSpec> known = new HashSet<>();
+
+  Sends(SessionContext context, Subscriptions subscriptions) {
+    this.context = context;
+    this.subscriptions = subscriptions;
+  }
+
+  /** Validates the frame, and returns the action that sends it. */
+  Supplier<Step> prepare(Frame frame) {
+    Destination to = Destination.parse(frame.required("destination"));
+    if (to.type() == Destination.Type.TEMP_QUEUE) {
+      throw Rejections.invalid("a /temp-queue/ destination is valid only in the header 'reply-to'");
+    }
+    QueueSpec queue =
+        to.type() == Destination.Type.QUEUE ? QueueHeaders.named(frame, to.key()) : null;
+    Message message = HeaderMapping.toMessage(frame, to, context.clock().millis());
+    Optional<Destination> temporary =
+        Optional.ofNullable(frame.header(HeaderMapping.REPLY_TO))
+            .flatMap(Destination::find)
+            .filter(replyTo -> replyTo.type() == Destination.Type.TEMP_QUEUE);
+    if (temporary.isEmpty()) {
+      return () -> send(message, to, queue);
+    }
+    return () -> {
+      CompletableFuture<Step> step =
+          subscriptions
+              .replyAddress(temporary.get())
+              .thenApplyAsync(
+                  address -> send(HeaderMapping.withReplyAddress(message, address), to, queue),
+                  context.loop());
+      return new Step(step.thenCompose(Step::next), step.thenCompose(Step::result));
+    };
+  }
+
+  private Step send(Message message, Destination to, @Nullable QueueSpec queue) {
+    boolean isFirst = queue != null && !known.contains(queue);
+    CompletableFuture<Void> stored =
+        (queue != null && isFirst ? publishFirst(message, queue) : publish(message))
+            .thenAccept(routed -> requireQueue(routed, to))
+            .whenComplete(
+                (_, failure) ->
+                    context
+                        .meters()
+                        .count(
+                            failure == null
+                                ? StompMeters.Event.PUBLISHED
+                                : StompMeters.Event.FAILED,
+                            1));
+    if (queue == null || !isFirst) {
+      return new Step(context.gateway().capacity(), stored);
+    }
+    return new Step(context.then(stored, _ -> remember(queue)), stored);
+  }
+
+  private CompletableFuture<Void> remember(QueueSpec queue) {
+    if (known.size() == KNOWN_QUEUES_MAX) {
+      known.clear();
+    }
+    known.add(queue);
+    return context.gateway().capacity();
+  }
+
+  /** Tries the queue before it declares it, which needs more permissions than sending does. */
+  private CompletableFuture<Boolean> publishFirst(Message message, QueueSpec queue) {
+    return (QueueHeaders.isDefault(queue) ? publish(message) : completedFuture(false))
+        .thenCompose(
+            routed ->
+                routed
+                    ? completedFuture(true)
+                    : context.gateway().declareQueue(queue).thenCompose(_ -> publish(message)));
+  }
+
+  private CompletableFuture<Boolean> publish(Message message) {
+    return context.gateway().publish(message, List.of());
+  }
+
+  /** A receipt for a queue means that it has the message. A requester, though, may have left. */
+  private static void requireQueue(boolean routed, Destination to) {
+    if (!routed && to.exchange().isEmpty() && to.type() != Destination.Type.REPLY_QUEUE) {
+      throw new GatewayException(
+          GatewayException.Kind.NOT_FOUND, "no queue " + Rejections.quoted(to.key()));
+    }
+  }
+}

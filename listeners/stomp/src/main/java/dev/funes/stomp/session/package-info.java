@@ -1,0 +1,5 @@
+/** The sends, subscriptions and transactions of a connected client. */
+@NullMarked
+package dev.funes.stomp.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,298 @@
+package dev.funes.stomp.transport;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.RequestContext;
+import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.GatewayException;
+import dev.funes.listener.Client;
+import dev.funes.listener.Logins;
+import dev.funes.listener.MemoryBudget;
+import dev.funes.listener.ProtocolConnection;
+import dev.funes.listener.Silence;
+import dev.funes.security.Principal;
+import dev.funes.stomp.frame.Frame;
+import dev.funes.stomp.frame.FrameReader;
+import dev.funes.stomp.frame.FrameWriter;
+import dev.funes.stomp.session.Session;
+import dev.funes.stomp.session.SessionContext;
+import dev.funes.stomp.session.Step;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.stomp.StompCommand;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client connection. It executes frames in order, and stops reading while a frame waits, or
+ * while the client does not read its receipts.
+ */
+final class StompConnection extends ProtocolConnection {
+  /** How long the frames that arrived before the socket closed may take. */
+  private static final int DRAIN_SECONDS_MAX = 60;
+
+  /** How long a shutdown waits for receipts. */
+  private static final int SHUTDOWN_SECONDS_MAX = 1;
+
+  private static final int LINGER_MILLIS = 250;
+  private static final int CONNECT_BODY_BYTES_MAX = 1 << 10;
+
+  private final StompServer server;
+  private final Logins logins;
+  private final FrameReader input = new FrameReader();
+  private final FrameWriter output;
+  private final Receipts receipts;
+  private final Silence silence = new Silence();
+  private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+  private @Nullable Terms terms;
+  private @Nullable Principal principal;
+  private @Nullable Session session;
+  private boolean hasRead;
+  private boolean waitsForStep;
+
+  /** No further frame is executed. */
+  private boolean ending;
+
+  private boolean failed;
+
+  StompConnection(StompServer server, Client client, MemoryBudget memory) {
+    super(client, memory);
+    this.server = server;
+    this.logins = new Logins(server.broker(), client);
+    this.output = new FrameWriter(client.channel(), () -> execute(() -> {}));
+    this.receipts = new Receipts(output, this, this::fail);
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) {
+    hasRead = true;
+    input.add((ByteBuf) bytes);
+    run(silence::reset);
+  }
+
+  @Override
+  protected boolean proceed() {
+    if (session != null && output.hasRecovered()) {
+      session.resume();
+    }
+    while (!ending && isReading() && readFrame()) {}
+    if (ending) {
+      input.clear();
+    }
+    if (!client.channel().isActive()
+        && !waitsForStep
+        && receipts.isEmpty()
+        && (ending || isReading())) {
+      drained.complete(null);
+    }
+    return ending || isReading();
+  }
+
+  private boolean isReading() {
+    return !waitsForStep && !receipts.isFull() && output.acceptsResponses();
+  }
+
+  private boolean readFrame() {
+    Frame frame = null;
+    Step step;
+    try {
+      frame =
+          input.read(
+              session == null ? CONNECT_BODY_BYTES_MAX : server.broker().limits().recordBytesMax());
+      if (frame == null) {
+        return false;
+      }
+      step = start(frame);
+    } catch (GatewayException e) {
+      step = Step.blocking(CompletableFuture.failedFuture(e));
+    }
+    receipts.add(step.result(), frame == null ? input.receipt() : frame.header("receipt"));
+    await(step);
+    return true;
+  }
+
+  private void await(Step step) {
+    waitsForStep = !step.next().isDone();
+    if (waitsForStep) {
+      var _ = step.next().whenComplete((_, _) -> execute(() -> await(step)));
+    } else {
+      ending |= step.result().isCompletedExceptionally();
+    }
+  }
+
+  private Step start(Frame frame) {
+    if (session == null) {
+      return Step.blocking(connect(frame, Terms.of(frame, server.hosts())));
+    }
+    if (frame.command() != StompCommand.DISCONNECT) {
+      return session.execute(frame);
+    }
+    ending = true;
+    output.stopDeliveries();
+    CompletableFuture<Void> closed = receipts.idle().thenCompose(_ -> closeSession());
+    var _ = closed.thenRunAsync(this::closeAfterLastFrame, this);
+    return Step.blocking(closed);
+  }
+
+  private CompletableFuture<Void> connect(Frame frame, Terms agreed) {
+    return logins
+        .passwordOrCertificate(frame.header("login"), frame.header("passcode"))
+        .thenComposeAsync(user -> admit(user, agreed), this);
+  }
+
+  private CompletableFuture<Void> admit(Principal user, Terms agreed) {
+    BrokerError limit = client.admit(user);
+    if (limit != null) {
+      throw new GatewayException(GatewayException.Kind.LIMIT, limit.message());
+    }
+    return server
+        .gateway()
+        .connect(RequestContext.ofClient(user, client.connection()), agreed.virtualHost())
+        .thenAcceptAsync(gateway -> open(gateway, user, agreed), this);
+  }
+
+  private void open(GatewayClient gateway, Principal user, Terms agreed) {
+    if (ending) {
+      var _ = gateway.close();
+      return;
+    }
+    String id = Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
+    terms = agreed;
+    principal = user;
+    session =
+        new Session(
+            new SessionContext(
+                gateway,
+                output,
+                this,
+                cause -> fail(cause, null),
+                id,
+                user.name(),
+                agreed.isVersion11(),
+                server.broker().limits(),
+                server.meters(),
+                server.clock()));
+    if (agreed.isVersion11()) {
+      output.useVersion11();
+    }
+    silence.reset();
+    output.respond(StompCommand.CONNECTED, agreed.connected(id));
+  }
+
+  @Override
+  protected void tick() {
+    if (terms == null || principal == null || failed) {
+      return;
+    }
+    if (terms.sendMillis() > 0
+        && output.isIdleFor(terms.sendMillis() / 2 - TICK_MILLIS)
+        && output.acceptsResponses()) {
+      output.heartbeat();
+    }
+    // Heartbeats cannot arrive during a pause. That excuses the client unless it caused the pause.
+    if (!isReading() && output.acceptsResponses()) {
+      silence.reset();
+    }
+    if (silence.exceeds(2 * terms.expectMillis()) && terms.expectMillis() > 0) {
+      client.close("it missed two heartbeats");
+    } else if (logins.isRevoked(principal)) {
+      fail(
+          new GatewayException(
+              GatewayException.Kind.UNAUTHENTICATED, "the credential has expired or was revoked"),
+          null);
+    }
+  }
+
+  @Override
+  protected long heldBytes() {
+    return input.heapBytes()
+        + output.unreadBytes()
+        + receipts.heapBytes()
+        + (session == null ? 0 : session.heapBytes());
+  }
+
+  @Override
+  protected void evict() {
+    ending = true;
+    super.evict();
+  }
+
+  @Override
+  protected void shutDown() {
+    var reason =
+        new GatewayException(GatewayException.Kind.UNAVAILABLE, "the node is shutting down");
+    ending = true;
+    if (!hasRead) {
+      closeSocket();
+      return;
+    }
+    output.stopDeliveries();
+    var _ =
+        receipts
+            .idle()
+            .completeOnTimeout(null, SHUTDOWN_SECONDS_MAX, TimeUnit.SECONDS)
+            .thenRunAsync(() -> sendError(reason, null), this);
+  }
+
+  /** Frames that arrived before the socket closed still take effect. */
+  @Override
+  protected CompletableFuture<Void> release() {
+    run(() -> {});
+    return drained
+        .completeOnTimeout(null, DRAIN_SECONDS_MAX, TimeUnit.SECONDS)
+        .thenComposeAsync(_ -> closeSession(), this);
+  }
+
+  private CompletableFuture<Void> closeSession() {
+    ending = true;
+    return session == null ? completedFuture(null) : session.close();
+  }
+
+  private void fail(Throwable failure, @Nullable String receipt) {
+    if (!failed) {
+      GatewayException cause = GatewayException.from(failure);
+      client.log(cause.getMessage(), null);
+      server.meters().countError(cause.kind());
+      sendError(cause, receipt);
+    }
+  }
+
+  private void sendError(GatewayException cause, @Nullable String receipt) {
+    if (failed) {
+      return;
+    }
+    failed = true;
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put("message", cause.getMessage());
+    headers.put("code", cause.kind().name());
+    headers.put("content-type", "text/plain;charset=utf-8");
+    if (receipt != null) {
+      headers.put("receipt-id", receipt);
+    }
+    if (session == null) {
+      headers.put("version", String.join(",", Terms.VERSIONS.reversed()));
+    }
+    output.error(headers, cause.getMessage() + "\n");
+    var _ = closeSession();
+    closeAfterLastFrame();
+  }
+
+  /** Some clients wait for the server to close, so do that early if the frame has been sent. */
+  private void closeAfterLastFrame() {
+    Runnable closeIfSent =
+        () -> {
+          if (output.unreadBytes() == 0) {
+            closeSocket();
+          }
+        };
+    var _ =
+        client.channel().eventLoop().schedule(closeIfSent, LINGER_MILLIS, TimeUnit.MILLISECONDS);
+    closeSoon();
+  }
+}

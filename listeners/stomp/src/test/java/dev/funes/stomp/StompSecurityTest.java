@@ -1,0 +1,134 @@
+package dev.funes.stomp;
+
+import static dev.funes.stomp.TestClient.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.QuotaLimits;
+import dev.funes.server.testing.FunesCluster;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** TLS, logins, access rules and quotas. */
+class StompSecurityTest {
+  @RegisterExtension
+  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("stomp");
+
+  private static final String CONNECT = "CONNECT accept-version:1.2";
+  private static Admin admin;
+
+  private final List<TestClient> clients = new ArrayList<>();
+
+  @BeforeAll
+  static void openAdmin() {
+    admin =
+        Admin.open(
+            ClientConfig.builder()
+                .servers(cluster.addresses())
+                .tls(cluster.caFile())
+                .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
+                .requestTimeout(PATIENCE)
+                .build());
+  }
+
+  @AfterAll
+  static void closeAdmin() {
+    admin.close();
+  }
+
+  @AfterEach
+  void disconnect() throws IOException {
+    for (TestClient client : clients) {
+      client.close();
+    }
+  }
+
+  @Test
+  void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws IOException {
+    String password = "with:colons\\and:a-backslash";
+    String login = " login:paula passcode:" + password;
+    admin.security().createUser("paula", password);
+    assertThat(open(SslContextBuilder.forClient()).rejected(CONNECT)).contains("no password");
+    assertThat(open(SslContextBuilder.forClient()).rejected(CONNECT + login + "x"))
+        .doesNotContain(password);
+    try (TestClient plaintext = new TestClient(new Socket("localhost", port()))) {
+      assertThatThrownBy(() -> plaintext.connect("accept-version:1.2" + login))
+          .isInstanceOf(IOException.class);
+    }
+
+    TestClient client = open(SslContextBuilder.forClient()).connect("accept-version:1.2" + login);
+    admin.security().deleteUser("paula");
+    assertThat(client.response().body()).contains("revoked");
+  }
+
+  @Test
+  void accessRulesApplyToEachDestination() throws IOException {
+    connect("admin").call("SEND destination:/queue/orders", "a");
+    String hidden = connect("carl").rejected("SUBSCRIBE id:0 destination:/queue/orders");
+    assertThat(connect("carl").rejected("SUBSCRIBE id:0 destination:/queue/none"))
+        .isEqualTo(hidden.replace("orders", "none"));
+    assertThat(connect("carl").rejected("SEND destination:/queue/orders")).contains("permission");
+    assertThat(connect("carl").rejected("SEND destination:/topic/a")).contains("permission");
+    assertThat(connect("carl").rejected("SUBSCRIBE id:0 destination:/topic/#"))
+        .contains("permission");
+
+    allow(Operation.WRITE, ResourceType.TOPIC);
+    connect("carl").call("SEND destination:/queue/orders", "b");
+    allow(Operation.READ, ResourceType.TOPIC);
+    allow(Operation.READ, ResourceType.GROUP);
+    TestClient reader = connect("carl");
+    reader.call("SUBSCRIBE id:0 destination:/queue/orders");
+    assertThat(reader.bodies(2)).containsExactly("a", "b");
+    admin.security().removeRules(List.of(AccessRuleFilter.ALL.withPrincipal("carl")), false);
+    assertThat(reader.response().header("code")).isEqualTo("ACCESS_DENIED");
+  }
+
+  @Test
+  void aQuotaLimitsConnections() throws IOException {
+    admin.security().alterQuota("quinn", QuotaLimits.NONE.withConnections(1));
+    connect("quinn");
+    assertThat(open("quinn").rejected(CONNECT)).contains("quinn");
+  }
+
+  private static void allow(Operation operation, ResourceType type) {
+    admin.security().addRules(List.of(AccessRule.allow("carl", operation, type, "orders")));
+  }
+
+  private TestClient connect(String user) throws IOException {
+    return open(user).connect("accept-version:1.2");
+  }
+
+  private TestClient open(String user) throws IOException {
+    return open(
+        SslContextBuilder.forClient()
+            .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
+  }
+
+  private TestClient open(SslContextBuilder builder) throws IOException {
+    var tls =
+        (JdkSslContext)
+            builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile()).build();
+    clients.add(new TestClient(tls.context().getSocketFactory().createSocket("localhost", port())));
+    return clients.getLast();
+  }
+
+  private static int port() {
+    return TestClient.port(cluster.address("stomp", 1));
+  }
+}
