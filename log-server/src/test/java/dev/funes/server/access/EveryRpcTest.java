@@ -7,6 +7,7 @@ import dev.funes.client.CommittedOffset;
 import dev.funes.client.NewQueue;
 import dev.funes.client.TopicPartition;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.server.grpc.RawTransactions;
 import dev.funes.server.grpc.transport.RpcAccess;
 import dev.funes.server.testing.FunesCluster;
@@ -40,6 +41,8 @@ final class EveryRpcTest {
   private static final String PARTITIONS = "partitions {topic: '$topic'}";
   private static final String ID = "transactional_id: '$group'";
   private static final String WRITE_ID = "WRITE transactional_id $group";
+  private static final String SUBJECT = "subject: '$topic'";
+  private static final String SEE_SUBJECT = "DESCRIBE subject $topic";
   private static final String READ_GROUP = "READ group $group";
   private static final String READ_TOPIC = "READ topic $topic";
 
@@ -51,6 +54,8 @@ final class EveryRpcTest {
           "ListTransactions",
           "GetActivity",
           "ListQueues",
+          "ListSubjects",
+          "GetSchema",
           "ListExchanges");
 
   private static final Map<String, Declared> PERMISSIONS =
@@ -121,6 +126,20 @@ final class EveryRpcTest {
               rpc("PurgeQueue", QUEUE, READ_GROUP),
               rpc("RewindQueue", QUEUE, READ_GROUP),
               rpc("DescribeExchange", NAME, "DESCRIBE topic exchange.$topic"),
+              rpc(
+                  "RegisterSchema",
+                  SUBJECT + " schema {references {subject: '$group'}}",
+                  "WRITE subject $topic",
+                  "DESCRIBE subject $group"),
+              rpc("LookUpSchema", SUBJECT, SEE_SUBJECT),
+              rpc("CheckSchema", SUBJECT, SEE_SUBJECT),
+              rpc("GetSubjectVersion", SUBJECT, SEE_SUBJECT),
+              rpc("DescribeSubject", SUBJECT, SEE_SUBJECT),
+              rpc("GetCompatibility", SUBJECT, SEE_SUBJECT),
+              rpc("DeleteSchemas", SUBJECT, "DELETE subject $topic"),
+              rpc("SetCompatibility", SUBJECT, "ALTER_CONFIGS subject $topic"),
+              rpc("DecodeValues", "topic: '$topic'", "DESCRIBE topic $topic"),
+              rpc("EncodeValues", "topic: '$topic'", "DESCRIBE topic $topic"),
               rpc("DescribeCluster", "", "DESCRIBE cluster *"),
               rpc("GetActivityHistory", "topic: '$topic'", "DESCRIBE topic $topic"),
               rpc("Explain", GROUP, "DESCRIBE group $group"),
@@ -210,6 +229,8 @@ final class EveryRpcTest {
     assertThat(
             rpcs(RpcAccess.CLIENTS).filter(method -> FILTERED.contains(method.getBareMethodName())))
         .hasSameSizeAs(FILTERED)
+        // SchemaRegistryTest covers the calls for schemas.
+        .filteredOn(method -> !SchemaServiceGrpc.SERVICE_NAME.equals(method.getServiceName()))
         .allSatisfy(
             method -> {
               // Only the gateway declares exchanges, and this module runs without it.
@@ -268,6 +289,7 @@ final class EveryRpcTest {
           "ALL group no-*",
           "ALL topic no-*",
           "ALL transactional_id no-*",
+          "ALL subject no-*",
           "DENY " + rule);
       if (rule.startsWith("CREATE")
           || Set.of("AllocateProducerId", "AbortTransaction").contains(rpc.name())) {

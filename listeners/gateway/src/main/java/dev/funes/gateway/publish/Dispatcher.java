@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,7 @@ public final class Dispatcher implements AutoCloseable {
   private final Router router;
   private final Definitions definitions;
   private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
+  private final SchemaGate gate;
   private final Counter routed;
   private final Counter unroutable;
   private final Counter failed;
@@ -76,12 +78,14 @@ public final class Dispatcher implements AutoCloseable {
    *
    * @param copies the number of records
    * @param committed completes with false if the message reached no queue
-   * @param last the copy in the exchange's topic if there is one, and otherwise in a queue's
+   * @param position of the copy in the exchange's topic if there is one, and otherwise in a queue's
    */
-  record Dispatched(int copies, CompletableFuture<Boolean> committed, @Nullable Queued last) {
+  record Dispatched(
+      int copies,
+      CompletableFuture<Boolean> committed,
+      Supplier<Optional<Published.Position>> position) {
     CompletableFuture<Published> located() {
-      return committed.thenApply(
-          routed -> new Published(routed, last == null ? Optional.empty() : last.position()));
+      return committed.thenApply(routed -> new Published(routed, position.get()));
     }
   }
 
@@ -100,6 +104,7 @@ public final class Dispatcher implements AutoCloseable {
     this.routes = routes;
     this.router = new Router(routes, node.clock());
     this.definitions = definitions;
+    this.gate = new SchemaGate(node.broker().schemaCheck(), node.executor());
     MeterRegistry registry = node.broker().metrics().registry();
     this.routed = counter(registry, "routed");
     this.unroutable = counter(registry, "unroutable");
@@ -160,10 +165,13 @@ public final class Dispatcher implements AutoCloseable {
               new Outgoing(node.clock().millis(), key, value, headers).withDeduplicationId(null);
           Publisher publisher = publisher(LISTENER);
           publisher.check(found, record, record.bytes());
-          return publisher
-              .append(found, record, record.bytes(), forwarders)
-              .committed()
-              .thenAccept(_ -> {});
+          Supplier<Queued> append =
+              () -> publisher.append(found, record, record.bytes(), forwarders);
+          CompletableFuture<Queued> queued =
+              found.schemaSubject() == null && !gate.holds(forwarders)
+                  ? CompletableFuture.completedFuture(append.get())
+                  : gate.hold(forwarders, List.of(found), value, append);
+          return queued.thenCompose(Queued::committed).thenAccept(_ -> {});
         });
   }
 
@@ -233,7 +241,7 @@ public final class Dispatcher implements AutoCloseable {
     Topic topic = node.broker().view().topic(to.topic());
     if (topic == null) {
       unroutable.increment();
-      return new Dispatched(0, CompletableFuture.completedFuture(false), null);
+      return new Dispatched(0, CompletableFuture.completedFuture(false), Optional::empty);
     }
     List<Header> headers = reply.headers();
     var record =
@@ -247,6 +255,24 @@ public final class Dispatcher implements AutoCloseable {
       String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
+    if (!gate.holds(sender)
+        && copies.stream().allMatch(copy -> copy.topic().schemaSubject() == null)) {
+      return appendChecked(publisher, sender, copies, isRouted);
+    }
+    CompletableFuture<Dispatched> passed =
+        gate.hold(
+            sender,
+            copies.stream().map(Copy::topic).toList(),
+            copies.isEmpty() ? null : copies.getFirst().record().value(),
+            () -> appendChecked(publisher, sender, copies, isRouted));
+    return new Dispatched(
+        copies.size(),
+        passed.thenCompose(Dispatched::committed),
+        () -> passed.resultNow().position().get());
+  }
+
+  private Dispatched appendChecked(
+      Publisher publisher, Sender sender, List<Copy> copies, boolean isRouted) {
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
     Queued last = null;
     for (Copy copy : copies.subList(first, copies.size())) {
@@ -265,7 +291,7 @@ public final class Dispatcher implements AutoCloseable {
               }
               return isRouted;
             }),
-        last);
+        last == null ? Optional::empty : last::position);
   }
 
   private void addInboxCopies(Outgoing record, Set<TapAddress> taps, List<Copy> copies) {

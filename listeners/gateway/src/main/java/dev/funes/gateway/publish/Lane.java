@@ -229,7 +229,12 @@ final class Lane {
         }
         if (error.code() != ErrorCode.OUT_OF_ORDER_SEQUENCE
             && error.code() != ErrorCode.PRODUCER_FENCED) {
-          failFirst(error);
+          // Each message was valid when it was queued, and the error describes only one of them.
+          failFirst(
+              error.code() == ErrorCode.INVALID_RECORD
+                  ? Errors.unavailable(
+                      "the schema of a destination has just changed; publish again")
+                  : error);
         }
         restart(); // No later batch can have been written without this one.
       }
