@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definitions of queues, exchanges, bindings and exclusive queues at one moment. It is
+ * The definitions of queues, exchanges, bindings, exclusive queues and schemas at one moment. It is
  * immutable, and a change takes logarithmic time. The metadata Raft group stores it beside the
  * {@link ClusterView}, whose every change copies all topics.
  */

@@ -36,10 +36,16 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.proto.v1.AclEffect;
+import dev.funes.proto.v1.AclOperation;
+import dev.funes.proto.v1.AclPattern;
+import dev.funes.proto.v1.AclResourceType;
+import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
@@ -51,6 +57,10 @@ import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProducerEpoch;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.RegisterSchemaRequest;
+import dev.funes.proto.v1.SchemaServiceGrpc;
+import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.UpgradeClusterRequest;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.metadata.CatalogCodec;
@@ -307,6 +317,25 @@ class FeatureLevelTest {
         String message = "requires feature level 4, but the cluster is at level 3";
 
         assertThatThrownBy(() -> queues.createQueue(create)).hasMessageContaining(message);
+        var schemas = SchemaServiceGrpc.newBlockingStub(channel);
+        var topic =
+            CreateTopicRequest.newBuilder().setName("t").putConfigs("schema.subject", "s").build();
+        var rules = AddAclsRequest.newBuilder();
+        rules
+            .addRulesBuilder()
+            .setPrincipal("ann")
+            .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_SUBJECT)
+            .setResourceName("s")
+            .setPattern(AclPattern.ACL_PATTERN_LITERAL)
+            .setOperation(AclOperation.ACL_OPERATION_READ)
+            .setEffect(AclEffect.ACL_EFFECT_ALLOW);
+        assertThatThrownBy(() -> schemas.registerSchema(RegisterSchemaRequest.getDefaultInstance()))
+            .hasMessageContaining(message);
+        assertThatThrownBy(() -> TopicServiceGrpc.newBlockingStub(channel).createTopic(topic))
+            .hasMessageContaining(message);
+        assertThatThrownBy(
+                () -> SecurityServiceGrpc.newBlockingStub(channel).addAcls(rules.build()))
+            .hasMessageContaining(message);
         assertThatThrownBy(
                 () -> CatalogPeerServiceGrpc.newBlockingStub(channel).changeCatalog(forwarded))
             .hasMessageContaining(message);

@@ -13,6 +13,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.QueueServiceGrpc;
@@ -85,6 +88,23 @@ class SchemasTest {
     assertThat(ready(channel, strict)).isEqualTo(50);
     assertThat(ready(channel, open)).isEqualTo(100);
     assertThat(new Inbox(channel, open, true).bodies(100)).isEqualTo(bodies);
+  }
+
+  @Test
+  void aRecordOfAnExchangesTopicReachesTheQueuesThatAcceptIt() throws Exception {
+    String open = queue(channel);
+    String events = exchange(channel, "fanout");
+    channel.queueBind(open, events, "");
+    channel.queueBind(strict, events, "");
+    try (Producer producer =
+        Producer.open(ClientConfig.builder().servers(broker.cluster().addresses()).build())) {
+      for (String value : List.of("text", "{}")) {
+        producer.send(ProducerRecord.of("exchange." + events, null, value.getBytes(UTF_8))).join();
+      }
+    }
+
+    assertThat(new Inbox(channel, open, true).bodies(2)).containsExactly("text", "{}");
+    assertThat(text(get(channel, strict).getBody())).isEqualTo("{}");
   }
 
   @Test

@@ -90,7 +90,7 @@ final class CatalogMessages {
           response.getConflictBuilder().setKind(key.kind().code()).setName(key.name());
       case CatalogOutcome.TooLarge(int max) ->
           throw overLimit(
-              "the definitions of queues, exchanges and bindings would take more than %d bytes; delete some"
+              "the definitions of queues, exchanges, bindings and schemas would take more than %d bytes; delete some"
                   .formatted(max),
               max);
       case CatalogOutcome.TooManyQueues(int max) ->

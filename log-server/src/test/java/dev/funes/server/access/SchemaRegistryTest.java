@@ -1,10 +1,12 @@
 package dev.funes.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.server.testing.FunesCluster;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -174,6 +176,21 @@ final class SchemaRegistryTest {
     assertThat(call("ann", "DecodeValues", value)).contains("does not exist");
     call("AlterTopic", "name: 'ann' schema {subject: 'secret'}");
     assertThat(call("ann", "DecodeValues", value)).contains("PERMISSION_DENIED");
+  }
+
+  @Test
+  void aRegistrationIsAuditedWithoutItsText() {
+    register("audited", avro("Unquoted", ID));
+
+    Path log = CLUSTER.node(1).config().security().auditLog();
+    await()
+        .atMost(SecureClients.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(log)
+                    .content()
+                    .containsPattern("RegisterSchema.*subject:audited.*ok")
+                    .doesNotContain("Unquoted"));
   }
 
   private static String avro(String name, String... fields) {

@@ -89,8 +89,6 @@ public final class Dispatcher implements AutoCloseable {
     }
   }
 
-  private record Copy(Topic topic, Outgoing record, long bytes) {}
-
   /**
    * @param contexts opens a connection with the node's authority for a listener
    */
@@ -145,7 +143,11 @@ public final class Dispatcher implements AutoCloseable {
           String kept = keepInExchangeTopic && routes.exchangeOfTopic(topic) != null ? topic : null;
           Outgoing record =
               keepInExchangeTopic ? record(message).withDeduplicationId(null) : record(message);
-          return dispatch(LISTENER, forwarders, record, kept, targets).committed();
+          Function<Targets, CompletableFuture<Boolean>> send =
+              part -> dispatch(LISTENER, forwarders, record, kept, part).committed();
+          return keepInExchangeTopic
+              ? send.apply(targets)
+              : SeparateTargets.send(targets, this::topicOf, send);
         });
   }
 
@@ -163,15 +165,15 @@ public final class Dispatcher implements AutoCloseable {
           }
           Outgoing record =
               new Outgoing(node.clock().millis(), key, value, headers).withDeduplicationId(null);
+          List<Copy> copy = List.of(new Copy(found, record, record.bytes()));
           Publisher publisher = publisher(LISTENER);
           publisher.check(found, record, record.bytes());
           Supplier<Queued> append =
               () -> publisher.append(found, record, record.bytes(), forwarders);
-          CompletableFuture<Queued> queued =
-              found.schemaSubject() == null && !gate.holds(forwarders)
-                  ? CompletableFuture.completedFuture(append.get())
-                  : gate.hold(forwarders, List.of(found), value, append);
-          return queued.thenCompose(Queued::committed).thenAccept(_ -> {});
+          return (gate.holds(forwarders, copy)
+                  ? gate.hold(forwarders, copy, append).thenCompose(Queued::committed)
+                  : append.get().committed())
+              .thenAccept(_ -> {});
         });
   }
 
@@ -255,16 +257,15 @@ public final class Dispatcher implements AutoCloseable {
       String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
     Publisher publisher = publisher(listener);
     copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
-    if (!gate.holds(sender)
-        && copies.stream().allMatch(copy -> copy.topic().schemaSubject() == null)) {
-      return appendChecked(publisher, sender, copies, isRouted);
+    List<Copy> written = copies.subList(first, copies.size());
+    if (!gate.holds(sender, copies)) {
+      return appendChecked(publisher, sender, written, copies.size(), isRouted);
     }
     CompletableFuture<Dispatched> passed =
         gate.hold(
             sender,
-            copies.stream().map(Copy::topic).toList(),
-            copies.isEmpty() ? null : copies.getFirst().record().value(),
-            () -> appendChecked(publisher, sender, copies, isRouted));
+            copies,
+            () -> appendChecked(publisher, sender, written, copies.size(), isRouted));
     return new Dispatched(
         copies.size(),
         passed.thenCompose(Dispatched::committed),
@@ -272,17 +273,17 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   private Dispatched appendChecked(
-      Publisher publisher, Sender sender, List<Copy> copies, boolean isRouted) {
+      Publisher publisher, Sender sender, List<Copy> copies, int count, boolean isRouted) {
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
     Queued last = null;
-    for (Copy copy : copies.subList(first, copies.size())) {
+    for (Copy copy : copies) {
       last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
       // A queue that is deleted meanwhile would have lost the message anyway.
       appends.add(Futures.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
     }
     CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
     return new Dispatched(
-        copies.size(),
+        count,
         all.handle(
             (_, failure) -> {
               (failure != null ? failed : isRouted ? routed : unroutable).increment();

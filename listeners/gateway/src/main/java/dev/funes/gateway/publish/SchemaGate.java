@@ -1,7 +1,6 @@
 package dev.funes.gateway.publish;
 
 import dev.funes.broker.SchemaCheck;
-import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a message back until it is valid for each of its topics that has a schema, so that it
@@ -32,19 +30,23 @@ final class SchemaGate {
     this.executor = executor;
   }
 
-  /** True if a message for topics without a schema must also go through {@link #hold}. */
-  boolean holds(Sender sender) {
+  /** True if the message must go through {@link #hold}. */
+  boolean holds(Sender sender, List<Copy> copies) {
+    for (Copy copy : copies) {
+      if (copy.hasSchema()) {
+        return true;
+      }
+    }
     return last.containsKey(sender);
   }
 
-  /** Runs the append in the sender's order, unless the value is invalid for one of the topics. */
-  synchronized <T> CompletableFuture<T> hold(
-      Sender sender, List<Topic> topics, byte @Nullable [] value, Supplier<T> append) {
+  /** Runs the append in the sender's order, unless one of the copies is invalid. */
+  synchronized <T> CompletableFuture<T> hold(Sender sender, List<Copy> copies, Supplier<T> append) {
     CompletableFuture<Void> valid =
         Futures.all(
-            topics.stream()
-                .filter(topic -> topic.schemaSubject() != null)
-                .map(topic -> schemas.message(topic, value))
+            copies.stream()
+                .filter(Copy::hasSchema)
+                .map(copy -> schemas.message(copy.topic(), copy.record().value()))
                 .toList());
     // The executor keeps a long chain from overflowing the stack, and the append from this lock.
     CompletableFuture<T> appended =
