@@ -5,6 +5,8 @@ public enum CatalogKind {
   QUEUE(1),
   EXCHANGE(2),
   BINDING(3),
+  /** The tasks that move the messages of one queue. */
+  MOVE_TASKS(9),
   TAP(4),
   /** An entry of the schema registry. */
   SCHEMA(10),

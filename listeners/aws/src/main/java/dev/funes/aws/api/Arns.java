@@ -1,5 +1,9 @@
 package dev.funes.aws.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.util.Optional;
 
 /** ARNs and queue URLs. A cluster is one account in one region, and accepts any in a request. */
@@ -26,12 +30,16 @@ public final class Arns {
   }
 
   public static String queueUrl(String endpoint, String queue) {
-    return endpoint + "/" + ACCOUNT + "/" + queue;
+    return endpoint + "/" + ACCOUNT + "/" + URLEncoder.encode(queue, UTF_8).replace("+", "%20");
   }
 
   /** Returns the last segment of a queue URL, which may also be just the name. */
   public static String queueOfUrl(String url) {
     int end = url.endsWith("/") ? url.length() - 1 : url.length();
-    return url.substring(url.lastIndexOf('/', end - 1) + 1, end);
+    try {
+      return URLDecoder.decode(url.substring(url.lastIndexOf('/', end - 1) + 1, end), UTF_8);
+    } catch (IllegalArgumentException e) {
+      throw AwsException.invalid(AwsText.quoted(url) + " is not the URL of a queue");
+    }
   }
 }

@@ -1,17 +1,63 @@
 package dev.funes.aws.sqs;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsService;
 import dev.funes.broker.ListenerContext;
+import dev.funes.gateway.move.MoveTasks;
 import dev.funes.proto.v1.Settlement.Action;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Amazon SQS. */
+/** Amazon SQS. An SQS queue is the queue of the same name. */
 public final class SqsService implements AwsService {
-  public SqsService(ListenerContext node) {}
+  static final String NAME = "sqs";
+
+  private final Map<String, Action> actions = new HashMap<>();
+
+  public SqsService(ListenerContext node) {
+    SqsMeters meters = new SqsMeters(node.broker().metrics().registry());
+    QueueActions queues = new QueueActions(node.clock());
+    Sends sends = new Sends(node.clock(), meters);
+    Settles settles = new Settles(meters);
+    MoveActions moves = new MoveActions(new MoveTasks(node.broker()), node.clock());
+    actions.put("CreateQueue", queues::create);
+    actions.put("GetQueueUrl", QueueActions::url);
+    actions.put("GetQueueAttributes", QueueActions::attributes);
+    actions.put("SetQueueAttributes", queues::alter);
+    actions.put("DeleteQueue", QueueActions::delete);
+    actions.put("PurgeQueue", QueueActions::purge);
+    actions.put("ListQueues", Listings::queues);
+    actions.put("ListDeadLetterSourceQueues", Listings::deadLetterSources);
+    actions.put("TagQueue", Tags::add);
+    actions.put("UntagQueue", Tags::remove);
+    actions.put("ListQueueTags", Tags::list);
+    actions.put("SendMessage", sends::send);
+    actions.put("SendMessageBatch", sends::sendBatch);
+    actions.put("ReceiveMessage", new Receives(node.clock(), meters));
+    actions.put("DeleteMessage", settles::delete);
+    actions.put("DeleteMessageBatch", settles::deleteBatch);
+    actions.put("ChangeMessageVisibility", settles::changeVisibility);
+    actions.put("ChangeMessageVisibilityBatch", settles::changeVisibilityBatch);
+    actions.put("StartMessageMoveTask", moves::start);
+    actions.put("CancelMessageMoveTask", moves::cancel);
+    actions.put("ListMessageMoveTasks", moves::list);
+    for (String name : List.of("AddPermission", "RemovePermission")) {
+      actions.put(
+          name,
+          _ ->
+              failedFuture(
+                  SqsErrors.unsupported(
+                      name + " is not supported; use the access rules of Funes")));
+    }
+  }
 
   @Override
   public String name() {
-    return "sqs";
+    return NAME;
   }
 
   @Override
@@ -25,7 +71,17 @@ public final class SqsService implements AwsService {
   }
 
   @Override
+  public Optional<String> jsonTarget() {
+    return Optional.of("AmazonSQS");
+  }
+
+  @Override
   public Map<String, Action> actions() {
-    return Map.of();
+    return actions;
+  }
+
+  @Override
+  public AwsException explain(Throwable failure) {
+    return SqsErrors.explain(failure);
   }
 }

@@ -110,8 +110,7 @@ final class Exchange {
     return origin
         .thenCompose(
             context ->
-                session
-                    .open(context)
+                (isLink ? session.connect(context) : session.open(context))
                     .thenCompose(
                         gateway -> {
                           Caller caller =

@@ -44,7 +44,8 @@ final class Session {
     return disconnect();
   }
 
-  private synchronized CompletableFuture<GatewayClient> connect(RequestContext context) {
+  /** Takes no connection slot, so the limits on clients that have not logged in still apply. */
+  synchronized CompletableFuture<GatewayClient> connect(RequestContext context) {
     if (closed) {
       throw new AwsException(503, "ServiceUnavailable", "the connection is closed");
     }

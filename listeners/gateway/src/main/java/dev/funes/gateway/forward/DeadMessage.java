@@ -8,6 +8,7 @@ import dev.funes.gateway.forward.DeathHistory.Death;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
       if (header.name().equals(EXPIRATION)) {
         expiration = text(header.value());
       }
-      if (!REMOVED.contains(header.name()) && !DeathHistory.isHeader(header.name())) {
+      if (!endsWithQueue(header.name())) {
         headers.add(header);
       }
     }
@@ -66,9 +67,18 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
     return new DeadMessage(
         new Message(
             original.exchange(), original.routingKey(), original.key(), original.value(), headers),
-        letter.getRecord().getHeadersList().stream()
-            .anyMatch(header -> header.getName().equals(MessageHeaders.ROUTING_KEY)),
+        isRouted(letter.getRecord()),
         cycles);
+  }
+
+  /** True for a header that is dropped or replaced when its message moves to another queue. */
+  static boolean endsWithQueue(String header) {
+    return REMOVED.contains(header) || DeathHistory.isHeader(header);
+  }
+
+  static boolean isRouted(Record record) {
+    return record.getHeadersList().stream()
+        .anyMatch(header -> header.getName().equals(MessageHeaders.ROUTING_KEY));
   }
 
   /** Returns the message that is published to the policy's exchange. */

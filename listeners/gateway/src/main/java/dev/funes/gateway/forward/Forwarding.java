@@ -18,6 +18,7 @@ public final class Forwarding implements AutoCloseable {
         workers.repeat(
             "assign exchanges",
             new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters)));
+    Runnable move = workers.repeat("assign move tasks", new Movers(node, workers));
     var abandoned = new AbandonedQueues(node, meters);
     var unused = new UnusedQueues(node, meters, GONE_MILLIS);
     var _ = workers.repeat("sweep", new Sweeper(node, abandoned, unused, GONE_MILLIS));
@@ -26,6 +27,9 @@ public final class Forwarding implements AutoCloseable {
         .addListener(
             update -> {
               abandoned.endSweptTaps(update);
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
+                move.run();
+              }
               if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
                 assign.run();
               }

@@ -1,0 +1,63 @@
+package dev.funes.gateway.forward;
+
+import dev.funes.broker.Topology;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.move.MoveTasks;
+import dev.funes.proto.v1.Queue;
+import io.micrometer.core.instrument.Counter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a {@link Mover} running for each queue that has an active move task and whose first
+ * partition this node leads. A mover stops by itself, so that it settles what it holds. Not
+ * thread-safe.
+ */
+final class Movers implements Workers.Task {
+  private final ForwardContext node;
+  private final Workers workers;
+  private final MoveTasks tasks;
+  private final Counter moved;
+  private final Map<Long, Future<?>> running = new HashMap<>();
+  private volatile Set<Long> led = Set.of();
+
+  Movers(ForwardContext node, Workers workers) {
+    this.node = node;
+    this.workers = workers;
+    this.tasks = new MoveTasks(node.broker());
+    this.moved =
+        Counter.builder("gateway.moved.messages")
+            .description("Messages that move tasks on this node have moved")
+            .register(node.broker().metrics().registry());
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    running.values().removeIf(Future::isDone);
+    List<Queue> sources = tasks.active();
+    if (sources.isEmpty()) {
+      return;
+    }
+    Topology topology = Calls.await(node.broker().topology().describe(node.own()));
+    List<Queue> own = sources.stream().filter(source -> leads(topology, source)).toList();
+    led = own.stream().map(Queue::getQueueId).collect(Collectors.toUnmodifiableSet());
+    for (Queue source : own) {
+      running.computeIfAbsent(
+          source.getQueueId(),
+          id ->
+              workers.start(
+                  "move from " + source.getName(),
+                  new Mover(node, tasks, source, moved, () -> led.contains(id))));
+    }
+  }
+
+  private static boolean leads(Topology topology, Queue source) {
+    Topic topic = topology.view().topic(source.getTopicId());
+    return topic != null
+        && topology.self().equals(topology.replicasOf(topic.partition(0)).leader());
+  }
+}
