@@ -5,6 +5,7 @@ import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -16,6 +17,9 @@ import javax.net.ssl.SSLSession;
  * protocol's names for the audit log.
  */
 public interface Authenticator {
+  /** The field of the error for a signature that does not match an existing access key. */
+  String SIGNATURE_FIELD = "signature";
+
   /** The server's side of one SCRAM exchange. The listener exchanges the messages. */
   interface ScramLogin {
     /** An unknown user gets a stable, made-up credential that no password matches. */
@@ -49,6 +53,14 @@ public interface Authenticator {
 
   CompletableFuture<ScramLogin> scram(Connection connection, ScramMechanism mechanism);
 
-  /** True if the credential has expired, or its password, user or signing key is gone. */
+  /**
+   * Verifies a request that was signed with an access key.
+   *
+   * @param isSignedWith tests the signature against a secret, quickly and on any thread
+   */
+  CompletableFuture<Principal> signature(
+      Connection connection, String mechanism, String keyId, Predicate<String> isSignedWith);
+
+  /** True if the credential has expired, or its password, user or key is gone. */
   boolean isRevoked(Principal principal);
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Appends records at most once for each {@code funes-dedup-id}. {@code deduplication.proto}
- * describes the messages. The caller has authorized and validated the records, and has checked the
- * feature level.
+ * describes the messages. The caller has authorized the records, and has checked their sizes and
+ * keys.
  */
 public interface DeduplicationApi {
   /** Forwards the request to the partition's leader, unless it was forwarded already. */

@@ -6,8 +6,14 @@ import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
+import dev.funes.proto.v1.DeleteAccessKeyResponse;
 import dev.funes.proto.v1.DeleteUserRequest;
 import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
+import dev.funes.proto.v1.ListAccessKeysResponse;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.proto.v1.ListQuotasRequest;
@@ -20,7 +26,10 @@ import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
 import java.util.concurrent.CompletableFuture;
 
-/** Manages users, access rules and quotas. {@code security.proto} describes the messages. */
+/**
+ * Manages users, access keys, access rules and quotas. {@code security.proto} describes the
+ * messages.
+ */
 public interface SecurityApi {
   CompletableFuture<AlterUserResponse> alterUser(RequestContext context, AlterUserRequest request);
 
@@ -28,6 +37,15 @@ public interface SecurityApi {
       RequestContext context, DeleteUserRequest request);
 
   CompletableFuture<ListUsersResponse> listUsers(RequestContext context, ListUsersRequest request);
+
+  CompletableFuture<CreateAccessKeyResponse> createAccessKey(
+      RequestContext context, CreateAccessKeyRequest request);
+
+  CompletableFuture<DeleteAccessKeyResponse> deleteAccessKey(
+      RequestContext context, DeleteAccessKeyRequest request);
+
+  CompletableFuture<ListAccessKeysResponse> listAccessKeys(
+      RequestContext context, ListAccessKeysRequest request);
 
   CompletableFuture<AddAclsResponse> addAcls(RequestContext context, AddAclsRequest request);
 

@@ -54,6 +54,32 @@ class AccessCommandsTest {
   }
 
   @Test
+  void anAccessKeyIsShownOnceAndDeletedByItsId() {
+    admin("user key create kim").failedWith(ExitCode.NOT_FOUND, "user kim does not exist");
+    admin("user create kim --generate").succeeded();
+
+    List<String> created = admin("user key create kim").succeeded().lines();
+    assertThat(String.join(" ", created))
+        .matches("AWS_ACCESS_KEY_ID=FUNE[0-9A-F]{16} AWS_SECRET_ACCESS_KEY=[\\w+/]{40}");
+    String id = created.get(0).split("=", 2)[1];
+    String secret = created.get(1).split("=", 2)[1];
+    assertThat(admin("user key list").succeeded().text())
+        .contains("kim", id)
+        .doesNotContain(secret);
+    assertThat(admin("user key list kim -f json").lines())
+        .singleElement()
+        .asString()
+        .startsWith("{\"user\":\"kim\",\"id\":\"" + id)
+        .doesNotContain(secret);
+
+    admin("user key delete kim nonsense").failedWith(ExitCode.USAGE, "16 hexadecimal digits");
+    admin("user key delete kim " + id).succeeded();
+    admin("user key delete kim " + id).failedWith(ExitCode.NOT_FOUND, "has no access key " + id);
+    assertThat(admin("user key list kim -f json").succeeded().text()).isEmpty();
+    admin("user delete kim --yes").succeeded();
+  }
+
+  @Test
   void aShortPasswordIsRejectedWithoutBeingQuoted() {
     Cli.Result result = admin("user create bo --password-file -", "s3cret");
 

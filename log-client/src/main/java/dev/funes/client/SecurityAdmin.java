@@ -4,8 +4,11 @@ import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
 import dev.funes.proto.v1.DeleteUserRequest;
-import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListQuotasRequest;
 import dev.funes.proto.v1.ListUsersRequest;
@@ -23,8 +26,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Manages users, access rules and quotas. Obtain it from {@link Admin#security}; it blocks, retries
- * and fails as that class describes. Thread-safe.
+ * Manages users, access keys, access rules and quotas. Obtain it from {@link Admin#security}; it
+ * blocks, retries and fails as that class describes. Thread-safe.
  *
  * <p>A change is atomic, requires feature level 2, and is in force on every reachable node when the
  * method returns.
@@ -77,22 +80,17 @@ public final class SecurityAdmin {
   }
 
   /**
-   * Deletes a user's password. Its access rules and quota remain, because a certificate or token
-   * can carry the same name.
+   * Deletes a user's password and access keys. Its access rules and quota remain, because a
+   * certificate or token can carry the same name.
    *
    * @throws FunesException UNKNOWN_USER
    */
   public void deleteUser(String name) {
-    UnaryCalls.Result<DeleteUserResponse> result =
+    requireDeleted(
         calls.ask(
             SecurityServiceGrpc.getDeleteUserMethod(),
             DeleteUserRequest.newBuilder().setName(name).build(),
-            true);
-    boolean deletedByEarlierAttempt =
-        result.failedWith(ErrorCode.UNKNOWN_USER) && result.maybeRepeated();
-    if (result.value() == null && !deletedByEarlierAttempt) {
-      throw result.exception();
-    }
+            true));
   }
 
   /** Returns the users and the configured super-users, sorted by name. */
@@ -110,6 +108,55 @@ public final class SecurityAdmin {
       users.put(name, new UserDescription(name, mechanisms, users.containsKey(name)));
     }
     return List.copyOf(users.values());
+  }
+
+  /**
+   * Creates a key with which AWS clients sign their requests as the user. Requires feature level 4.
+   *
+   * @throws FunesException UNKNOWN_USER; LIMIT_EXCEEDED if the user has 5 keys; INVALID_ARGUMENT if
+   *     this client does not use TLS; UNKNOWN_OUTCOME if the response was lost, in which case the
+   *     user may have a key with an unknown secret
+   */
+  public CreatedAccessKey createAccessKey(String user) {
+    UnaryCalls.Result<CreateAccessKeyResponse> result =
+        calls.askOnce(
+            SecurityServiceGrpc.getCreateAccessKeyMethod(),
+            CreateAccessKeyRequest.newBuilder().setUser(user).build());
+    CreateAccessKeyResponse response = result.value();
+    if (response == null) {
+      throw result.exception();
+    }
+    return new CreatedAccessKey(new AccessKeyDescription(response.getKey()), response.getSecret());
+  }
+
+  /**
+   * Deletes an access key. Clients that use it lose their access.
+   *
+   * @throws FunesException UNKNOWN_USER if the user has no such key
+   */
+  public void deleteAccessKey(String user, String id) {
+    requireDeleted(
+        calls.ask(
+            SecurityServiceGrpc.getDeleteAccessKeyMethod(),
+            DeleteAccessKeyRequest.newBuilder().setUser(user).setId(id).build(),
+            true));
+  }
+
+  /** Returns the access keys of all users, sorted by user and creation time. */
+  public List<AccessKeyDescription> listAccessKeys() {
+    return accessKeys("");
+  }
+
+  /**
+   * Returns a user's access keys, oldest first.
+   *
+   * @throws FunesException UNKNOWN_USER
+   */
+  public List<AccessKeyDescription> listAccessKeys(String user) {
+    if (user.isEmpty()) {
+      throw invalid("the user name is empty");
+    }
+    return accessKeys(user);
   }
 
   /**
@@ -214,6 +261,21 @@ public final class SecurityAdmin {
         .getQuotasList()
         .forEach(quota -> quotas.put(quota.getPrincipal(), SecurityMessages.limits(quota)));
     return Collections.unmodifiableSortedMap(quotas);
+  }
+
+  private List<AccessKeyDescription> accessKeys(String user) {
+    ListAccessKeysRequest request = ListAccessKeysRequest.newBuilder().setUser(user).build();
+    return calls.call(SecurityServiceGrpc.getListAccessKeysMethod(), request).getKeysList().stream()
+        .map(AccessKeyDescription::new)
+        .toList();
+  }
+
+  private static void requireDeleted(UnaryCalls.Result<?> result) {
+    boolean deletedByEarlierAttempt =
+        result.failedWith(ErrorCode.UNKNOWN_USER) && result.maybeRepeated();
+    if (result.value() == null && !deletedByEarlierAttempt) {
+      throw result.exception();
+    }
   }
 
   /** The node would also reject a password in plaintext, but only after it has been exposed. */

@@ -4,8 +4,8 @@ package dev.funes.security;
  * The identity behind a request. Passwords, certificates and tokens share one namespace of names.
  *
  * @param expiresAtMillis when the certificate or token expires; {@link #NEVER} otherwise
- * @param credentialVersion the {@link User#credentialVersion} that a password matched, or the
- *     fingerprint of the key that signed a token; otherwise 0
+ * @param credentialVersion the {@link User#credentialVersion} that a password matched, the {@link
+ *     AccessKey#number}, or the fingerprint of the key that signed a token; otherwise 0
  */
 public record Principal(String name, Kind kind, long expiresAtMillis, long credentialVersion) {
   public static final long NEVER = Long.MAX_VALUE;
@@ -20,7 +20,13 @@ public record Principal(String name, Kind kind, long expiresAtMillis, long crede
     NODE,
     PASSWORD,
     CERTIFICATE,
-    TOKEN
+    TOKEN,
+    ACCESS_KEY
+  }
+
+  /** True if the metadata holds the credential, and therefore decides whether it is valid. */
+  public boolean hasStoredCredential() {
+    return kind == Kind.PASSWORD || kind == Kind.ACCESS_KEY;
   }
 
   /** True if no access rule or quota applies. */

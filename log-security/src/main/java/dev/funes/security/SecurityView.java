@@ -8,14 +8,29 @@ import java.util.Map;
  * and nothing else does, so a cache can compare instances by identity.
  *
  * @param quotas by principal name; {@link PrincipalName#ANY} holds the default
+ * @param accessKeys by their numbers; each belongs to one of the users
  */
-public record SecurityView(Map<String, User> users, List<Acl> acls, Map<String, Quota> quotas) {
+public record SecurityView(
+    Map<String, User> users,
+    List<Acl> acls,
+    Map<String, Quota> quotas,
+    Map<Long, AccessKey> accessKeys) {
   public static final SecurityView EMPTY = new SecurityView(Map.of(), List.of(), Map.of());
 
   public SecurityView {
     users = Map.copyOf(users);
     acls = List.copyOf(acls);
     quotas = Map.copyOf(quotas);
+    accessKeys = Map.copyOf(accessKeys);
+  }
+
+  /** A view without access keys. */
+  public SecurityView(Map<String, User> users, List<Acl> acls, Map<String, Quota> quotas) {
+    this(users, acls, quotas, Map.of());
+  }
+
+  public SecurityView withAccessKeys(Map<Long, AccessKey> keys) {
+    return new SecurityView(users, acls, quotas, keys);
   }
 
   /** The quota that applies to a principal. */
@@ -25,8 +40,12 @@ public record SecurityView(Map<String, User> users, List<Acl> acls, Map<String, 
         .orElse(quotas.getOrDefault(PrincipalName.ANY, Quota.NONE));
   }
 
-  /** True if a credential has expired, or its password was changed or its user deleted. */
+  /** True if a credential has expired, or was changed or deleted. */
   public boolean isRevoked(Principal principal, long nowMillis) {
+    if (principal.kind() == Principal.Kind.ACCESS_KEY) {
+      AccessKey key = accessKeys.get(principal.credentialVersion());
+      return key == null || !key.user().equals(principal.name());
+    }
     if (principal.kind() != Principal.Kind.PASSWORD) {
       return nowMillis > principal.expiresAtMillis();
     }

@@ -41,11 +41,13 @@ import dev.funes.proto.v1.AclOperation;
 import dev.funes.proto.v1.AclPattern;
 import dev.funes.proto.v1.AclResourceType;
 import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
@@ -336,6 +338,13 @@ class FeatureLevelTest {
         assertThatThrownBy(
                 () -> SecurityServiceGrpc.newBlockingStub(channel).addAcls(rules.build()))
             .hasMessageContaining(message);
+        assertThatThrownBy(() -> admin.security().deleteAccessKey("alice", "FUNE0123456789ABCDEF"))
+            .hasMessageContaining(message);
+        assertThatThrownBy(
+                () ->
+                    DeduplicationPeerServiceGrpc.newBlockingStub(channel)
+                        .appendOnce(AppendOnceRequest.getDefaultInstance()))
+            .hasMessageContaining(message);
         assertThatThrownBy(
                 () -> CatalogPeerServiceGrpc.newBlockingStub(channel).changeCatalog(forwarded))
             .hasMessageContaining(message);
@@ -344,6 +353,8 @@ class FeatureLevelTest {
 
         admin.upgradeCluster(false);
         assertThat(queues.createQueue(create).getQueue().getOwnsTopic()).isTrue();
+        assertThatThrownBy(() -> admin.security().createAccessKey("alice"))
+            .hasMessageContaining("only over TLS");
         assertThat(identityFile(1)).content().contains("\"featureLevel\" : 4");
       } finally {
         channel.shutdownNow();

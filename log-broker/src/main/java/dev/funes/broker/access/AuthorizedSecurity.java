@@ -9,8 +9,14 @@ import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
+import dev.funes.proto.v1.DeleteAccessKeyResponse;
 import dev.funes.proto.v1.DeleteUserRequest;
 import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
+import dev.funes.proto.v1.ListAccessKeysResponse;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.proto.v1.ListQuotasRequest;
@@ -66,6 +72,26 @@ final class AuthorizedSecurity implements SecurityApi {
   public CompletableFuture<ListUsersResponse> listUsers(
       RequestContext context, ListUsersRequest request) {
     return guard.call(context, DESCRIBE, () -> security.listUsers(context, request));
+  }
+
+  @Override
+  public CompletableFuture<CreateAccessKeyResponse> createAccessKey(
+      RequestContext context, CreateAccessKeyRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> security.createAccessKey(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DeleteAccessKeyResponse> deleteAccessKey(
+      RequestContext context, DeleteAccessKeyRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> security.deleteAccessKey(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListAccessKeysResponse> listAccessKeys(
+      RequestContext context, ListAccessKeysRequest request) {
+    return guard.call(context, DESCRIBE, () -> security.listAccessKeys(context, request));
   }
 
   @Override

@@ -181,17 +181,17 @@ final class RuleAuthorizer implements Authorizer {
   private boolean isValid(RequestContext context) {
     Principal principal = context.principal();
     boolean decidable =
-        caughtUp
-            || (superUsers.contains(principal.name())
-                && principal.kind() != Principal.Kind.PASSWORD);
+        caughtUp || (superUsers.contains(principal.name()) && !principal.hasStoredCredential());
     return decidable && !isRevoked(principal);
   }
 
   private static BrokerError revoked(Principal principal) {
     return Errors.unauthenticated(
-        principal.kind() == Principal.Kind.PASSWORD
-            ? "the password is no longer valid"
-            : "the certificate or token is no longer valid");
+        switch (principal.kind()) {
+          case PASSWORD -> "the password is no longer valid";
+          case ACCESS_KEY -> "the access key is no longer valid";
+          default -> "the certificate or token is no longer valid";
+        });
   }
 
   @SuppressWarnings("ReferenceEquality") // Only a change creates a new view.

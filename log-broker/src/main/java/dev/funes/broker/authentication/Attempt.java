@@ -1,6 +1,7 @@
 package dev.funes.broker.authentication;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Connection;
 import dev.funes.broker.Errors;
@@ -28,7 +29,12 @@ record Attempt(AuditLog audit, Connection connection, String mechanism, long sta
   }
 
   CompletableFuture<Principal> reject(String user, String reason) {
-    BrokerException rejection = rejection(user, reason);
+    return reject(user, Errors.unauthenticated(reason));
+  }
+
+  CompletableFuture<Principal> reject(String user, BrokerError error) {
+    audit.rejected(connection, mechanism, user, error.message());
+    BrokerException rejection = new BrokerException(error);
     CompletableFuture<Principal> result = new CompletableFuture<>();
     long leftNanos = FAILURE_NANOS - (System.nanoTime() - startNanos);
     CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS)

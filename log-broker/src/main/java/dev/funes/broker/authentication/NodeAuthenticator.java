@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   private final InstantSource clock;
   private final LoginThreads threads = new LoginThreads();
   private final Passwords passwords;
+  private final Signatures signatures;
 
   /**
    * @param security null if security is off
@@ -40,7 +42,9 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     this.routing = routing;
     this.audit = audit;
     this.clock = clock;
-    this.passwords = new Passwords(routing, threads);
+    CredentialStore store = new CredentialStore(routing);
+    this.passwords = new Passwords(store, threads);
+    this.signatures = new Signatures(store);
   }
 
   /** Starts to watch the JWKS file. */
@@ -87,6 +91,12 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   @Override
   public CompletableFuture<ScramLogin> scram(Connection connection, ScramMechanism mechanism) {
     return passwords.scram(new Attempt(audit, connection, mechanism.saslName()), mechanism);
+  }
+
+  @Override
+  public CompletableFuture<Principal> signature(
+      Connection connection, String mechanism, String keyId, Predicate<String> isSignedWith) {
+    return signatures.verify(new Attempt(audit, connection, mechanism), keyId, isSignedWith);
   }
 
   @Override

@@ -2,53 +2,40 @@ package dev.funes.broker.authentication;
 
 import dev.funes.broker.Authenticator.ScramLogin;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.Errors;
-import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks passwords against the users in the metadata. Clients treat a wrong password as final, so
- * only current metadata can reject one. This node's own copy can accept one, once it has been
- * current since the node started.
- */
+/** Checks passwords against the users in the metadata. */
 final class Passwords {
   private static final String WRONG = "the user name or password is wrong";
-  private static final int BARRIER_MILLIS_MAX = 2_000;
+  private static final String CREDENTIAL = "password";
 
-  private final Routing routing;
+  private final CredentialStore store;
   private final LoginThreads threads;
-  private volatile boolean caughtUp;
 
-  Passwords(Routing routing, LoginThreads threads) {
-    this.routing = routing;
+  Passwords(CredentialStore store, LoginThreads threads) {
+    this.store = store;
     this.threads = threads;
   }
 
   CompletableFuture<Principal> verify(Attempt attempt, String user, String password) {
-    CompletableFuture<ClusterView> view =
-        caughtUp
-            ? CompletableFuture.completedFuture(routing.replica().view())
-            : current().thenApply(current -> current.orElseThrow(Passwords::undecided));
-    return view.thenCompose(
-        known -> verify(attempt, user, password, Account.of(known, user), true));
+    return store
+        .forAccepting(CREDENTIAL)
+        .thenCompose(known -> verify(attempt, user, password, Account.of(known, user), true));
   }
 
   CompletableFuture<ScramLogin> scram(Attempt attempt, ScramMechanism mechanism) {
     // The salt is sent before the result is known, so every exchange waits for current metadata.
-    return current()
+    return store
+        .current()
         .thenApply(
             current -> {
-              if (!caughtUp) {
-                throw undecided();
-              }
-              ClusterView view = current.orElseGet(routing.replica()::view);
+              ClusterView view = current.or(store::local).orElseThrow(Passwords::undecided);
               return new Scram(attempt, mechanism, view, current.isPresent());
             });
   }
@@ -70,33 +57,19 @@ final class Passwords {
 
   private CompletableFuture<Principal> confirmMismatch(
       Attempt attempt, String user, String password, Account tried) {
-    return current()
+    return store
+        .forRejecting(CREDENTIAL)
         .thenCompose(
             current -> {
-              Account account = Account.of(current.orElseThrow(Passwords::undecided), user);
+              Account account = Account.of(current, user);
               return account.principal() == null || account.equals(tried)
                   ? attempt.reject(user, WRONG)
                   : verify(attempt, user, password, account, false);
             });
   }
 
-  /** Empty if the metadata Raft group cannot be read now. */
-  private CompletableFuture<Optional<ClusterView>> current() {
-    return routing
-        .barriers()
-        .sharedView()
-        .thenApply(
-            view -> {
-              caughtUp = true;
-              return Optional.of(view);
-            })
-        .exceptionally(_ -> Optional.empty())
-        .completeOnTimeout(Optional.empty(), BARRIER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-  }
-
   private static BrokerException undecided() {
-    return new BrokerException(
-        Errors.unavailable("the password cannot be checked while the metadata is unavailable"));
+    return CredentialStore.undecided(CREDENTIAL);
   }
 
   /** The listener calls one method at a time. */

@@ -6,6 +6,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.routing.Leaders;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.Topics;
@@ -37,6 +38,7 @@ public final class Deduplication implements DeduplicationApi {
 
   private final Routing routing;
   private final PeerClient peers;
+  private final SchemaCheck schemas;
   private final InstantSource clock;
   private final Executor executor;
   private final IdMemory memory = new IdMemory(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
@@ -51,11 +53,13 @@ public final class Deduplication implements DeduplicationApi {
   public Deduplication(
       Routing routing,
       PeerClient peers,
+      SchemaCheck schemas,
       MeterRegistry registry,
       InstantSource clock,
       Executor executor) {
     this.routing = routing;
     this.peers = peers;
+    this.schemas = schemas;
     this.clock = clock;
     this.executor = executor;
     this.meters = DeduplicationMeters.register(registry, memory);
@@ -83,7 +87,16 @@ public final class Deduplication implements DeduplicationApi {
     Leaders leaders = routing.leaders();
     NodeId leader = leaders.of(group);
     if (leaders.isSelf(leader)) {
-      return append(topic, id, valid(request));
+      RecordBatch batch = valid(request);
+      return topic.schemaSubject() == null
+          ? append(topic, id, batch)
+          : schemas
+              .batch(topic, batch.bytes())
+              .thenCompose(
+                  error ->
+                      error.isPresent()
+                          ? CompletableFuture.failedFuture(new BrokerException(error.get()))
+                          : append(topic, id, batch));
     }
     if (leader == null || context.forwarded()) {
       throw new BrokerException(Errors.notLeader(routing.replica().placement(), leader));

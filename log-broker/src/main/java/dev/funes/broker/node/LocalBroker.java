@@ -196,7 +196,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
                     audit(),
                     clock,
                     threads.requests())));
-    this.deduplication = new Deduplication(routing, peers, registry, clock, threads.fetches());
+    this.deduplication =
+        new Deduplication(routing, peers, values, registry, clock, threads.fetches());
     this.schemas =
         access.protect(
             new SchemaOperations(
@@ -211,7 +212,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
         access.protect(new OffsetOperations(routing, coordinator, transactions.enlister()));
     this.securityAdmin =
         access.protect(
-            new SecurityAdmin(routing, peers, access.authorizer(), security, threads.requests()));
+            new SecurityAdmin(
+                routing, peers, access.authorizer(), security, clock, threads.requests()));
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
     MonitoredNode monitored =

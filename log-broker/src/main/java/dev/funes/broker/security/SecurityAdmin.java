@@ -17,8 +17,14 @@ import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
+import dev.funes.proto.v1.DeleteAccessKeyResponse;
 import dev.funes.proto.v1.DeleteUserRequest;
 import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
+import dev.funes.proto.v1.ListAccessKeysResponse;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.proto.v1.ListQuotasRequest;
@@ -42,6 +48,7 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.SecurityView;
 import dev.funes.security.tls.TlsMode;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +80,7 @@ public final class SecurityAdmin implements SecurityApi {
   private final Replica replica;
   private final Barriers barriers;
   private final SecurityChanges changes;
+  private final AccessKeys keys;
   private final Authorizer authorizer;
   private final @Nullable NodeSecurity settings;
   private final Executor executor;
@@ -83,10 +91,12 @@ public final class SecurityAdmin implements SecurityApi {
       PeerClient peers,
       Authorizer authorizer,
       @Nullable NodeSecurity settings,
+      InstantSource clock,
       Executor executor) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
     this.changes = new SecurityChanges(routing, peers, executor);
+    this.keys = new AccessKeys(routing, changes, clock);
     this.authorizer = authorizer;
     this.settings = settings;
     this.executor = executor;
@@ -137,6 +147,24 @@ public final class SecurityAdmin implements SecurityApi {
               }
               return response.build();
             });
+  }
+
+  @Override
+  public CompletableFuture<CreateAccessKeyResponse> createAccessKey(
+      RequestContext context, CreateAccessKeyRequest request) {
+    return keys.create(context, request);
+  }
+
+  @Override
+  public CompletableFuture<DeleteAccessKeyResponse> deleteAccessKey(
+      RequestContext context, DeleteAccessKeyRequest request) {
+    return keys.delete(context, request);
+  }
+
+  @Override
+  public CompletableFuture<ListAccessKeysResponse> listAccessKeys(
+      RequestContext context, ListAccessKeysRequest request) {
+    return keys.list(request);
   }
 
   @Override

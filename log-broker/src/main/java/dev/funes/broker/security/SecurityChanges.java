@@ -22,6 +22,7 @@ import dev.funes.replication.node.Replica;
 import dev.funes.replication.security.SecurityApplier;
 import dev.funes.replication.security.SecurityCommand;
 import dev.funes.replication.security.SecurityOutcome;
+import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.ResourceType;
@@ -141,6 +142,11 @@ final class SecurityChanges {
           case SecurityOutcome.UnknownUser(String name) ->
               Errors.of(ErrorCode.UNKNOWN_USER, "user " + name + " does not exist")
                   .withField("name");
+          case SecurityOutcome.UnknownAccessKey(String user, long number) ->
+              Errors.of(
+                      ErrorCode.UNKNOWN_USER,
+                      "user %s has no access key %s".formatted(user, AccessKey.idOf(number)))
+                  .withField("id");
           case SecurityOutcome.UnknownCredential(String name, var mechanism) ->
               Errors.of(
                       ErrorCode.UNKNOWN_USER,

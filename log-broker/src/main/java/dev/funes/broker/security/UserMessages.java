@@ -94,7 +94,7 @@ final class UserMessages {
   }
 
   private static List<ScramCredential> hash(RequestContext context, String password) {
-    requireTls(context, "password");
+    requireTls(context, "password", "a password is accepted");
     int length = password.codePointCount(0, password.length());
     if (length < PASSWORD_LENGTH_MIN || length > PASSWORD_LENGTH_MAX) {
       throw invalid(
@@ -127,7 +127,7 @@ final class UserMessages {
           "salt", "salt must have 1 to %d bytes, has %d".formatted(SALT_BYTES_MAX, salt.length));
     }
     if (hashed.getStoredKey().isEmpty() && hashed.getServerKey().isEmpty()) {
-      requireTls(context, "salted_password");
+      requireTls(context, "salted_password", "a password is accepted");
       return ScramCredential.ofSaltedPassword(
           mechanism,
           iterations,
@@ -161,11 +161,12 @@ final class UserMessages {
   }
 
   /** Only a plaintext connection is anonymous. */
-  private static void requireTls(RequestContext context, String field) {
+  static void requireTls(RequestContext context, String field, String rule) {
     if (context.principal().kind() == Principal.Kind.ANONYMOUS) {
       throw invalid(
           field,
-          "a password is accepted only over TLS; switch security on, at least with 'tls-mode: allowed', and connect with TLS");
+          rule
+              + " only over TLS; switch security on, at least with 'tls-mode: allowed', and connect with TLS");
     }
   }
 

@@ -8,12 +8,13 @@ import picocli.CommandLine.Command;
 /** {@code funes user}. */
 @Command(
     name = "user",
-    description = "Create, list and delete users, and change their passwords.",
+    description = "Create, list and delete users, and manage their passwords and access keys.",
     footer = {
       "%nExamples:",
       "  funes user create alice",
       "  funes user passwd alice --generate",
       "  funes user list",
+      "  funes user key create alice",
       "  funes user delete alice"
     })
 public final class UserCommand extends Subcommands {
@@ -25,6 +26,7 @@ public final class UserCommand extends Subcommands {
         .addSubcommand(new UserCreateCommand(streams))
         .addSubcommand(new UserPasswordCommand(streams))
         .addSubcommand(new UserListCommand())
+        .addSubcommand(new KeyCommand())
         .addSubcommand(new UserDeleteCommand());
   }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "delete",
     description = {
-      "Delete a user's password. Clients that use it lose their access.",
+      "Delete a user's password and access keys. Clients that use them lose their access.",
       "The user's access rules and quota remain. They apply to a certificate or token with the same name, and to a new user of that name.",
       "Without --yes, the command asks you to type the name."
     },

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * file. It is written only above {@link FeatureLevel#BASE}, so that older builds can read the
  * snapshot until the cluster is upgraded. A section that would be empty is omitted.
  *
- * <p>Version 4 may also have the catalog section. It is written from {@link FeatureLevel#QUEUES}
- * on.
+ * <p>Version 4 may also have the sections for the catalog and the access keys. It is written from
+ * {@link FeatureLevel#QUEUES} on.
  *
  * @param placement null if it is not stored yet
  */
@@ -75,6 +75,9 @@ record MetadataSnapshot(
 
   private static final byte SECTION_PRODUCER_OWNERS = 4;
   private static final byte SECTION_CATALOG = 5;
+
+  /** Follows the security section. */
+  private static final byte SECTION_ACCESS_KEYS = 6;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -148,6 +151,9 @@ record MetadataSnapshot(
     SortedMap<Byte, ByteBuffer> sections = new TreeMap<>();
     if (!security.equals(SecurityView.EMPTY)) {
       sections.put(SECTION_SECURITY, SecurityCodec.encode(security));
+    }
+    if (!security.accessKeys().isEmpty()) {
+      sections.put(SECTION_ACCESS_KEYS, SecurityCodec.encodeAccessKeys(security.accessKeys()));
     }
     if (!producerOwners.isEmpty()) {
       sections.put(SECTION_PRODUCER_OWNERS, producerOwners.encode());
@@ -225,10 +231,12 @@ record MetadataSnapshot(
         security = SecurityCodec.readView(in);
       } else if (tag == SECTION_PRODUCER_OWNERS) {
         producerOwners = ProducerOwners.read(in);
+      } else if (tag == SECTION_ACCESS_KEYS) {
+        security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_CATALOG);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ACCESS_KEYS);
       }
     }
     Wire.readEnd(in);

@@ -1,18 +1,22 @@
 package dev.funes.replication.security;
 
+import dev.funes.replication.security.SecurityCommand.AddAccessKey;
 import dev.funes.replication.security.SecurityCommand.AddAcls;
 import dev.funes.replication.security.SecurityCommand.AlterQuota;
 import dev.funes.replication.security.SecurityCommand.AlterUser;
 import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
 import dev.funes.replication.security.SecurityCommand.DeleteUser;
 import dev.funes.replication.security.SecurityCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.replication.security.SecurityOutcome.UnknownAccessKey;
 import dev.funes.replication.security.SecurityOutcome.UnknownCredential;
 import dev.funes.replication.security.SecurityOutcome.UnknownUser;
 import dev.funes.replication.security.SecurityOutcome.UserChanged;
 import dev.funes.replication.security.SecurityOutcome.UserExists;
+import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Quota;
@@ -44,6 +48,8 @@ public final class SecurityApplier {
           view.users().containsKey(name)
               ? withUser(view, name, null)
               : new Result(view, new UnknownUser(name));
+      case AddAccessKey add -> addAccessKey(view, add);
+      case DeleteAccessKey delete -> deleteAccessKey(view, delete);
       case AddAcls add -> addAcls(view, add);
       case RemoveAcls(List<AclSelector> selectors) -> removeAcls(view, selectors);
       case AlterQuota alter -> alterQuota(view, alter);
@@ -84,9 +90,34 @@ public final class SecurityApplier {
   private static Result withUser(SecurityView view, String name, @Nullable User user) {
     Map<String, User> users = new HashMap<>(view.users());
     users.compute(name, (_, _) -> user);
+    Map<Long, AccessKey> keys = new HashMap<>(view.accessKeys());
+    keys.values().removeIf(key -> user == null && key.user().equals(name));
     return new Result(
-        users.equals(view.users()) ? view : new SecurityView(users, view.acls(), view.quotas()),
+        users.equals(view.users())
+            ? view
+            : new SecurityView(users, view.acls(), view.quotas(), keys),
         new UserChanged());
+  }
+
+  private static Result addAccessKey(SecurityView view, AddAccessKey command) {
+    AccessKey key = command.key();
+    if (!view.users().containsKey(key.user())) {
+      return new Result(view, new UnknownUser(key.user()));
+    }
+    Map<Long, AccessKey> keys = new HashMap<>(view.accessKeys());
+    keys.put(key.number(), key);
+    long count = keys.values().stream().filter(each -> each.user().equals(key.user())).count();
+    return count > command.keysPerUserMax()
+        ? new Result(view, new LimitExceeded("access keys for this user", command.keysPerUserMax()))
+        : new Result(view.withAccessKeys(keys), new UserChanged());
+  }
+
+  private static Result deleteAccessKey(SecurityView view, DeleteAccessKey command) {
+    Map<Long, AccessKey> keys = new HashMap<>(view.accessKeys());
+    AccessKey key = keys.remove(command.number());
+    return key == null || !key.user().equals(command.user())
+        ? new Result(view, new UnknownAccessKey(command.user(), command.number()))
+        : new Result(view.withAccessKeys(keys), new UserChanged());
   }
 
   private static Result addAcls(SecurityView view, AddAcls command) {
@@ -113,7 +144,9 @@ public final class SecurityApplier {
 
   private static Result withAcls(SecurityView view, List<Acl> acls, List<Acl> changed) {
     return new Result(
-        changed.isEmpty() ? view : new SecurityView(view.users(), acls, view.quotas()),
+        changed.isEmpty()
+            ? view
+            : new SecurityView(view.users(), acls, view.quotas(), view.accessKeys()),
         new AclsChanged(changed));
   }
 
@@ -134,7 +167,8 @@ public final class SecurityApplier {
     Map<String, Quota> quotas = new HashMap<>(view.quotas());
     quotas.compute(command.principal(), (_, _) -> after.equals(Quota.NONE) ? null : after);
     return new Result(
-        new SecurityView(view.users(), view.acls(), quotas), new QuotaChanged(before, after));
+        new SecurityView(view.users(), view.acls(), quotas, view.accessKeys()),
+        new QuotaChanged(before, after));
   }
 
   private static long altered(long before, long value) {

@@ -9,18 +9,22 @@ import static dev.funes.replication.security.ValueCodec.requireNew;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.Wire;
+import dev.funes.replication.security.SecurityCommand.AddAccessKey;
 import dev.funes.replication.security.SecurityCommand.AddAcls;
 import dev.funes.replication.security.SecurityCommand.AlterQuota;
 import dev.funes.replication.security.SecurityCommand.AlterUser;
+import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
 import dev.funes.replication.security.SecurityCommand.DeleteUser;
 import dev.funes.replication.security.SecurityCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.replication.security.SecurityOutcome.UnknownAccessKey;
 import dev.funes.replication.security.SecurityOutcome.UnknownCredential;
 import dev.funes.replication.security.SecurityOutcome.UnknownUser;
 import dev.funes.replication.security.SecurityOutcome.UserChanged;
 import dev.funes.replication.security.SecurityOutcome.UserExists;
+import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.Quota;
 import dev.funes.security.ScramCredential;
@@ -48,6 +52,8 @@ public final class SecurityCodec {
   private static final byte ADD_ACLS = 3;
   private static final byte REMOVE_ACLS = 4;
   private static final byte ALTER_QUOTA = 5;
+  private static final byte ADD_ACCESS_KEY = 6;
+  private static final byte DELETE_ACCESS_KEY = 7;
 
   private static final byte USER_CHANGED = 1;
   private static final byte ACLS_CHANGED = 2;
@@ -56,6 +62,7 @@ public final class SecurityCodec {
   private static final byte UNKNOWN_USER = 5;
   private static final byte UNKNOWN_CREDENTIAL = 6;
   private static final byte LIMIT_EXCEEDED = 7;
+  private static final byte UNKNOWN_ACCESS_KEY = 8;
 
   private SecurityCodec() {}
 
@@ -70,6 +77,10 @@ public final class SecurityCodec {
             .putInt(alter.usersMax());
       }
       case DeleteUser(String name) -> out.putByte(DELETE_USER).putString(name);
+      case AddAccessKey(AccessKey key, int keysPerUserMax) ->
+          putAccessKey(out.putByte(ADD_ACCESS_KEY), key).putInt(keysPerUserMax);
+      case DeleteAccessKey(String user, long number) ->
+          out.putByte(DELETE_ACCESS_KEY).putString(user).putLong(number);
       case AddAcls(List<Acl> acls, int aclsMax) ->
           out.putByte(ADD_ACLS).putAll(acls, ValueCodec::putAcl).putInt(aclsMax);
       case RemoveAcls(var selectors) ->
@@ -93,11 +104,14 @@ public final class SecurityCodec {
               readAll(in, MECHANISMS::read),
               Wire.readInt(in));
       case DELETE_USER -> new DeleteUser(Wire.readString(in));
+      case ADD_ACCESS_KEY -> new AddAccessKey(readAccessKey(in), Wire.readInt(in));
+      case DELETE_ACCESS_KEY -> new DeleteAccessKey(Wire.readString(in), Wire.readLong(in));
       case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), Wire.readInt(in));
       case REMOVE_ACLS -> new RemoveAcls(readAll(in, ValueCodec::readSelector));
       case ALTER_QUOTA -> new AlterQuota(Wire.readString(in), readQuota(in), Wire.readInt(in));
       default ->
-          throw new UnknownCommandException("security command", type, "types 1 to " + ALTER_QUOTA);
+          throw new UnknownCommandException(
+              "security command", type, "types 1 to " + DELETE_ACCESS_KEY);
     };
   }
 
@@ -112,6 +126,8 @@ public final class SecurityCodec {
         ValueCodec.putQuota(out, current);
       }
       case UserExists(String name) -> out.putByte(USER_EXISTS).putString(name);
+      case UnknownAccessKey(String user, long number) ->
+          out.putByte(UNKNOWN_ACCESS_KEY).putString(user).putLong(number);
       case UnknownUser(String name) -> out.putByte(UNKNOWN_USER).putString(name);
       case UnknownCredential(String name, ScramMechanism mechanism) ->
           MECHANISMS.put(out.putByte(UNKNOWN_CREDENTIAL).putString(name), mechanism);
@@ -128,6 +144,7 @@ public final class SecurityCodec {
       case ACLS_CHANGED -> new AclsChanged(readAll(in, ValueCodec::readAcl));
       case QUOTA_CHANGED -> new QuotaChanged(readQuota(in), readQuota(in));
       case USER_EXISTS -> new UserExists(Wire.readString(in));
+      case UNKNOWN_ACCESS_KEY -> new UnknownAccessKey(Wire.readString(in), Wire.readLong(in));
       case UNKNOWN_USER -> new UnknownUser(Wire.readString(in));
       case UNKNOWN_CREDENTIAL -> new UnknownCredential(Wire.readString(in), MECHANISMS.read(in));
       case LIMIT_EXCEEDED -> new LimitExceeded(Wire.readString(in), Wire.readInt(in));
@@ -157,6 +174,31 @@ public final class SecurityCodec {
       requireNew(quotas.put(Wire.readString(in), readQuota(in)), "quota");
     }
     return new SecurityView(users, acls, quotas);
+  }
+
+  /** Returns the access keys by number. They are stored apart from the rest of the view. */
+  public static ByteBuffer encodeAccessKeys(Map<Long, AccessKey> keys) {
+    return new Output().putAll(new TreeMap<>(keys).values(), SecurityCodec::putAccessKey).finish();
+  }
+
+  public static Map<Long, AccessKey> readAccessKeys(ByteBuffer in) {
+    Map<Long, AccessKey> keys = new HashMap<>();
+    for (AccessKey key : readAll(in, SecurityCodec::readAccessKey)) {
+      requireNew(keys.put(key.number(), key), "access key");
+    }
+    return keys;
+  }
+
+  private static Output putAccessKey(Output out, AccessKey key) {
+    return out.putLong(key.number())
+        .putString(key.user())
+        .putString(key.secret())
+        .putLong(key.createdMillis());
+  }
+
+  private static AccessKey readAccessKey(ByteBuffer in) {
+    return new AccessKey(
+        Wire.readLong(in), Wire.readString(in), Wire.readString(in), Wire.readLong(in));
   }
 
   private static void putUser(Output out, User user) {

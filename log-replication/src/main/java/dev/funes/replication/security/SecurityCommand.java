@@ -1,5 +1,6 @@
 package dev.funes.replication.security;
 
+import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Quota;
@@ -46,4 +47,10 @@ public sealed interface SecurityCommand {
   record AlterQuota(String principal, Quota values, int quotasMax) implements SecurityCommand {
     public static final int KEEP = -1;
   }
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
+  record AddAccessKey(AccessKey key, int keysPerUserMax) implements SecurityCommand {}
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
+  record DeleteAccessKey(String user, long number) implements SecurityCommand {}
 }

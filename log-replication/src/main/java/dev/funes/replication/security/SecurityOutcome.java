@@ -23,6 +23,8 @@ public sealed interface SecurityOutcome {
 
   record UnknownUser(String name) implements Applied {}
 
+  record UnknownAccessKey(String user, long number) implements Applied {}
+
   record UnknownCredential(String name, ScramMechanism mechanism) implements Applied {}
 
   /**

@@ -59,6 +59,21 @@ class IdempotenceTest {
   }
 
   @Test
+  void aBatchOfAnotherTermIsNotAppended() throws IOException {
+    ByteBuffer batch = TestCommands.batch(PRODUCER, 0, 0, "a");
+
+    // The harness applies entries in term 3.
+    assertThat(
+            apply(
+                    new Command.AppendInTerm(PARTITION, batch, 2),
+                    new Command.AppendInTerm(PARTITION, batch, 3),
+                    new Command.AppendInTerm(PARTITION, batch, 3))
+                .outcomes())
+        .containsExactly(new Conflict(0), new Appended(0, false), new Appended(0, true));
+    assertThat(StateHarness.values(replica.log(PARTITION))).containsExactly("a");
+  }
+
+  @Test
   void aDuplicateIsOneWhateverWasExpected() throws IOException {
     expecting(0, 0, 0, "a");
     send(0, 1, "b");

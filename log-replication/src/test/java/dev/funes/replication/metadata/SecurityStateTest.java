@@ -20,16 +20,19 @@ import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityCommand;
+import dev.funes.replication.security.SecurityCommand.AddAccessKey;
 import dev.funes.replication.security.SecurityCommand.AddAcls;
 import dev.funes.replication.security.SecurityCommand.AlterQuota;
 import dev.funes.replication.security.SecurityCommand.AlterUser;
 import dev.funes.replication.security.SecurityCommand.Condition;
+import dev.funes.replication.security.SecurityCommand.DeleteAccessKey;
 import dev.funes.replication.security.SecurityCommand.DeleteUser;
 import dev.funes.replication.security.SecurityCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.AclSelector.Names;
@@ -229,6 +232,37 @@ class SecurityStateTest {
   }
 
   @Test
+  void accessKeysSurviveOtherChangesAndARestartButNotTheirUser() throws IOException {
+    apply(new PlacementCommand.SetLevel(FeatureLevel.PROTOCOLS, List.of(NODE)));
+    AccessKey key = new AccessKey(-5, "alice", "s3cret", 9);
+    assertThat(change(new AddAccessKey(key, 1)))
+        .isEqualTo(new SecurityOutcome.UnknownUser("alice"));
+    change(set("alice", Condition.ABSENT, SHA_256, 1));
+    change(set("bob", Condition.ABSENT, SHA_256, 1));
+    change(new AddAccessKey(key, 1));
+    change(new AddAccessKey(new AccessKey(6, "bob", "other", 9), 1));
+    assertThat(change(new AddAccessKey(new AccessKey(7, "alice", "more", 9), 1)))
+        .isInstanceOf(SecurityOutcome.LimitExceeded.class);
+    assertThat(change(new DeleteAccessKey("bob", -5)))
+        .isEqualTo(new SecurityOutcome.UnknownAccessKey("bob", -5));
+    change(new DeleteAccessKey("bob", 6));
+    change(set("alice", Condition.PRESENT, SHA_256, 2));
+    change(new AddAcls(List.of(ORDERS), LIMIT));
+    change(new AlterQuota("alice", new Quota(1, 1, 1), LIMIT));
+    state.close();
+    state = restore();
+
+    assertThat(security().accessKeys()).isEqualTo(Map.of(-5L, key));
+    assertThat(security().toString()).doesNotContain("s3cret");
+    assertThat(security().isRevoked(key.principal(), 0)).isFalse();
+
+    change(remove("alice", SHA_256));
+    change(set("alice", Condition.ABSENT, SHA_256, 1));
+    assertThat(security().accessKeys()).isEmpty();
+    assertThat(security().isRevoked(key.principal(), 0)).isTrue();
+  }
+
+  @Test
   void aQuotaChangesLimitByLimitAndDisappearsWithItsLast() throws IOException {
     int keep = AlterQuota.KEEP;
     change(new AlterQuota("alice", new Quota(10, keep, 3), LIMIT));
@@ -256,7 +290,7 @@ class SecurityStateTest {
     assertThat(ProducerOwners.hasOwner(-1)).isFalse();
   }
 
-  /** Uses every command, and the code of every enum constant. */
+  /** Uses every command, and the code of every enum constant, of feature level 2. */
   private static List<MetadataCommand> everyCommand() {
     List<Acl> acls = new ArrayList<>();
     for (Operation operation : Operation.values()) {
@@ -265,7 +299,12 @@ class SecurityStateTest {
           new Acl(
               "é",
               "*",
-              List.of(ResourceType.values()).get(i % ResourceType.values().length),
+              List.of(
+                      ResourceType.CLUSTER,
+                      ResourceType.TOPIC,
+                      ResourceType.GROUP,
+                      ResourceType.TRANSACTIONAL_ID)
+                  .get(i % 4),
               "n",
               i % 2 == 0 ? Acl.Pattern.LITERAL : Acl.Pattern.PREFIX,
               operation,

@@ -13,6 +13,14 @@ public final class AuthenticationException extends RuntimeException {
     this.code = code;
   }
 
+  static AuthenticationException incomplete(String message) {
+    return new AuthenticationException(400, "IncompleteSignature", message);
+  }
+
+  static AuthenticationException mismatch(String message) {
+    return new AuthenticationException(403, "SignatureDoesNotMatch", message);
+  }
+
   /** The HTTP status: 400, 403, or 503 if the client should try again. */
   public int status() {
     return status;

@@ -7,6 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
 import dev.funes.gateway.Futures;
+import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.state.ProducerState;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ class LaneTest {
   private final Lane lane = new Lane(new NamedPartition("t", 0), Runnable::run);
   private final List<Long> log = new ArrayList<>();
   private final List<CompletableFuture<Receipt>> results = new ArrayList<>();
+  private final List<Queued> queued = new ArrayList<>();
   private ProducerState state;
   private short epochs;
   private long now;
@@ -64,6 +66,36 @@ class LaneTest {
     onResult(first, apply(first));
 
     assertThat(next().batch().records).hasSize(2);
+  }
+
+  @Test
+  void aBatchWithIdsIsInFlightAloneAndUsesOnlyTheSequencesOfItsStoredRecords() {
+    add();
+    Lane.Attempt plain = next();
+    addWithId();
+    add();
+    assertThat(next()).isNull();
+    onResult(plain, apply(plain));
+    Lane.Attempt withIds = next();
+    add();
+    assertThat(next()).isNull();
+
+    lane.onCommitted(withIds, deduplicated(true, false), now);
+
+    Lane.Attempt after = next();
+    assertThat(List.of(after.identity(), after.sequence())).containsExactly(plain.identity(), 2);
+  }
+
+  @Test
+  void aLostAttemptOfABatchOfDuplicatesIsFenced() {
+    addWithId();
+    Lane.Attempt lost = next();
+    onResult(lost, failed(ErrorCode.UNKNOWN_OUTCOME));
+    now += TimeUnit.SECONDS.toNanos(1);
+    lane.onCommitted(next(), deduplicated(true), now);
+    add();
+
+    assertThat(next().identity().epoch()).isGreaterThan(lost.identity().epoch());
   }
 
   /**
@@ -121,6 +153,7 @@ class LaneTest {
         assertThat(!result.isCompletedExceptionally() && stored.contains((long) i))
             .as("record %d is confirmed and stored", i)
             .isTrue();
+        assertThat(log.get((int) queued.get(i).position().orElseThrow().offset())).isEqualTo(i);
       } else if (!Futures.failedWith(result.exceptionNow(), ErrorCode.UNKNOWN_OUTCOME)) {
         assertThat(stored.contains((long) i)).as("rejected record %d is stored", i).isFalse();
       }
@@ -138,8 +171,21 @@ class LaneTest {
     }
   }
 
+  private void addWithId() {
+    lane.add(record().withDeduplicationId(new byte[] {1}), 15, BATCH_BYTES, now);
+  }
+
+  private static Receipt deduplicated(boolean... duplicates) {
+    var response = AppendOnceResponse.newBuilder();
+    for (boolean duplicate : duplicates) {
+      response.addPositionsBuilder().setDuplicate(duplicate);
+    }
+    return new Receipt.Deduplicated(response.build());
+  }
+
   private void add() {
-    results.add(lane.add(record(), 15, BATCH_BYTES, now).committed());
+    queued.add(lane.add(record(), 15, BATCH_BYTES, now));
+    results.add(queued.getLast().committed());
   }
 
   /** The timestamp numbers the record. */
@@ -159,12 +205,14 @@ class LaneTest {
       case ProducerState.Check.Next _ -> {
         state =
             state == null
-                ? ProducerState.first(epoch, first, last, 0, 0)
-                : state.appended(epoch, first, last, 0, 0);
+                ? ProducerState.first(epoch, first, last, log.size(), 0)
+                : state.appended(epoch, first, last, log.size(), 0);
         attempt.batch().records.forEach(record -> log.add(record.timestampMillis()));
-        yield new AppendResult.Appended(0, false, Optional.empty());
+        yield new AppendResult.Appended(
+            state.batches().getLast().baseOffset(), false, Optional.empty());
       }
-      case ProducerState.Check.Duplicate _ -> new AppendResult.Appended(0, true, Optional.empty());
+      case ProducerState.Check.Duplicate(long offset) ->
+          new AppendResult.Appended(offset, true, Optional.empty());
       case ProducerState.Check.OutOfOrder _ -> failed(ErrorCode.OUT_OF_ORDER_SEQUENCE);
       case ProducerState.Check.Fenced _ -> failed(ErrorCode.PRODUCER_FENCED);
       case ProducerState.Check.UnknownProducer _ -> failed(ErrorCode.UNKNOWN_PRODUCER);

@@ -7,8 +7,14 @@ import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.AlterUserResponse;
+import dev.funes.proto.v1.CreateAccessKeyRequest;
+import dev.funes.proto.v1.CreateAccessKeyResponse;
+import dev.funes.proto.v1.DeleteAccessKeyRequest;
+import dev.funes.proto.v1.DeleteAccessKeyResponse;
 import dev.funes.proto.v1.DeleteUserRequest;
 import dev.funes.proto.v1.DeleteUserResponse;
+import dev.funes.proto.v1.ListAccessKeysRequest;
+import dev.funes.proto.v1.ListAccessKeysResponse;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.proto.v1.ListQuotasRequest;
@@ -46,6 +52,26 @@ final class SecurityService extends SecurityServiceGrpc.SecurityServiceImplBase 
   @Override
   public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> responses) {
     unary.call(responses, false, context -> security.listUsers(context, request));
+  }
+
+  @Override
+  public void createAccessKey(
+      CreateAccessKeyRequest request, StreamObserver<CreateAccessKeyResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> security.createAccessKey(context, request));
+  }
+
+  @Override
+  public void deleteAccessKey(
+      DeleteAccessKeyRequest request, StreamObserver<DeleteAccessKeyResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> security.deleteAccessKey(context, request));
+  }
+
+  @Override
+  public void listAccessKeys(
+      ListAccessKeysRequest request, StreamObserver<ListAccessKeysResponse> responses) {
+    unary.call(responses, false, context -> security.listAccessKeys(context, request));
   }
 
   @Override

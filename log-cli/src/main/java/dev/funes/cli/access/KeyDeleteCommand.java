@@ -1,0 +1,50 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.client.Admin;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "delete",
+    description = "Delete an access key. Clients that use it lose their access.",
+    footer = {"%nExamples:", "  funes user key delete billing FUNE0123456789ABCDEF"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class KeyDeleteCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Parameters(index = "0", paramLabel = "USER", description = "The user's name.")
+  private String user;
+
+  @Parameters(index = "1", paramLabel = "KEY", description = "The id of the key.")
+  private String id;
+
+  @Override
+  public Integer call() {
+    try (Admin admin = connection.admin()) {
+      admin.security().deleteAccessKey(user, id);
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON ->
+          JsonOut.print(
+              out,
+              json -> {
+                json.writeStringField("user", user);
+                json.writeStringField("id", id);
+              });
+      case TABLE -> out.println("deleted access key " + id);
+    }
+    return ExitCode.OK;
+  }
+}
