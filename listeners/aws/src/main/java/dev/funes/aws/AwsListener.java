@@ -1,6 +1,7 @@
 package dev.funes.aws;
 
 import dev.funes.aws.api.AwsService;
+import dev.funes.aws.sns.SnsService;
 import dev.funes.aws.sqs.SqsService;
 import dev.funes.aws.transport.AwsServer;
 import dev.funes.broker.Listener;
@@ -28,6 +29,6 @@ public final class AwsListener implements Listener {
   }
 
   private static List<AwsService> services(ListenerContext node) {
-    return List.of(new SqsService(node));
+    return List.of(new SqsService(node), new SnsService());
   }
 }

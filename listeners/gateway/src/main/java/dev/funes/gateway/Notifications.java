@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
  * A client's operations on exchanges with attributes, and on their subscribers. Internal and
  * auto-delete exchanges do not exist here. The rules of {@link GatewayClient} apply.
  *
- * <p>A function that changes a value may be called several times, and may throw.
+ * <p>A function that changes a value may be called several times, and may throw a {@link
+ * GatewayException}.
  */
 public interface Notifications {
   /** A subscriber and the exchange that it belongs to. */

@@ -3,8 +3,8 @@ package dev.funes.aws.sns;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
+import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.NotificationFormat;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Subscriber;
@@ -165,7 +165,7 @@ final class DeliveryPolicy {
     return "default" + Character.toUpperCase(section.charAt(0)) + section.substring(1);
   }
 
-  private static AwsException invalid(String problem) {
+  private static GatewayException invalid(String problem) {
     return SnsErrors.invalid(NAME + " is invalid: " + problem);
   }
 }

@@ -2,11 +2,11 @@ package dev.funes.aws.sns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.api.Shape;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Splits a sorted list into pages. A token is the key of the last item, so it never expires. */
@@ -16,12 +16,12 @@ final class Pages {
   private Pages() {}
 
   static <T> Result of(
-      Params params,
+      Optional<String> token,
       String member,
       List<T> sorted,
       Function<T, String> key,
       Function<T, Result> item) {
-    String after = params.text("NextToken").map(Pages::decode).orElse("");
+    String after = token.map(Pages::decode).orElse("");
     List<T> rest =
         sorted.stream().dropWhile(each -> key.apply(each).compareTo(after) <= 0).toList();
     Result page =

@@ -9,11 +9,12 @@ import dev.funes.gateway.GatewayException.Kind;
 final class SnsErrors {
   private SnsErrors() {}
 
-  static AwsException invalid(String message) {
-    return new AwsException(400, "InvalidParameter", message);
+  /** Becomes InvalidParameter. Its type lets a function that the gateway calls throw it. */
+  static GatewayException invalid(String message) {
+    return new GatewayException(Kind.INVALID, message);
   }
 
-  static AwsException unsupported(String feature) {
+  static GatewayException unsupported(String feature) {
     return invalid("Funes does not support " + feature);
   }
 
@@ -25,7 +26,8 @@ final class SnsErrors {
       return new AwsException(404, "NotFound", message);
     }
     return switch (error.code()) {
-      case "InvalidParameterValue", "MissingParameter" -> invalid(message);
+      case "InvalidParameterValue", "MissingParameter" ->
+          new AwsException(400, "InvalidParameter", message);
       case "AccessDenied" -> new AwsException(403, "AuthorizationError", message);
       case "InternalFailure" -> new AwsException(500, "InternalError", message);
       default -> error;

@@ -109,7 +109,7 @@ final class SubscriptionActions {
         .thenApply(
             all ->
                 Pages.of(
-                    call.params(),
+                    call.params().text("NextToken"),
                     "Subscriptions",
                     all,
                     each -> each.exchange().getName() + "\0" + each.subscriber().getId(),

@@ -6,6 +6,8 @@ import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.api.Shape;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.Exchange;
 import java.util.HashMap;
 import java.util.List;
@@ -85,8 +87,7 @@ final class Tags {
     Map<String, String> changed = new HashMap<>(stored);
     tags.forEach((key, value) -> changed.put(PREFIX + key, value));
     if (changed.keySet().stream().filter(name -> name.startsWith(PREFIX)).count() > COUNT_MAX) {
-      throw new AwsException(
-          400, "TagLimitExceeded", "a topic must have at most " + COUNT_MAX + " tags");
+      throw new GatewayException(Kind.LIMIT, "a topic must have at most " + COUNT_MAX + " tags");
     }
     return changed;
   }
@@ -101,9 +102,11 @@ final class Tags {
   }
 
   private static Result fail(Throwable failure) {
-    AwsException error = SnsErrors.explain(failure);
-    throw error.code().equals("NotFound")
-        ? new AwsException(404, "ResourceNotFound", error.getMessage())
-        : error;
+    GatewayException cause = GatewayException.from(failure);
+    throw switch (cause.kind()) {
+      case NOT_FOUND -> new AwsException(404, "ResourceNotFound", cause.getMessage());
+      case LIMIT -> new AwsException(400, "TagLimitExceeded", cause.getMessage());
+      default -> cause;
+    };
   }
 }

@@ -69,7 +69,7 @@ final class TopicActions {
         .thenApply(
             topics ->
                 Pages.of(
-                    call.params(),
+                    call.params().text("NextToken"),
                     "Topics",
                     topics,
                     Exchange::getName,

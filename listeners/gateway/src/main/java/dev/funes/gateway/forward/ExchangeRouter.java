@@ -80,6 +80,7 @@ final class ExchangeRouter implements Workers.Task {
             .setRecordsMax(RECORDS_MAX)
             .setBytesMax(BYTES_MAX)
             .setWaitMillis(WAIT_MILLIS)
+            .setBatchKeys(exchange.getOrdered())
             .build();
     while (true) {
       var response = await(node.broker().queues().receive(node.own(), request));
