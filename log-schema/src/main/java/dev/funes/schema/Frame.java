@@ -18,6 +18,7 @@ import java.util.List;
  */
 public record Frame(Schema schema, ByteBuffer payload) {
   private static final int HEADER_BYTES = 5;
+  private static final int FIRST_TAG = 1 << 3;
 
   /**
    * Reads the schema id of the remaining bytes of {@code framed}, without consuming them.
@@ -44,6 +45,18 @@ public record Frame(Schema schema, ByteBuffer payload) {
       return new Frame(schema, rest.slice());
     }
     try {
+      return readIndexes(schema, rest.slice());
+    } catch (InvalidValueException e) {
+      // The serializer of KafkaJS writes no indexes, so its payload starts here, with a field tag.
+      if (!rest.hasRemaining() || Byte.toUnsignedInt(rest.get(HEADER_BYTES)) >= FIRST_TAG) {
+        return new Frame(schema, rest.slice());
+      }
+      throw e;
+    }
+  }
+
+  private static Frame readIndexes(Schema schema, ByteBuffer rest) {
+    try {
       CodedInputStream in = CodedInputStream.newInstance(rest.slice());
       int count = in.readSInt32();
       if (count < 0 || count > SchemaLimits.DEPTH_MAX) {
@@ -53,7 +66,7 @@ public record Frame(Schema schema, ByteBuffer payload) {
       for (int i = 0; i < count; i++) {
         indexes.add(in.readSInt32());
       }
-      rest.position(HEADER_BYTES + in.getTotalBytesRead());
+      rest.position(in.getTotalBytesRead());
       return new Frame(schema.message(count == 0 ? List.of(0) : indexes), rest.slice());
     } catch (IOException e) {
       throw new InvalidValueException("the message indexes of the frame are malformed");

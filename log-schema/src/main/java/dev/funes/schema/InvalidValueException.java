@@ -4,7 +4,7 @@ package dev.funes.schema;
  * A value does not match its schema or exceeds a limit. The message is one short line, such as
  * {@code field items[2].price: expected a number}.
  */
-public final class InvalidValueException extends RuntimeException {
+public sealed class InvalidValueException extends RuntimeException permits LimitException {
   private static final long serialVersionUID = 1;
 
   private final String field;

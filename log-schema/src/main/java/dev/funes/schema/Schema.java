@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A value is the remaining bytes of a buffer, without a {@link Frame}. No method changes the
  * position of the buffer. Methods that take a value throw {@link InvalidValueException}.
  */
-@SuppressWarnings("DoNotCallSuggester")
 public interface Schema {
   /**
    * Parses a schema. A Protobuf schema is source text or a base64 {@code FileDescriptorProto}.
@@ -22,7 +21,17 @@ public interface Schema {
    * @throws InvalidSchemaException naming the cause
    */
   static Schema parse(SchemaType type, String text, Map<String, Schema> references) {
-    throw new UnsupportedOperationException();
+    return DeepStack.call(
+        () -> {
+          String clean = SchemaText.clean(text);
+          Map<String, Schema> all = References.flatten(type, clean, references);
+          return switch (type) {
+            case AVRO -> AvroSchema.parse(clean, references);
+            case JSON -> JsonSchema.parse(clean, references, all);
+            case PROTOBUF -> ProtobufSchema.parse(clean, references);
+            case XSD -> XmlSchema.parse(clean, references, all);
+          };
+        });
   }
 
   /**
@@ -31,7 +40,7 @@ public interface Schema {
    * @throws InvalidSchemaException if the bytes are not text in that encoding
    */
   static String textOf(byte[] file) {
-    throw new UnsupportedOperationException();
+    return SchemaText.decode(file);
   }
 
   SchemaType type();

@@ -23,5 +23,8 @@ public final class SchemaLimits {
   /** The characters of a number. */
   public static final int NUMBER_CHARS_MAX = 1000;
 
+  /** The characters of a value that is decoded to JSON. */
+  public static final int JSON_CHARS_MAX = 32 << 20;
+
   private SchemaLimits() {}
 }
