@@ -30,6 +30,10 @@ public interface Broker {
 
   CatalogPeerApi catalogPeers();
 
+  RowApi rows();
+
+  RowPeerApi rowPeers();
+
   QueueLookup queueLookup();
 
   GroupApi groups();

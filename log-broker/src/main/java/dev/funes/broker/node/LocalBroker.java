@@ -26,6 +26,8 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.RowApi;
+import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.SecurityApi;
@@ -61,6 +63,7 @@ import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.rows.RowOperations;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
 import dev.funes.broker.security.SecurityAdmin;
@@ -107,6 +110,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   private final CatalogOperations catalog;
   private final TopicValues values;
   private final SchemaApi schemas;
+  private final RowOperations rows;
   private final QueueDefinitions queueDefinitions;
   private final QueueEngine queueEngine;
   private final NodeQueues queues;
@@ -159,6 +163,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
     this.values = new TopicValues(routing, registry, threads.schemas());
+    this.rows = new RowOperations(routing, peers, threads.fetches());
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
     this.queueEngine =
         new QueueEngine(
@@ -306,6 +311,16 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public CatalogPeerApi catalogPeers() {
     return catalog;
+  }
+
+  @Override
+  public RowApi rows() {
+    return rows;
+  }
+
+  @Override
+  public RowPeerApi rowPeers() {
+    return rows;
   }
 
   @Override

@@ -7,13 +7,22 @@ import java.util.List;
  * is {@link Outcome.VersionConflict}. Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}.
  *
  * <p>An owner is the id of a queue's {@link dev.funes.cluster.CatalogEntry}. After that entry is
- * deleted, the leader deletes the rows.
+ * deleted, the leader deletes the rows. A {@link #permanentOwner} has no such entry.
  *
  * <p>The version is the Raft index of the owner's last change, so it grows and never repeats. For
  * that reason a second command for an owner in the same entry always conflicts.
  */
 public sealed interface RowCommand extends Command {
   int KEY_BYTES_MAX = 0xffff;
+
+  /** Returns an owner whose rows never expire, for a positive number. */
+  static long permanentOwner(int number) {
+    return -number;
+  }
+
+  static boolean isPermanent(long owner) {
+    return owner < 0;
+  }
 
   long owner();
 

@@ -4,6 +4,7 @@ import dev.funes.cluster.Catalog;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.DropOwner;
 import java.util.ArrayDeque;
@@ -53,7 +54,7 @@ final class RowExpiry {
       return;
     }
     Deque<Long> orphans = new ArrayDeque<>(rows.get().owners());
-    orphans.removeIf(owner -> !catalog.isDeleted(owner));
+    orphans.removeIf(owner -> RowCommand.isPermanent(owner) || !catalog.isDeleted(owner));
     // Only a round that finds nothing counts, so an interrupted sweep is repeated.
     checkedVersion = orphans.isEmpty() ? catalog.version() : -1;
     checkedMillis = nowMillis;

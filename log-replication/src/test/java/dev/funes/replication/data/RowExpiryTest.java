@@ -10,6 +10,7 @@ import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Entry;
 import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.Row;
 import java.io.IOException;
@@ -65,6 +66,13 @@ class RowExpiryTest {
     assertThat(proposed)
         .extracting(each -> each instanceof ChangeRows change ? change.deletes().size() : 0)
         .containsExactly(1_000, 1_000, 500, 0);
+  }
+
+  @Test
+  void theRowsOfPermanentOwnersStay() {
+    put(RowCommand.permanentOwner(1), 0, 3);
+    sweep(0);
+    assertThat(count(RowCommand.permanentOwner(1))).isEqualTo(3);
   }
 
   @Test

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The follower and its reader are confined to one thread.
  */
-final class PartitionFollower {
+public final class PartitionFollower {
   private static final long RETRY_MILLIS = 100;
   private static final long RENEW_MILLIS = 5_000;
 
@@ -37,7 +37,7 @@ final class PartitionFollower {
   private static final int QUEUED_RESULTS_MAX = 2;
 
   /** Receives what the follower reads. */
-  interface Reader {
+  public interface Reader {
     /** All records before {@code nextOffset} have now been passed on. */
     void read(List<LogRecord> records, long nextOffset);
 
@@ -59,7 +59,7 @@ final class PartitionFollower {
   /**
    * @param range ends at {@link FetchRange#NO_END}, or else the reader closes the follower there
    */
-  PartitionFollower(
+  public PartitionFollower(
       LogApi log,
       RequestContext context,
       ScheduledExecutorService thread,
@@ -76,11 +76,11 @@ final class PartitionFollower {
   }
 
   /** The first offset that has not been read. */
-  long position() {
+  public long position() {
     return position;
   }
 
-  void start() {
+  public void start() {
     open(isEndless());
   }
 
@@ -113,7 +113,7 @@ final class PartitionFollower {
     }
   }
 
-  void close() {
+  public void close() {
     closed = true;
     cancel();
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param sizeBytes approximately what it occupies on the heap
  * @param expiresAtMillis {@code Long.MAX_VALUE} if it does not expire
  */
-record TapRecord(Record record, int sizeBytes, long expiresAtMillis) {
+public record TapRecord(Record record, int sizeBytes, long expiresAtMillis) {
   private static final int RECORD_OVERHEAD_BYTES = 200;
   private static final int HEADER_OVERHEAD_BYTES = 80;
 
@@ -53,7 +53,7 @@ record TapRecord(Record record, int sizeBytes, long expiresAtMillis) {
     return new TapRecord(record.build(), sizeBytes, expiresAtMillis(headers));
   }
 
-  static int sizeBytes(LogRecord record) {
+  public static int sizeBytes(LogRecord record) {
     int bytes = RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
     for (Header header : record.headers()) {
       bytes += HEADER_OVERHEAD_BYTES + header.name().length() + length(header.value());
@@ -69,7 +69,7 @@ record TapRecord(Record record, int sizeBytes, long expiresAtMillis) {
     return bytes == null ? 0 : bytes.length;
   }
 
-  private static long expiresAtMillis(List<Header> headers) {
+  public static long expiresAtMillis(List<Header> headers) {
     for (Header header : headers.reversed()) {
       byte[] value = header.value();
       if (value != null && header.name().equals(MessageHeaders.EXPIRES_AT)) {

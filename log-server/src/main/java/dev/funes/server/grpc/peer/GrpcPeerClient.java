@@ -33,6 +33,7 @@ import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
@@ -79,6 +80,7 @@ public final class GrpcPeerClient implements PeerClient {
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               CatalogPeerServiceGrpc.getServiceDescriptor(),
+              RowPeerServiceGrpc.getServiceDescriptor(),
               NodeReportServiceGrpc.getServiceDescriptor(),
               AddressServiceGrpc.getServiceDescriptor(),
               RaftGroupServiceGrpc.getServiceDescriptor())

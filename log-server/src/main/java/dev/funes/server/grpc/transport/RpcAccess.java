@@ -15,6 +15,7 @@ import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
@@ -165,6 +166,7 @@ public enum RpcAccess {
               NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
+              NODES.to(RowPeerServiceGrpc.SERVICE_NAME, "AccessRows", "RecallRows"),
               NODES.to(NodeReportServiceGrpc.SERVICE_NAME, "NodeReport"),
               NODES.to(
                   RaftGroupServiceGrpc.SERVICE_NAME,

@@ -1,0 +1,163 @@
+package dev.funes.broker.rows;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.RowApi;
+import dev.funes.broker.RowPeerApi;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.proto.v1.AccessRowsRequest;
+import dev.funes.proto.v1.AccessRowsResponse;
+import dev.funes.proto.v1.RecallRowsRequest;
+import dev.funes.proto.v1.RecallRowsResponse;
+import dev.funes.proto.v1.RowTable;
+import dev.funes.proto.v1.TableRow;
+import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.data.DataGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Routes operations on rows to the leaders of their shards. Thread-safe. */
+public final class RowOperations implements RowApi, RowPeerApi {
+  private static final int RECALL_MILLIS_MAX = 2_000;
+  private static final int REQUEST_BYTES_MAX = 2 << 20;
+
+  private record ShardId(RowTable table, int shard) {}
+
+  private final Routing routing;
+  private final PeerClient peers;
+  private final Executor executor;
+  private final Map<ShardId, RowShard> shards = new ConcurrentHashMap<>();
+  private volatile Function<String, CompletableFuture<Void>> end = _ -> completedFuture(null);
+
+  /**
+   * @param executor reads rows, which may wait for the disk
+   */
+  public RowOperations(Routing routing, PeerClient peers, Executor executor) {
+    this.routing = routing;
+    this.peers = peers;
+    this.executor = executor;
+  }
+
+  @Override
+  public int shardCount() {
+    return groups().size();
+  }
+
+  @Override
+  public int shardOf(String name) {
+    return groups().indexOf(routing.replica().placement().raftGroupOfConsumerGroup(name));
+  }
+
+  @Override
+  public boolean leads(int shard) {
+    DataGroup data = routing.replica().dataGroup(groups().get(shard));
+    return data != null && data.leads();
+  }
+
+  @Override
+  public CompletableFuture<AccessRowsResponse> access(AccessRowsRequest request) {
+    return route(request, false);
+  }
+
+  @Override
+  public CompletableFuture<AccessRowsResponse> accessHere(AccessRowsRequest request) {
+    return route(request, true);
+  }
+
+  @Override
+  public List<TableRow> peek(RowTable table, int shard, AccessRowsRequest.Scan scan) {
+    DataGroup data = routing.replica().dataGroup(groups().get(shard));
+    return data == null ? List.of() : new RowStep(data.rows(), table).scan(scan).getRowsList();
+  }
+
+  @Override
+  public CompletableFuture<Void> recall(NodeId node, String holder) {
+    var request = RecallRowsRequest.newBuilder().setHolder(holder).build();
+    CompletableFuture<RecallRowsResponse> ended =
+        routing.leaders().isSelf(node)
+            ? recallHere(request).orTimeout(RECALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+            : peers.callDetached(
+                node, request, RecallRowsResponse.class, RECALL_MILLIS_MAX, Errors::unavailable);
+    return ended.thenApply(_ -> null);
+  }
+
+  @Override
+  public CompletableFuture<RecallRowsResponse> recallHere(RecallRowsRequest request) {
+    return end.apply(request.getHolder()).thenApply(_ -> RecallRowsResponse.getDefaultInstance());
+  }
+
+  @Override
+  public void onRecall(Function<String, CompletableFuture<Void>> end) {
+    this.end = end;
+  }
+
+  private CompletableFuture<AccessRowsResponse> route(
+      AccessRowsRequest request, boolean forwarded) {
+    return routing
+        .features()
+        .require(FeatureLevel.PROTOCOLS, "storing sessions and retained messages")
+        .thenCompose(
+            _ -> {
+              validate(request);
+              RaftGroupId group = groups().get(request.getShard());
+              return routing
+                  .groups()
+                  .route(
+                      group,
+                      forwarded,
+                      () -> shard(request, group).submit(request),
+                      leader ->
+                          peers.callDetached(
+                              leader,
+                              request,
+                              AccessRowsResponse.class,
+                              PeerClient.CALL_MILLIS_MAX,
+                              Errors::unknownOutcome));
+            });
+  }
+
+  private RowShard shard(AccessRowsRequest request, RaftGroupId group) {
+    return shards.computeIfAbsent(
+        new ShardId(request.getTable(), request.getShard()),
+        id -> new RowShard(routing, group, id.table(), executor));
+  }
+
+  private void validate(AccessRowsRequest request) {
+    if (request.getTable() == RowTable.UNRECOGNIZED || request.getTableValue() == 0) {
+      throw invalid("table", "table is unknown");
+    }
+    if (request.getShard() < 0 || request.getShard() >= shardCount()) {
+      throw invalid("shard", "shard must be from 0 to " + (shardCount() - 1));
+    }
+    if (!request.hasGet() && !request.hasScan() && request.getChange().getRowsCount() == 0) {
+      throw invalid("operation", "operation must be a get, a scan or a change with rows");
+    }
+    if (request.getSerializedSize() > REQUEST_BYTES_MAX) {
+      throw invalid("operation", "operation must have at most " + REQUEST_BYTES_MAX + " bytes");
+    }
+    for (TableRow row : request.getChange().getRowsList()) {
+      if (row.getKey().isEmpty() || row.getKey().size() > RowCommand.KEY_BYTES_MAX) {
+        throw invalid("key", "key must have 1 to " + RowCommand.KEY_BYTES_MAX + " bytes");
+      }
+    }
+  }
+
+  private static BrokerException invalid(String field, String message) {
+    return new BrokerException(Errors.invalid(field, message));
+  }
+
+  private List<RaftGroupId> groups() {
+    return routing.replica().placement().dataRaftGroups();
+  }
+}

@@ -1,0 +1,31 @@
+package dev.funes.server.grpc.service;
+
+import dev.funes.broker.RowPeerApi;
+import dev.funes.proto.v1.AccessRowsRequest;
+import dev.funes.proto.v1.AccessRowsResponse;
+import dev.funes.proto.v1.RecallRowsRequest;
+import dev.funes.proto.v1.RecallRowsResponse;
+import dev.funes.proto.v1.RowPeerServiceGrpc;
+import dev.funes.server.grpc.transport.Unary;
+import io.grpc.stub.StreamObserver;
+
+/** Adapts the gRPC service to {@link RowPeerApi}. */
+final class RowPeerService extends RowPeerServiceGrpc.RowPeerServiceImplBase {
+  private final RowPeerApi api;
+  private final Unary unary;
+
+  RowPeerService(RowPeerApi api, Unary unary) {
+    this.api = api;
+    this.unary = unary;
+  }
+
+  @Override
+  public void accessRows(AccessRowsRequest request, StreamObserver<AccessRowsResponse> responses) {
+    unary.respond(responses, () -> api.accessHere(request));
+  }
+
+  @Override
+  public void recallRows(RecallRowsRequest request, StreamObserver<RecallRowsResponse> responses) {
+    unary.respond(responses, () -> api.recallHere(request));
+  }
+}
