@@ -41,6 +41,8 @@ public final class RowOperations implements RowApi, RowPeerApi {
   private volatile Function<String, CompletableFuture<Void>> end = _ -> completedFuture(null);
 
   /**
+   * Creates the operations of one node.
+   *
    * @param executor reads rows, which may wait for the disk
    */
   public RowOperations(Routing routing, PeerClient peers, Executor executor) {

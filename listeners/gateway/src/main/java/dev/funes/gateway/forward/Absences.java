@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Measures for how long this node has seen other nodes not respond. Not thread-safe. */
-final class Absences {
+public final class Absences {
   /** A longer pause between two observations means that this node was not running. */
   private static final long STEP_MILLIS_MAX = 3_000;
 
@@ -15,7 +15,7 @@ final class Absences {
   private final Map<Integer, Long> absentMillis = new HashMap<>();
   private boolean sweeps;
 
-  Absences(int self, long goneMillis) {
+  public Absences(int self, long goneMillis) {
     this.self = self;
     this.goneMillis = goneMillis;
   }
@@ -28,7 +28,8 @@ final class Absences {
    * @param hasQuorum false if this node may be the one that is cut off
    * @param elapsedMillis since the previous call
    */
-  void observe(Set<Integer> owners, Set<Integer> reachable, boolean hasQuorum, long elapsedMillis) {
+  public void observe(
+      Set<Integer> owners, Set<Integer> reachable, boolean hasQuorum, long elapsedMillis) {
     sweeps = hasQuorum && Collections.min(reachable) == self;
     absentMillis
         .keySet()
@@ -46,7 +47,7 @@ final class Absences {
     return sweeps;
   }
 
-  boolean isGone(int node) {
+  public boolean isGone(int node) {
     return absentMillis.getOrDefault(node, -1L) >= goneMillis;
   }
 }

@@ -28,6 +28,7 @@ import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.session.ClientSessions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ final class LocalClient implements GatewayClient {
   private final ExclusiveQueues exclusive;
   private final ClientBindings bindings;
   private final ClientPublisher publisher;
+  private final ClientSessions sessions;
   private final ClientConsumers consumers;
   private final Runnable onClosed;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -60,6 +62,7 @@ final class LocalClient implements GatewayClient {
       ExclusiveQueues exclusive,
       ClientBindings bindings,
       ClientPublisher publisher,
+      ClientSessions sessions,
       ClientConsumers consumers,
       Runnable onClosed) {
     this.exchanges = exchanges;
@@ -68,6 +71,7 @@ final class LocalClient implements GatewayClient {
     this.exclusive = exclusive;
     this.bindings = bindings;
     this.publisher = publisher;
+    this.sessions = sessions;
     this.consumers = consumers;
     this.onClosed = onClosed;
   }
@@ -160,7 +164,7 @@ final class LocalClient implements GatewayClient {
 
   @Override
   public CompletableFuture<TopicSession> openSession(SessionSpec spec, TopicSink sink) {
-    return failedFuture(new GatewayException(GatewayException.Kind.UNSUPPORTED, "no sessions"));
+    return run(() -> sessions.open(spec, sink));
   }
 
   @Override
@@ -186,7 +190,7 @@ final class LocalClient implements GatewayClient {
     CompletableFuture<Void> published = publisher.drain();
     var _ =
         operations
-            .thenCompose(_ -> consumers.close())
+            .thenCompose(_ -> CompletableFuture.allOf(sessions.close(), consumers.close()))
             .thenCompose(_ -> exclusive.deleteAll())
             .thenCompose(_ -> published)
             .whenComplete(

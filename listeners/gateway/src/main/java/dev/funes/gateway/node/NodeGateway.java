@@ -26,6 +26,7 @@ import dev.funes.gateway.forward.Forwarding;
 import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.session.Sessions;
 import dev.funes.gateway.tap.Taps;
 import dev.funes.gateway.webhook.Webhooks;
 import dev.funes.security.Principal;
@@ -54,6 +55,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   private final Dispatcher dispatcher;
   private final Taps taps;
   private final Forwarding forwarding;
+  private final Sessions sessions;
   private final Subscribers subscribers;
   private final Webhooks webhooks;
   private final AtomicLong connected = new AtomicLong();
@@ -81,6 +83,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
             taps,
             clients::contains);
     this.forwarding = new Forwarding(background);
+    this.sessions = new Sessions(background, node.clock());
     AllowedUrls allowed = AllowedUrls.of(node);
     this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);
     this.webhooks = new Webhooks(background, node.clock(), subscribers, allowed);
@@ -110,6 +113,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
   @Override
   public void close() {
     webhooks.close();
+    sessions.close();
     forwarding.close();
     taps.close();
     dispatcher.close();
@@ -122,6 +126,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
     var exclusive = new ExclusiveQueues(caller, owner, taps, routes, definitions, removals);
     var queues = new ClientQueues(caller, routes, definitions, removals, exclusive);
     var exchanges = new ClientExchanges(caller, routes, definitions, removals);
+    var publisher = dispatcher.open(caller, number);
     clients.add(owner);
     return new LocalClient(
         exchanges,
@@ -129,7 +134,8 @@ final class NodeGateway implements Gateway, NodeService.Running {
         queues,
         exclusive,
         new ClientBindings(caller, routes, definitions, removals, queues),
-        dispatcher.open(caller, number),
+        publisher,
+        sessions.of(caller, publisher),
         new ClientConsumers(node.executor()),
         () -> clients.remove(owner));
   }

@@ -1,0 +1,138 @@
+package dev.funes.gateway.pubsub;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.google.protobuf.ByteString;
+import dev.funes.broker.RowApi;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.PatternTrie;
+import dev.funes.proto.v1.AccessRowsResponse;
+import dev.funes.proto.v1.Record;
+import dev.funes.proto.v1.RetainedPosition;
+import dev.funes.proto.v1.RowTable;
+import dev.funes.proto.v1.TableRow;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the retained messages, which are the rows of one shard. One more row has the offset up to
+ * which {@link RetainedWriter} has stored them. Thread-safe.
+ */
+public final class RetainedMessages {
+  public static final String VIRTUAL_HOST = "/";
+
+  /** Clients cannot add retained messages beyond this size. */
+  static final long BYTES_MAX = 1L << 30;
+
+  static final int SHARD = 0;
+  static final ByteString POSITION_KEY = ByteString.copyFromUtf8("p");
+
+  private static final int PAGE_BYTES_MAX = 32 << 10;
+  private static final long SIZE_AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final CompletableFuture<Void> DONE = completedFuture(null);
+
+  /**
+   * Retained messages, in the order of their keys.
+   *
+   * @param next where the scan continues; null at its end
+   */
+  record Found(List<TopicRecord> records, @Nullable ByteString next) {}
+
+  final Rows rows;
+  private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
+  private volatile RetainedPosition known = RetainedPosition.getDefaultInstance();
+  private volatile long knownBytes;
+  private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
+
+  RetainedMessages(RowApi api) {
+    this.rows = new Rows(api, RowTable.ROW_TABLE_RETAINED);
+  }
+
+  static ByteString key(String routingKey) {
+    return ByteString.copyFromUtf8("m" + routingKey);
+  }
+
+  /** Fails with LIMIT if publishing the message would add a retained message to a full table. */
+  public CompletableFuture<Void> admit(Message message) {
+    if (!TopicRecord.isRetained(message.headers()) || TopicRecord.isEmpty(message)) {
+      return DONE;
+    }
+    if (System.nanoTime() - askedNanos >= SIZE_AGE_NANOS_MAX) {
+      askedNanos = System.nanoTime();
+      var _ = position.call();
+    }
+    return knownBytes <= BYTES_MAX
+        ? DONE
+        : get(message.routingKey())
+            .thenAccept(
+                replaced ->
+                    GatewayLimits.require(
+                        "the bytes of all retained messages",
+                        replaced.records.isEmpty() ? knownBytes : 0,
+                        BYTES_MAX));
+  }
+
+  CompletableFuture<Found> get(String routingKey) {
+    return rows.get(SHARD, List.of(key(routingKey))).thenApply(RetainedMessages::found);
+  }
+
+  /**
+   * Returns a page of the messages that may match a pattern, once the records before an offset are
+   * stored.
+   *
+   * @param from empty for the first page
+   */
+  CompletableFuture<Found> scan(List<String> pattern, ByteString from, long topicId, long offset) {
+    List<String> literal =
+        pattern.stream().takeWhile(word -> !PatternTrie.isWildcard(word)).toList();
+    ByteString prefix = key(String.join(".", literal));
+    ByteString to = literal.size() == pattern.size() ? Rows.after(prefix) : Rows.endOf(prefix);
+    return Futures.retry(() -> requireStored(topicId, offset))
+        .thenCompose(
+            _ -> rows.scan(SHARD, Rows.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
+        .thenApply(RetainedMessages::found);
+  }
+
+  CompletableFuture<RetainedPosition> readPosition() {
+    return rows.get(SHARD, List.of(POSITION_KEY))
+        .thenApply(
+            response -> {
+              knownBytes = response.getShardBytes();
+              RetainedPosition read = Rows.parse(RetainedPosition.parser(), response.getRows(0));
+              known = read;
+              return read;
+            });
+  }
+
+  static Found found(AccessRowsResponse response) {
+    return new Found(
+        response.getRowsList().stream()
+            .filter(TableRow::hasValue)
+            .map(row -> TopicRecord.of(Rows.parse(Record.parser(), row)))
+            .toList(),
+        response.hasNext() ? response.getNext() : null);
+  }
+
+  private CompletableFuture<Void> requireStored(long topicId, long offset) {
+    Predicate<RetainedPosition> suffices =
+        stored -> offset == 0 || (stored.getTopicId() == topicId && stored.getOffset() >= offset);
+    return suffices.test(known)
+        ? DONE
+        : position
+            .call()
+            .thenAccept(
+                stored -> {
+                  if (!suffices.test(stored)) {
+                    throw new GatewayException(
+                        GatewayException.Kind.UNAVAILABLE,
+                        "the retained messages are behind the topic");
+                  }
+                });
+  }
+}

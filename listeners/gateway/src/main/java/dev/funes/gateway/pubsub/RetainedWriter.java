@@ -1,0 +1,176 @@
+package dev.funes.gateway.pubsub;
+
+import static dev.funes.gateway.forward.Calls.await;
+import static dev.funes.gateway.pubsub.RetainedMessages.SHARD;
+
+import com.google.protobuf.ByteString;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.forward.Workers;
+import dev.funes.proto.v1.AccessRowsResponse.Result;
+import dev.funes.proto.v1.RetainedPosition;
+import dev.funes.proto.v1.TableRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the topic while this node leads the shard of the retained messages, and stores them
+ * together with its offset. Each change expects the previous offset, so two writers cannot
+ * interfere. Not thread-safe.
+ */
+final class RetainedWriter implements Workers.Task {
+  /** Above the limit for clients, so that the messages that were accepted meanwhile still fit. */
+  private static final long SHARD_BYTES_MAX = RetainedMessages.BYTES_MAX + (256 << 20);
+
+  private static final int CHANGE_BYTES_MAX = 256 << 10;
+
+  /** Limits the writes for a topic that has few records and no retained ones. */
+  private static final long PAUSE_MILLIS = 100;
+
+  private static final long PAUSE_BYTES_MAX = 64 << 10;
+  private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private final Feeds node;
+  private final Rows rows;
+  private RetainedPosition stored = RetainedPosition.getDefaultInstance();
+  private long expiredNanos = System.nanoTime();
+
+  RetainedWriter(Feeds node) {
+    this.node = node;
+    this.rows = node.retained.rows;
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    TopicLog log = node.log(RetainedMessages.VIRTUAL_HOST);
+    if (log == null || !leads()) {
+      return;
+    }
+    stored = await(node.retained.readPosition());
+    long topicId = log.topic().topicId();
+    if (stored.getTopicId() != topicId) {
+      deleteIf(_ -> true); // They were deleted with their topic.
+      write(stored.toBuilder().setTopicId(topicId).setOffset(0), List.of());
+    }
+    for (Page page = next(log); page != null; page = next(log)) {
+      List<TopicRecord> retained = page.records().stream().filter(TopicRecord::retain).toList();
+      store(retained, page.next());
+      if (retained.isEmpty()
+          && page.records().stream().mapToLong(TopicRecord::bytes).sum() < PAUSE_BYTES_MAX) {
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    }
+  }
+
+  private boolean leads() {
+    return node.broker.view().featureLevel() >= FeatureLevel.PROTOCOLS && rows.api().leads(SHARD);
+  }
+
+  /** Returns null if this node no longer leads. */
+  private @Nullable Page next(TopicLog log) throws InterruptedException {
+    CompletableFuture<Page> read = log.read(stored.getOffset(), node.meters.skipped);
+    try {
+      while (leads()) {
+        if (System.nanoTime() - expiredNanos > EXPIRY_INTERVAL_NANOS) {
+          expiredNanos = System.nanoTime();
+          deleteIf(record -> record.expiresAtMillis() <= node.clock.millis());
+        }
+        try {
+          return read.get(1, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+          throw GatewayException.from(e);
+        } catch (TimeoutException idle) {
+          // The topic has no new records.
+        }
+      }
+      return null;
+    } finally {
+      read.cancel(false);
+    }
+  }
+
+  private void store(List<TopicRecord> records, long next) throws InterruptedException {
+    int count = 0;
+    for (long bytes = 0; count < records.size() && bytes < CHANGE_BYTES_MAX; count++) {
+      bytes += records.get(count).bytes();
+    }
+    if (count < records.size()) {
+      split(records, count, next);
+    } else if (!write(
+        stored.toBuilder().setOffset(next), records.stream().map(RetainedWriter::row).toList())) {
+      if (count > 1) {
+        split(records, count / 2, next);
+      } else if (count == 1) {
+        node.meters.retainedDropped.increment();
+        // The previous message of that key must not be delivered in its place.
+        write(stored.toBuilder().setOffset(next), List.of(Rows.delete(key(records.getFirst()))));
+      }
+    }
+  }
+
+  private void split(List<TopicRecord> records, int at, long next) throws InterruptedException {
+    store(records.subList(0, at), records.get(at).offset());
+    store(records.subList(at, records.size()), next);
+  }
+
+  private void deleteIf(Predicate<TopicRecord> obsolete) throws InterruptedException {
+    ByteString from = RetainedMessages.key("");
+    ByteString to = Rows.endOf(from);
+    while (from != null) {
+      var page =
+          RetainedMessages.found(await(rows.scan(SHARD, Rows.range(from, to, CHANGE_BYTES_MAX))));
+      List<TableRow> deletes =
+          page.records().stream().filter(obsolete).map(record -> Rows.delete(key(record))).toList();
+      if (!deletes.isEmpty()) {
+        write(stored.toBuilder(), deletes);
+      }
+      from = page.next();
+    }
+  }
+
+  /** Returns false if the messages do not fit. */
+  private boolean write(RetainedPosition.Builder position, List<TableRow> messages)
+      throws InterruptedException {
+    // A random sequence, so that this change is never mistaken for a repetition of another
+    // writer's.
+    RetainedPosition next =
+        position.setSequence(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)).build();
+    List<TableRow> all = new ArrayList<>(messages);
+    all.addFirst(Rows.put(RetainedMessages.POSITION_KEY, next.toByteString()));
+    long bytesMax =
+        messages.stream().anyMatch(TableRow::hasValue) ? SHARD_BYTES_MAX : Long.MAX_VALUE;
+    Result result =
+        await(
+            rows.change(
+                SHARD, stored.getSequence() == 0 ? null : stored.toByteString(), all, bytesMax));
+    if (result == Result.CONFLICT) {
+      throw new GatewayException(
+          GatewayException.Kind.UNAVAILABLE, "another node stores the retained messages");
+    }
+    stored = result == Result.DONE ? next : stored;
+    return result == Result.DONE;
+  }
+
+  private static TableRow row(TopicRecord record) {
+    return TopicRecord.isEmpty(record.message())
+        ? Rows.delete(key(record))
+        : Rows.put(
+            key(record),
+            TopicRecord.encode(record.message())
+                .setOffset(record.offset())
+                .setTimestampMillis(record.timestampMillis())
+                .build()
+                .toByteString());
+  }
+
+  private static ByteString key(TopicRecord record) {
+    return RetainedMessages.key(record.message().routingKey());
+  }
+}

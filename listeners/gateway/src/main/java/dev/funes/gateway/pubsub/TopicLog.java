@@ -1,0 +1,98 @@
+package dev.funes.gateway.pubsub;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.FetchRange;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.tap.PartitionFollower;
+import dev.funes.record.LogRecord;
+import io.micrometer.core.instrument.Counter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the first partition of an exchange's topic.
+ *
+ * @param thread completes reads. Only this thread may follow the topic
+ */
+record TopicLog(
+    Broker broker, RequestContext context, ScheduledExecutorService thread, Topic topic) {
+  private static final Logger LOG = LoggerFactory.getLogger(TopicLog.class);
+  private static final int PAGE_BYTES_MAX = 256 << 10;
+
+  CompletableFuture<Long> endOffset() {
+    return offset(OffsetQuery.stable(topic.name(), 0));
+  }
+
+  /** Returns a follower that has not been started. */
+  PartitionFollower follow(long offset, PartitionFollower.Reader reader) {
+    var range = new FetchRange(topic.name(), 0, offset, FetchRange.NO_END, topic.topicId());
+    return new PartitionFollower(broker.log(), context, thread, range, PAGE_BYTES_MAX, reader);
+  }
+
+  /**
+   * Waits for the page at an offset. Cancelling the result ends the wait.
+   *
+   * @param skipped counts the offsets that retention has removed, for which the page is empty
+   */
+  CompletableFuture<Page> read(long offset, Counter skipped) {
+    CompletableFuture<Page> page = new CompletableFuture<>();
+    PartitionFollower follower =
+        follow(
+            offset,
+            new PartitionFollower.Reader() {
+              @Override
+              public void read(List<LogRecord> records, long nextOffset) {
+                if (nextOffset > offset && !page.isDone()) {
+                  page.complete(Page.of(offset, nextOffset, records));
+                }
+              }
+
+              @Override
+              public void lost(BrokerError error) {
+                skip(offset, error, skipped, page);
+              }
+            });
+    thread.execute(follower::start);
+    var _ = page.whenCompleteAsync((_, _) -> follower.close(), thread);
+    return page;
+  }
+
+  private void skip(long offset, BrokerError error, Counter skipped, CompletableFuture<Page> page) {
+    var _ =
+        offset(OffsetQuery.earliest(topic.name(), 0))
+            .whenCompleteAsync(
+                (start, failure) -> {
+                  if (failure != null || start <= offset) {
+                    page.completeExceptionally(
+                        new BrokerException(Errors.unavailable(error.message())));
+                    return;
+                  }
+                  LOG.warn(
+                      "retention removed offsets {} to {} of topic {} before they were read for subscribers",
+                      offset,
+                      start - 1,
+                      topic.name());
+                  skipped.increment((double) (start - offset));
+                  page.complete(new Page(offset, start, List.of()));
+                },
+                thread);
+  }
+
+  private CompletableFuture<Long> offset(OffsetQuery query) {
+    return Futures.retry(
+        () ->
+            broker
+                .log()
+                .listOffsets(context, List.of(query))
+                .thenApply(results -> results.getFirst().offset()));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.funes.gateway.pubsub;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The metrics of a node's topic subscribers. Thread-safe. */
+final class TopicMeters {
+  final AtomicLong subscriptions = new AtomicLong();
+  final Counter delivered;
+  final Counter rereads;
+  final Counter skipped;
+  final Counter retainedDropped;
+
+  TopicMeters(MeterRegistry registry, AtomicLong bufferedBytes) {
+    Gauge.builder("pubsub.subscriptions", subscriptions::get)
+        .description("Topic subscriptions of the connections of this node")
+        .register(registry);
+    Gauge.builder("pubsub.memory", bufferedBytes::get)
+        .baseUnit("bytes")
+        .description("Messages that wait in memory, counted once for each subscriber")
+        .register(registry);
+    delivered = counter(registry, "pubsub.delivered", "Deliveries to topic subscribers");
+    rereads = counter(registry, "pubsub.rereads", "Log reads for subscribers that are behind");
+    skipped =
+        counter(
+            registry,
+            "pubsub.skipped",
+            "Offsets that retention removed before they were read for subscribers");
+    retainedDropped =
+        counter(
+            registry,
+            "pubsub.retained.dropped",
+            "Messages that were not retained because the table was full");
+  }
+
+  private static Counter counter(MeterRegistry registry, String name, String description) {
+    return Counter.builder(name).description(description).register(registry);
+  }
+}

@@ -1,0 +1,121 @@
+package dev.funes.gateway.pubsub;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.PatternTrie;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.tap.TapRecord;
+import dev.funes.proto.v1.Record;
+import dev.funes.record.Header;
+import dev.funes.record.LogRecord;
+import dev.funes.record.MessageHeaders;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record of the exchange's topic, which its subscribers share.
+ *
+ * @param publisher identifies the session that published it; empty if no subscription asks
+ * @param bytes approximately what it occupies on the heap
+ */
+public record TopicRecord(
+    long offset,
+    long timestampMillis,
+    Message message,
+    List<String> words,
+    int qos,
+    boolean retain,
+    long expiresAtMillis,
+    String publisher,
+    int bytes) {
+
+  public static final String PUBLISHER_HEADER = "funes-publisher";
+
+  /** Only the key of a record that a producer wrote to the topic can be longer. */
+  static final int KEY_LENGTH_MAX = 1_024;
+
+  static TopicRecord of(LogRecord record) {
+    String key = text(record.key());
+    String publisher = "";
+    int qos = 1;
+    List<Header> headers = new ArrayList<>(record.headers().size());
+    for (Header header : record.headers()) {
+      switch (header.name()) {
+        case MessageHeaders.ROUTING_KEY -> key = text(header.value());
+        case PUBLISHER_HEADER -> publisher = text(header.value());
+        case MessageHeaders.EXCHANGE, MessageHeaders.DEDUP_ID -> {}
+        case MessageHeaders.QOS -> {
+          String value = text(header.value());
+          qos = value.equals("0") ? 0 : value.equals("2") ? 2 : 1;
+          headers.add(header);
+        }
+        default -> headers.add(header);
+      }
+    }
+    return new TopicRecord(
+        record.offset(),
+        record.timestampMillis(),
+        new Message(
+            TopicSession.EXCHANGE,
+            key,
+            record.key(),
+            record.value(),
+            Collections.unmodifiableList(headers)),
+        PatternTrie.words(key.substring(0, Math.min(key.length(), KEY_LENGTH_MAX))),
+        qos,
+        isRetained(headers) && key.length() <= KEY_LENGTH_MAX,
+        TapRecord.expiresAtMillis(headers),
+        publisher,
+        TapRecord.sizeBytes(record));
+  }
+
+  static TopicRecord of(Record stored) {
+    Message message = Message.of(stored, "");
+    return of(
+        new LogRecord(
+            stored.getOffset(),
+            stored.getTimestampMillis(),
+            message.key(),
+            message.value(),
+            message.recordHeaders()));
+  }
+
+  /** Returns the stored form of a message, which {@link Message#of} reads. */
+  public static Record.Builder encode(Message message) {
+    var record = Record.newBuilder();
+    if (message.key() != null) {
+      record.setKey(ByteString.copyFrom(message.key()));
+    }
+    if (message.value() != null) {
+      record.setValue(ByteString.copyFrom(message.value()));
+    }
+    for (Header header : message.recordHeaders()) {
+      var added = record.addHeadersBuilder().setName(header.name());
+      if (header.value() != null) {
+        added.setValue(ByteString.copyFrom(header.value()));
+      }
+    }
+    return record;
+  }
+
+  static boolean isRetained(List<Header> headers) {
+    for (Header header : headers) {
+      if (header.name().equals(MessageHeaders.RETAIN)) {
+        return text(header.value()).equals("true");
+      }
+    }
+    return false;
+  }
+
+  static boolean isEmpty(Message message) {
+    return message.value() == null || message.value().length == 0;
+  }
+
+  private static String text(byte @Nullable [] bytes) {
+    return bytes == null ? "" : new String(bytes, UTF_8);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.funes.gateway.session;
+
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.TopicSink;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+/** The open sessions of one client. Thread-safe. */
+public final class ClientSessions {
+  private final BiFunction<SessionSpec, TopicSink, CompletableFuture<LiveSession>> opener;
+  private final Set<LiveSession> sessions = ConcurrentHashMap.newKeySet(1);
+  private final AtomicInteger count = new AtomicInteger();
+
+  ClientSessions(BiFunction<SessionSpec, TopicSink, CompletableFuture<LiveSession>> opener) {
+    this.opener = opener;
+  }
+
+  public CompletableFuture<TopicSession> open(SessionSpec spec, TopicSink sink) {
+    return Futures.call(
+            () -> {
+              GatewayLimits.require(
+                  "the topic sessions of a connection",
+                  count.incrementAndGet(),
+                  SessionSpec.SUBSCRIPTIONS_MAX);
+              return opener.apply(spec, sink);
+            })
+        .whenComplete(
+            (session, failure) -> {
+              if (failure != null) {
+                count.decrementAndGet();
+                return;
+              }
+              sessions.add(session);
+              var _ =
+                  session
+                      .closed()
+                      .thenRun(
+                          () -> {
+                            sessions.remove(session);
+                            count.decrementAndGet();
+                          });
+            })
+        .thenApply(session -> session);
+  }
+
+  /** Closes the sessions as if the connection were lost. Call it when none is being opened. */
+  public CompletableFuture<Void> close() {
+    return Futures.all(sessions.stream().map(session -> session.close(true)).toList());
+  }
+}

@@ -1,0 +1,192 @@
+package dev.funes.gateway.session;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicAddress;
+import dev.funes.gateway.TopicSink;
+import dev.funes.gateway.forward.ForwardContext;
+import dev.funes.gateway.forward.Workers;
+import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.Feeds;
+import dev.funes.gateway.pubsub.RetainedMessages;
+import dev.funes.proto.v1.StoredSession;
+import dev.funes.proto.v1.StoredWill;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The topic sessions of one node, and their background work. Thread-safe. */
+public final class Sessions implements AutoCloseable {
+  /**
+   * A node that has not responded for this long loses its sessions, whose wills then become due.
+   */
+  private static final long GONE_MILLIS = 30_000;
+
+  private static final long CLOSE_SECONDS_MAX = 3;
+
+  /** Longer times count as this, so that they cannot overflow. */
+  private static final Duration TIME_MAX = Duration.ofDays(200 * 365);
+
+  final Feeds feeds;
+  final Departures departures;
+
+  private final Broker broker;
+  private final int self;
+  private final Counter takeovers;
+  private final Workers workers = new Workers();
+
+  /** The sessions with rows, by holder: from before their first change until after their last. */
+  private final Map<String, LiveSession> held = new ConcurrentHashMap<>();
+
+  private final AtomicLong open = new AtomicLong();
+  private final SessionSweeper sweeper;
+
+  public Sessions(ForwardContext node, InstantSource clock) {
+    this.broker = node.broker();
+    this.self = node.self();
+    this.feeds = new Feeds(broker, node.own(), node.definitions(), clock);
+    MeterRegistry registry = broker.metrics().registry();
+    Gauge.builder("sessions.open", open::get)
+        .description("Topic sessions of the connections of this node")
+        .register(registry);
+    this.takeovers =
+        counter(registry, "sessions.takeovers", "Sessions that were taken from another connection");
+    var wills =
+        new Wills(
+            node.dispatcher()
+                .open(new Caller(broker, node.own(), RetainedMessages.VIRTUAL_HOST), 0),
+            node.routes(),
+            clock,
+            counter(registry, "sessions.wills", "Wills that this node has published"));
+    this.departures =
+        new Departures(
+            new SessionRows(broker.rows()),
+            wills,
+            clock,
+            counter(
+                registry, "sessions.expired", "Persistent sessions that this node has expired"));
+    this.sweeper = new SessionSweeper(broker, node.own(), self, departures, held, GONE_MILLIS);
+    broker.rows().onRecall(this::recall);
+    var _ = workers.repeat("store sessions", () -> held.values().forEach(LiveSession::tick));
+    var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
+    var _ = workers.repeat("check sessions", sweeper::checkOwn);
+    Runnable retain = workers.repeat("store retained messages", feeds.retainedWriter());
+    broker
+        .catalog()
+        .addListener(
+            update -> {
+              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
+                retain.run();
+              }
+            });
+  }
+
+  static long millis(Duration time) {
+    return time.isNegative() ? 0 : (time.compareTo(TIME_MAX) > 0 ? TIME_MAX : time).toMillis();
+  }
+
+  /** Returns the sessions of one client. */
+  public ClientSessions of(Caller caller, ClientPublisher publisher) {
+    return new ClientSessions((spec, sink) -> open(caller, publisher, spec, sink));
+  }
+
+  @Override
+  public void close() {
+    try {
+      // Listeners have closed their connections, whose sessions are storing their last state.
+      Futures.all(held.values().stream().map(session -> session.close(true)).toList())
+          .get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      // The other nodes, or this one after its restart, settle those sessions.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    workers.close();
+    feeds.close();
+  }
+
+  private CompletableFuture<LiveSession> open(
+      Caller caller, ClientPublisher publisher, SessionSpec spec, TopicSink sink) {
+    GatewayLimits.requireName("the name of a session", spec.name());
+    if (spec.name().isEmpty() && spec.will().isEmpty()) {
+      return completedFuture(create(caller, publisher, spec, sink));
+    }
+    if (!caller.virtualHost().equals(RetainedMessages.VIRTUAL_HOST)) {
+      throw new GatewayException(
+          GatewayException.Kind.UNSUPPORTED,
+          "only the virtual host '/' has named sessions and wills");
+    }
+    Takeover takeover = takeover(caller, spec);
+    return spec.will()
+        .map(will -> departures.wills().authorize(caller, TopicAddress.resolve(will.message())))
+        .orElseGet(() -> broker.authorizer().ready(caller.context()))
+        .thenCompose(_ -> claim(create(caller, publisher, spec, sink), takeover));
+  }
+
+  private Takeover takeover(Caller caller, SessionSpec spec) {
+    String holder = UUID.randomUUID().toString();
+    var head =
+        StoredSession.newBuilder()
+            .setPrincipal(caller.context().principal().name())
+            .setHolder(holder)
+            .setNodeId(self)
+            .setExpiryMillis(spec.name().isEmpty() ? 0 : millis(spec.expiry()));
+    spec.will().ifPresent(will -> head.setWillDelayMillis(millis(will.delay())));
+    // No client can choose a name with a control character.
+    String name = spec.name().isEmpty() ? "\0" + holder : spec.name();
+    StoredWill will = spec.will().map(Wills::encode).orElse(StoredWill.getDefaultInstance());
+    return new Takeover(
+        departures, broker.rows(), takeovers, name, spec.clean(), head.build(), will);
+  }
+
+  private LiveSession create(
+      Caller caller, ClientPublisher publisher, SessionSpec spec, TopicSink sink) {
+    var session = new LiveSession(this, caller, publisher, spec, sink);
+    open.incrementAndGet();
+    var _ = session.closed().thenRun(open::decrementAndGet);
+    return session;
+  }
+
+  private CompletableFuture<LiveSession> claim(LiveSession session, Takeover takeover) {
+    String holder = takeover.head().getHolder();
+    held.put(holder, session);
+    sweeper.hasSessions();
+    var _ = session.closed().thenRun(() -> held.remove(holder));
+    return session
+        .open(takeover)
+        .thenApply(_ -> session)
+        .exceptionallyCompose(
+            failure -> session.close(false).thenCompose(_ -> failedFuture(failure)));
+  }
+
+  private CompletableFuture<Void> recall(String holder) {
+    LiveSession session = held.get(holder);
+    if (session == null) {
+      return completedFuture(null);
+    }
+    session.fail(LiveSession.takenOver());
+    return session.closed().copy();
+  }
+
+  private static Counter counter(MeterRegistry registry, String name, String description) {
+    return Counter.builder(name).description(description).register(registry);
+  }
+}

@@ -1,0 +1,113 @@
+package dev.funes.gateway.session;
+
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicAddress;
+import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.TopicRecord;
+import dev.funes.gateway.route.Routes;
+import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.proto.v1.StoredWill;
+import dev.funes.record.MessageHeaders;
+import dev.funes.security.Operation;
+import io.micrometer.core.instrument.Counter;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks wills when a client connects, and publishes them with the node's authority. Thread-safe.
+ */
+final class Wills {
+  private static final Logger LOG = LoggerFactory.getLogger(Wills.class);
+
+  private final ClientPublisher publisher;
+  private final Routes routes;
+  private final InstantSource clock;
+  private final Counter published;
+
+  Wills(ClientPublisher publisher, Routes routes, InstantSource clock, Counter published) {
+    this.publisher = publisher;
+    this.routes = routes;
+    this.clock = clock;
+    this.published = published;
+  }
+
+  static StoredWill encode(SessionSpec.Will will) {
+    var stored =
+        StoredWill.newBuilder().setRecord(TopicRecord.encode(TopicAddress.resolve(will.message())));
+    will.timeToLive().ifPresent(time -> stored.setTimeToLiveMillis(Sessions.millis(time)));
+    GatewayLimits.require(
+        "the bytes of a will", stored.getRecord().getSerializedSize(), SessionSpec.WILL_BYTES_MAX);
+    return stored.build();
+  }
+
+  /** Fails unless the client could publish the message itself. */
+  CompletableFuture<Void> authorize(Caller caller, Message message) {
+    String key = message.routingKey();
+    GatewayLimits.requireKey("the routing key of a will", key);
+    if (!message.exchange().isEmpty()) {
+      return caller.requireOnExchange(Operation.WRITE, message.exchange());
+    }
+    if (ReplyAddress.parse(key) != null) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID, "a will must not go to a reply address");
+    }
+    String resource = caller.queueResource(key);
+    return routes
+        .find(() -> routes.catalog().get(CatalogKind.QUEUE, resource))
+        .thenCompose(
+            queue ->
+                caller
+                    .requireWriteToQueue(
+                        key,
+                        queue
+                            .map(entry -> caller.broker().view().topic(entry.topicId()))
+                            .map(Topic::name)
+                            .orElse(resource))
+                    .thenRun(
+                        () -> {
+                          if (queue.isEmpty()) {
+                            throw caller.noQueue(key);
+                          }
+                        }));
+  }
+
+  /** Stores the will once, also if several nodes publish it. Fails if it should be tried again. */
+  CompletableFuture<Void> publish(String holder, StoredWill will) {
+    Message message =
+        SessionPublisher.with(
+            Message.of(will.getRecord(), ""), MessageHeaders.DEDUP_ID, "will:" + holder);
+    Message timed =
+        will.hasTimeToLiveMillis()
+            ? SessionPublisher.with(
+                message,
+                MessageHeaders.EXPIRES_AT,
+                Long.toString(clock.millis() + will.getTimeToLiveMillis()))
+            : message;
+    return Futures.call(() -> publisher.publish(timed, List.of()))
+        .handle(
+            (_, failure) -> {
+              GatewayException cause = failure == null ? null : GatewayException.from(failure);
+              if (cause == null) {
+                published.increment();
+              } else if (cause.kind() == GatewayException.Kind.UNAVAILABLE) {
+                throw cause;
+              } else {
+                LOG.warn(
+                    "dropped the will for '{}': {}",
+                    GatewayException.shown(timed.routingKey()),
+                    cause.getMessage());
+              }
+              return null;
+            });
+  }
+}

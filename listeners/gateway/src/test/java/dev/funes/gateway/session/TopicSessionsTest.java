@@ -1,0 +1,317 @@
+package dev.funes.gateway.session;
+
+import static dev.funes.gateway.session.TestSession.eventually;
+import static dev.funes.gateway.session.TestSession.message;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.NodeContexts;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicDelivery;
+import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.route.Routes;
+import dev.funes.proto.v1.AclEffect;
+import dev.funes.proto.v1.AclOperation;
+import dev.funes.proto.v1.AclPattern;
+import dev.funes.proto.v1.AclResourceType;
+import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.security.Principal;
+import dev.funes.server.testing.FunesCluster;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TopicSessionsTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(3).withElectionMillis(300, 600).withSecurity();
+
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private final List<TestSession> opened = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    opened.forEach(TestSession::close);
+  }
+
+  @Test
+  void aSessionResumesOnAnotherNodeWithItsIdsAndWithoutRetainedMessages() {
+    TestSession publisher = unnamed(1);
+    publisher.api.publish(message("resume.a", "retained", 1, true)).join();
+    publisher.publish("resume.a", "too early");
+    TestSession first = persistent(2, "resume").subscribe("resume.+", 1);
+    first.api.storeNotes(Set.of("note")).join();
+    publisher.publish("resume.a", "acknowledged");
+    publisher.publish("resume.a", "in flight");
+    assertThat(first.until("in flight")).containsExactly("retained", "acknowledged", "in flight");
+    first.api.acknowledge(first.deliveries.get(0).id());
+    first.api.acknowledge(first.deliveries.get(1).id());
+    first.close();
+    publisher.publish("resume.b", "offline");
+
+    TestSession second = persistent(3, "resume");
+
+    assertThat(second.api.isResumed()).isTrue();
+    assertThat(second.api.notes()).containsExactly("note");
+    assertThat(second.until("offline")).containsExactly("in flight", "offline");
+    assertThat(second.deliveries).extracting(TopicDelivery::duplicate).containsExactly(true, false);
+    assertThat(second.deliveries.getFirst().id()).isEqualTo(first.deliveries.getLast().id());
+  }
+
+  @Test
+  void aSubscriptionGetsTheLatestRetainedMessagesAndThenTheLog() {
+    TestSession publisher = unnamed(1);
+    List<String> many = IntStream.range(100, 200).mapToObj(i -> i + "x".repeat(1_000)).toList();
+    for (String value : many) {
+      var _ = publisher.api.publish(message("kept.n." + value.substring(0, 3), value, 1, true));
+    }
+    for (String each :
+        List.of(
+            "kept=parent", "kept.a=old", "kept.a=new", "kept.b=gone", "kept.b=", "keptx=other")) {
+      String[] parts = each.split("=", -1);
+      publisher.api.publish(message(parts[0], parts[1], 1, true)).join();
+    }
+
+    TestSession subscriber = unnamed(2).acknowledging().subscribe("kept.#", 1);
+    publisher.api.publish(message("kept.a", "live", 1, true)).join();
+
+    assertThat(subscriber.until("live"))
+        .isEqualTo(
+            Stream.of(List.of("parent", "new"), many, List.of("live"))
+                .flatMap(List::stream)
+                .toList());
+    assertThat(subscriber.deliveries.stream().filter(TopicDelivery::retained)).hasSize(102);
+  }
+
+  @Test
+  void aSlowSubscriberCatchesUpFromTheLogWithoutHoldingOthersBack() {
+    TestSession slow = unnamed(2).acknowledging().subscribe("slow", 1);
+    slow.ready = false;
+    TestSession fast = unnamed(2).acknowledging().subscribe("slow", 0);
+    List<String> values = IntStream.range(0, 30).mapToObj(i -> i + "x".repeat(100_000)).toList();
+    Futures.all(
+            values.stream()
+                .map(value -> fast.api.publish(message("slow", value, 1, false)))
+                .toList())
+        .join();
+    assertThat(fast.until(values.getLast()).equals(values)).isTrue();
+
+    slow.ready = true;
+    slow.api.resume();
+    fast.publish("slow", "end");
+
+    assertThat(slow.until("end").subList(0, 30).equals(values)).isTrue();
+    assertThat(slow.deliveries).hasSize(31);
+    assertThat(broker(2).metrics().registry().get("funes.pubsub.rereads").counter().count())
+        .isPositive();
+  }
+
+  @Test
+  void aTakeoverEndsTheOldConnectionAndPublishesItsWillUnlessThatIsDelayed() {
+    TestSession watcher = unnamed(1).acknowledging().subscribe("will.taken", 1);
+    TestSession first =
+        open(1, spec("taken", false, HOUR, will("will.taken", "at once", Duration.ZERO)));
+    TestSession second = open(2, spec("taken", false, HOUR, will("will.taken", "cancelled", HOUR)));
+    TestSession third =
+        open(2, spec("taken", false, HOUR, will("will.taken", "session ended", HOUR)));
+    TestSession clean =
+        open(3, spec("taken", true, HOUR, will("will.taken", "withdrawn", Duration.ZERO)));
+    clean.api.close(false).join();
+    open(1, spec("taken", false, HOUR, will("will.taken", "delayed", Duration.ofMillis(50))))
+        .close();
+
+    assertThat(watcher.until("delayed")).containsExactly("at once", "session ended", "delayed");
+    assertThat(List.of(first, second, third))
+        .allMatch(each -> each.failure.join().kind() == Kind.IN_USE);
+    assertThat(clean.api.isResumed()).isFalse();
+  }
+
+  @Test
+  void anExpiredSessionIsDeletedAndItsWillDoesNotWaitLonger() {
+    TestSession watcher = unnamed(1).subscribe("will.expired", 0);
+    open(2, spec("expired", false, Duration.ofMillis(50), will("will.expired", "gone", HOUR)))
+        .close();
+
+    watcher.until("gone");
+    eventually(() -> new SessionRows(broker(1).rows()).read("expired").join().isEmpty());
+  }
+
+  @Test
+  void accessRulesAndOwnersAndLimitsApply() {
+    var reader = new Principal("reader", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+    var stranger = new Principal("stranger", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+    var rules = AddAclsRequest.newBuilder();
+    rules
+        .addRulesBuilder()
+        .setPrincipal("reader")
+        .setHost("*")
+        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+        .setResourceName("exchange.amq.topic")
+        .setPattern(AclPattern.ACL_PATTERN_PREFIX)
+        .setOperation(AclOperation.ACL_OPERATION_READ)
+        .setEffect(AclEffect.ACL_EFFECT_ALLOW);
+    Futures.retry(
+            () -> broker(1).security().addAcls(NodeContexts.anonymous(broker(1)), rules.build()))
+        .join();
+    SessionSpec owned = spec("owned", false, HOUR, Optional.empty());
+    TestSession owner = open(1, reader, owned).subscribe("owned", 1);
+
+    assertFails(Kind.ACCESS_DENIED, () -> open(2, stranger, owned));
+    assertFails(
+        Kind.ACCESS_DENIED, () -> open(2, stranger, SessionSpec.unnamed(1)).subscribe("#", 0));
+    assertFails(
+        Kind.ACCESS_DENIED, () -> open(1, reader, spec("w", true, HOUR, will("a", "b", HOUR))));
+    assertFails(Kind.ACCESS_DENIED, () -> owner.publish("owned", "x"));
+    assertFails(Kind.LIMIT, () -> owner.subscribe("+.".repeat(SessionSpec.WILDCARDS_MAX + 1), 0));
+    assertFails(
+        Kind.LIMIT, () -> open(1, spec("w", true, HOUR, will("a", "b".repeat(200_000), HOUR))));
+    assertFails(
+        Kind.NOT_FOUND,
+        () -> unnamed(1).api.publish(new Message("", "none", null, null, List.of())).join());
+    unnamed(3).publish("owned", "still here");
+    assertThat(owner.until("still here")).hasSize(1);
+  }
+
+  @Test
+  void nothingIsLostOrRepeatedWithQos2WhenTheSessionsNodeAndTheLeaderAreKilled() throws Exception {
+    unnamed(1).publish("crash", "creates the topic");
+    int killed = leaderOfTopic();
+    int other = killed % 3 + 1;
+    TestSession watcher = unnamed(other).acknowledging().subscribe("will.crash", 1);
+    TestSession lost = persistent(killed, "crash").subscribe("crash", 2);
+    open(killed, spec("dead", true, Duration.ZERO, will("will.crash", "died", Duration.ZERO)));
+    lost.api.publishOnce(7, message("crash", "received", 2, false)).join();
+    lost.api.publishOnce(8, message("crash", "sent", 2, false)).join();
+    lost.until("sent");
+    int received = lost.deliveries.getFirst().id();
+    lost.api.received(received);
+    eventually(() -> lost.released.contains(received));
+    TestSession publisher = unnamed(other);
+    opened.removeIf(each -> !List.of(watcher, publisher).contains(each));
+    List<String> values = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
+    List<CompletableFuture<Void>> published = new ArrayList<>();
+    for (String value : values) {
+      published.add(publisher.api.publish(message("crash", value, 1, false)));
+      if (published.size() == 150) {
+        CLUSTER.kill(killed);
+      }
+    }
+    try {
+      Futures.all(published).join();
+      TestSession resumed = persistent(other, "crash").acknowledging();
+      resumed.api.publishOnce(8, message("crash", "sent", 2, false)).join();
+      assertThat(resumed.api.release(8).join()).isTrue();
+      resumed.api.publishOnce(8, message("crash", "id reused", 2, false)).join();
+
+      assertThat(resumed.until("id reused"))
+          .isEqualTo(
+              Stream.of(List.of("sent"), values, List.of("id reused"))
+                  .flatMap(List::stream)
+                  .toList());
+      assertThat(resumed.deliveries.getFirst().id()).isEqualTo(lost.deliveries.get(1).id());
+      assertThat(resumed.released).containsExactly(received);
+
+      List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
+      eventually(
+          () -> {
+            for (SessionSweeper sweeper : impatient) {
+              sweeper.sweepLedShards();
+            }
+            return watcher.values().contains("died");
+          });
+      watcher.publish("will.crash", "end");
+      assertThat(watcher.until("end")).containsExactly("died", "end");
+    } finally {
+      CLUSTER.restart(killed);
+      CLUSTER.awaitLeaders();
+    }
+  }
+
+  /** A sweeper for which a node is gone as soon as it does not respond. */
+  private static SessionSweeper sweeper(int node) {
+    ListenerContext parts = NodeContexts.of(CLUSTER, node);
+    Broker broker = parts.broker();
+    RequestContext own = NodeContexts.anonymous(broker);
+    var routes = new Routes(broker.catalog());
+    var dispatcher = new Dispatcher(parts, _ -> own, routes, new Definitions(broker, routes));
+    Counter unused = new SimpleMeterRegistry().counter("unused");
+    var wills =
+        new Wills(dispatcher.open(new Caller(broker, own, "/"), 0), routes, parts.clock(), unused);
+    var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
+    return new SessionSweeper(broker, own, node, departures, Map.of(), 0);
+  }
+
+  private static int leaderOfTopic() {
+    var replica = CLUSTER.node(1).replica();
+    RaftGroupId group =
+        replica.placement().raftGroupOf(replica.view().topic("exchange.amq.topic").partition(0));
+    return await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> replica.leader(group), Objects::nonNull)
+        .value();
+  }
+
+  private static void assertFails(Kind kind, ThrowingCallable operation) {
+    assertThatThrownBy(operation)
+        .extracting(failure -> GatewayException.from(failure).kind())
+        .isEqualTo(kind);
+  }
+
+  private static Broker broker(int node) {
+    return NodeContexts.of(CLUSTER, node).broker();
+  }
+
+  private static Optional<SessionSpec.Will> will(String key, String value, Duration delay) {
+    return Optional.of(
+        new SessionSpec.Will(message(key, value, 1, false), delay, Optional.empty()));
+  }
+
+  private static SessionSpec spec(
+      String name, boolean clean, Duration expiry, Optional<SessionSpec.Will> will) {
+    return new SessionSpec(name, SessionSpec.Dialect.MQTT, clean, expiry, 20, will);
+  }
+
+  private TestSession unnamed(int node) {
+    return open(node, spec("", true, Duration.ZERO, Optional.empty()));
+  }
+
+  private TestSession persistent(int node, String name) {
+    return open(node, spec(name, false, HOUR, Optional.empty()));
+  }
+
+  private TestSession open(int node, SessionSpec spec) {
+    return open(node, Principal.ANONYMOUS, spec);
+  }
+
+  private TestSession open(int node, Principal principal, SessionSpec spec) {
+    opened.add(new TestSession(CLUSTER, node, principal, spec));
+    return opened.getLast();
+  }
+}
