@@ -1,4 +1,4 @@
-"""Three nodes of Funes or of RabbitMQ that serve AMQP on loopback."""
+"""Starts the servers of a benchmark on loopback, and three nodes of Funes with one listener."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from typing import NamedTuple
 
 from .cluster import Failed
 from .processes import Node, end_leftovers
+from .settings import Places
 
 IDS = (1, 2, 3)
-RABBITMQ = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")
 START_TIMEOUT_S = 180
 
 
 class Nodes(NamedTuple):
-    """`port` is the AMQP port of the first node."""
+    """`port` is the protocol's port on the first node."""
 
     port: int
     pids: list[int]
@@ -61,8 +61,9 @@ def await_logged(node: Node, text: str) -> None:
 
 
 @contextmanager
-def funes_nodes(funes: Path, jdk: Path, heap: str, home: Path, base: int) -> Iterator[Nodes]:
-    env = {"JAVA_HOME": str(jdk), "FUNES_JAVA_OPTS": f"-Xmx{heap}"}
+def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
+    funes, home, base = places.funes, places.work / "funes", places.port_base
+    env = {"JAVA_HOME": str(places.java_home), "FUNES_JAVA_OPTS": f"-Xmx{heap}"}
     with Processes(home) as running:
         config = home / "cluster.yaml"
         config.write_text(
@@ -70,7 +71,7 @@ def funes_nodes(funes: Path, jdk: Path, heap: str, home: Path, base: int) -> Ite
             f"raft-log-keep-bytes: {1 << 29}\nnodes:\n"
             + "".join(
                 f"  - {{id: {i}, host: 127.0.0.1, port: {base + i}, raft-port: {base + 10 + i},"
-                f" amqp-port: {base + 5 + i}}}\n"
+                f" {listener}-port: {base + 5 + i}}}\n"
                 for i in IDS
             )
         )
@@ -87,40 +88,3 @@ def funes_nodes(funes: Path, jdk: Path, heap: str, home: Path, base: int) -> Ite
         if status.returncode != 0:
             raise Failed(f"Funes did not start: {status.stderr.strip()}")
         yield Nodes(base + 6, [node.pid for node in running.nodes])
-
-
-@contextmanager
-def rabbitmq_nodes(home: Path, base: int, ids: Sequence[int] = IDS) -> Iterator[Nodes]:
-    """The nodes have RabbitMQ's default settings and no plugins."""
-    if not RABBITMQ.exists():
-        raise Failed(f"{RABBITMQ} is missing: install Debian's rabbitmq-server")
-    with Processes(home) as running:
-        shared = {"HOME": str(home), "ERL_EPMD_ADDRESS": "127.0.0.1", "ERL_EPMD_PORT": str(base)}
-        running.start("epmd", ["epmd"], shared)
-        (home / "plugins").write_text("[].\n")
-        peers = "".join(
-            f"cluster_formation.classic_config.nodes.{i} = n{i}@localhost\n" for i in ids
-        )
-        for i in ids:
-            config = home / f"n{i}.conf"
-            config.write_text(
-                f"listeners.tcp.1 = 127.0.0.1:{base + 5 + i}\n"
-                "distribution.listener.interface = 127.0.0.1\n"
-                f"cluster_formation.peer_discovery_backend = classic_config\n{peers}"
-            )
-            env = {
-                **shared,
-                "RABBITMQ_NODENAME": f"n{i}@localhost",
-                "RABBITMQ_DIST_PORT": str(base + 10 + i),
-                "RABBITMQ_CONFIG_FILE": str(config),
-                "RABBITMQ_ENABLED_PLUGINS_FILE": str(home / "plugins"),
-                "RABBITMQ_MNESIA_BASE": str(home / "data"),
-                "RABBITMQ_LOGS": "-",
-                "RABBITMQ_LOG_BASE": str(home / "run"),
-                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": "-start_epmd false",
-            }
-            node = running.start(f"rabbitmq-{i}", [str(RABBITMQ)], env)
-            await_logged(node, "Server startup complete")
-            if i != ids[0]:
-                await_logged(running.nodes[1], f"rabbit on node n{i}@localhost up")
-        yield Nodes(base + 6, [node.pid for node in running.nodes[1:]])
