@@ -1,0 +1,150 @@
+package dev.funes.protocols;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.readme.Prerequisite;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each program sends through one node and receives through another. */
+@Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ProtocolsTest {
+  private static final String PYTHON = "/usr/bin/python3 -B -X utf8 ";
+  private static final List<String> PROTOCOLS =
+      List.of("amqp", "grpc", "http", "kafka", "mqtt", "sqs", "stomp");
+
+  @TempDir static Path directory;
+  private static ProcessCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Prerequisite.require(
+        ProcessCluster.CLIENTS,
+        PYTHON + "-c 'import boto3, kafka, paho.mqtt, pika, stomp'",
+        "apt-get install python3-boto3 python3-kafka python3-paho-mqtt python3-pika python3-stomp");
+    cluster = new ProcessCluster(directory);
+    cluster.start();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void everyProtocolReceivesFromEveryProtocol() throws Exception {
+    String all = "amqp-ü grpc-ü http-ü kafka-ü mqtt-ü sqs-ü stomp-ü";
+
+    assertThat(cluster.run(PYTHON + "matrix.py"))
+        .isEqualTo(
+            Stream.concat(
+                    PROTOCOLS.stream().map(name -> "queue " + name + " " + all),
+                    PROTOCOLS.stream()
+                        .map(name -> "topic " + name + " " + all.replace(" sqs-ü", "")))
+                .toList());
+  }
+
+  @Test
+  void boto3UsesQueuesAndTopics() throws Exception {
+    assertThat(cluster.run(PYTHON + "aws_boto3.py"))
+        .containsExactly(
+            "standard <a>&amp; ü</a> </Value> True",
+            "fifo a b",
+            "dead poison",
+            "envelopes us eu",
+            "filtered eu",
+            "error AWS.SimpleQueueService.NonExistentQueue");
+  }
+
+  @Test
+  void theAwsCommandPublishesToAQueue() throws Exception {
+    Prerequisite.require(ProcessCluster.CLIENTS, "test -x /usr/bin/aws", "apt-get install awscli");
+    String url = aws(1, "sqs create-queue --queue-name cli --query QueueUrl");
+    String topic = aws(1, "sns create-topic --name cli --query TopicArn");
+    aws(
+        2,
+        "sns subscribe --topic-arn %s --protocol sqs --notification-endpoint %s"
+                .formatted(topic, topic.replace(":sns:", ":sqs:"))
+            + " --attributes RawMessageDelivery=true");
+
+    aws(3, "sns publish --message hello --topic-arn " + topic);
+
+    assertThat(
+            aws(
+                2,
+                "sqs receive-message --wait-time-seconds 20 --query 'Messages[].Body' --queue-url "
+                    + url))
+        .isEqualTo("hello");
+  }
+
+  @Test
+  void mosquittosClientsGetRetainedAndOfflineMessages() throws Exception {
+    Prerequisite.require(
+        ProcessCluster.CLIENTS, "command -v mosquitto_sub", "apt-get install mosquitto-clients");
+    mosquitto("pub", 1, "-q 1 -r -t rooms/hall -m 21");
+    assertThat(mosquitto("sub", 2, "-V 5 -t 'rooms/+' -C 1 -W 60 -F '%t %p %r'"))
+        .containsExactly("rooms/hall 21 1");
+
+    mosquitto("sub", 1, "-c -i meter -q 2 -t 'meters/#' -E");
+    mosquitto("pub", 2, "-q 2 -t meters/gas/1 -m 7");
+    assertThat(mosquitto("sub", 3, "-c -i meter -q 2 -t unused -C 1 -W 60 -F '%t %p %q'"))
+        .containsExactly("meters/gas/1 7 2");
+  }
+
+  @Test
+  void stompPyUsesTransactionsAndReplies() throws Exception {
+    assertThat(cluster.run(PYTHON + "stomp_patterns.py"))
+        .containsExactly("transaction committed 'a:b\\nc'", "nack committed true", "reply 144");
+  }
+
+  @Test
+  void stompjsConnectsOverWebSocket() throws Exception {
+    Prerequisite.require(
+        ProcessCluster.CLIENTS,
+        "command -v node && test -d node_modules/@stomp",
+        "npm ci in system-tests/" + ProcessCluster.CLIENTS);
+
+    assertThat(
+            cluster.run(
+                "node stomp.js ws://127.0.0.1:%d/ws ws://127.0.0.1:%d/ws"
+                    .formatted(cluster.port(1, "stomp-port"), cluster.port(2, "stomp-port"))))
+        .containsExactly("topic /topic/js.news grüße", "queue 0,255,0,10");
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // leaves two nodes
+  void killingTheLeaderLosesNoAcknowledgedMessage() throws Exception {
+    assertThat(cluster.run(PYTHON + "leader_kill.py"))
+        .containsExactly(
+            "sqs lost []",
+            "sns lost []",
+            "mqtt-session lost []",
+            "mqtt-queue lost []",
+            "stomp lost []");
+  }
+
+  private static String aws(int node, String arguments) throws Exception {
+    String endpoint = "--endpoint-url http://127.0.0.1:" + cluster.port(node, "aws-port");
+    return String.join(
+        "\n", cluster.run("/usr/bin/aws --output text " + endpoint + " " + arguments));
+  }
+
+  private static List<String> mosquitto(String program, int node, String arguments)
+      throws Exception {
+    return cluster.run(
+        "mosquitto_%s -h 127.0.0.1 -p %d %s"
+            .formatted(program, cluster.port(node, "mqtt-port"), arguments));
+  }
+}
