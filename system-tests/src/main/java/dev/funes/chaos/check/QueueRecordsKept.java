@@ -35,7 +35,7 @@ final class QueueRecordsKept implements Check {
     for (Delivered delivery : history.all(Delivered.class)) {
       verdict.count("deliveries", 1);
       if (!delivery.intact() || !facts.lives.containsKey(delivery.id())) {
-        verdict.red(delivery.nanos(), delivery.holder() + " got a record that nobody sent");
+        verdict.red(delivery.nanos(), delivery.holder() + " got a record that was never sent");
       }
     }
     for (Queue queue : Queue.values()) {

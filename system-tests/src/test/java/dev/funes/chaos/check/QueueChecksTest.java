@@ -77,8 +77,8 @@ final class QueueChecksTest {
             new Confirmed(2, 9),
             new Delivered(3, "a", 9, 1, 10, true, true),
             new Settling(4, 9, 10, Action.NACK)),
-        new Fault("C21", "nobody sent", new Delivered(3, "a", 9, 1, 10, true, true)),
-        new Fault("C21", "nobody sent", new Delivered(40, "c", 4, NONE, NONE, false, false)),
+        new Fault("C21", "never sent", new Delivered(3, "a", 9, 1, 10, true, true)),
+        new Fault("C21", "never sent", new Delivered(40, "c", 4, NONE, NONE, false, false)),
         new Fault("C21", "1 unsettled", new Ending(21 * SECOND, Queue.WORK, 1, 0)),
         new Fault(
             "C22",
