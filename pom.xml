@@ -832,7 +832,6 @@
   </build>
 
   <profiles>
-    <!-- Runs only the tests tagged "slow": several processes, long seeded runs, overload. -->
     <profile>
       <!-- Used by system-tests/src/test/kafka-ecosystem/run. -->
       <id>ecosystem</id>
@@ -841,6 +840,15 @@
         <surefire.reportNameSuffix>ecosystem</surefire.reportNameSuffix>
       </properties>
     </profile>
+    <!-- Runs both tiers of tests. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <funes.test.tags>!ecosystem</funes.test.tags>
+      </properties>
+    </profile>
+
+    <!-- Runs only the tests tagged "slow": several processes, long seeded runs, overload. -->
     <profile>
       <id>slow</id>
       <properties>
