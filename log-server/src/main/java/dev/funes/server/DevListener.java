@@ -4,6 +4,7 @@ import dev.funes.broker.ListenerAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An optional listener that every node of a {@link DevCluster} runs.
@@ -23,5 +24,10 @@ public record DevListener(
   /** Creates a listener without settings. */
   public DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {
     this(name, portOfNode, advertisedFirstPort, Map.of());
+  }
+
+  /** Returns what is wrong with an entry of a listener's setting, or null if it is valid. */
+  public static @Nullable String settingProblem(String listener, String setting, String entry) {
+    return ListenerSettings.problem(listener, setting, entry);
   }
 }

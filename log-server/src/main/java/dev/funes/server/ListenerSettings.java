@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that only one listener reads. Each is a list in a node's entry of the configuration
@@ -52,6 +53,16 @@ final class ListenerSettings {
       }
     }
     return settings;
+  }
+
+  /** Returns what is wrong with an entry of a setting, or null if it is valid. */
+  static @Nullable String problem(String listener, String name, String entry) {
+    Setting setting =
+        ALL.stream()
+            .filter(each -> each.listener.equals(listener) && each.name.equals(name))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("no setting " + listener + "-" + name));
+    return setting.isValid.test(entry) ? null : "accepts " + setting.expected;
   }
 
   /** Returns a list whose entries are all valid; an empty one if the key is absent. */

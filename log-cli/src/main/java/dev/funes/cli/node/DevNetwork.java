@@ -1,6 +1,6 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.node.DevListenerPorts.ListenerOptions;
+import dev.funes.cli.node.DevListeners.ListenerOptions;
 import dev.funes.cluster.HostPort;
 import dev.funes.server.DevAddresses;
 import dev.funes.server.DevCluster;
@@ -49,7 +49,7 @@ final class DevNetwork {
               + " 7070.")
   private int port;
 
-  @Mixin private DevListenerPorts listenerPorts;
+  @Mixin private DevListeners listeners;
 
   @Option(
       names = "--bind",
@@ -76,7 +76,7 @@ final class DevNetwork {
 
   /** Returns the listeners that are not disabled. */
   List<ListenerOptions> listeners() {
-    return listenerPorts.enabled();
+    return listeners.enabled();
   }
 
   DevCluster start(Path directory, @Nullable DevSecurity security) throws IOException {
@@ -117,7 +117,8 @@ final class DevNetwork {
               new DevListener(
                   listener.name(),
                   id -> ports.get(id - 1),
-                  Objects.requireNonNullElse(listener.advertisedPort(), 0)));
+                  Objects.requireNonNullElse(listener.advertisedPort(), 0),
+                  listeners.settings(listener.name())));
     }
     return addresses;
   }
@@ -134,6 +135,7 @@ final class DevNetwork {
       requireRange("--advertised-port", advertisedPort, 65_536 - nodes);
     }
     validateListeners();
+    listeners.validateSettings(spec.commandLine());
     requireHost("--bind", bind);
     requireHost("--advertised-host", advertisedHost);
     if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {

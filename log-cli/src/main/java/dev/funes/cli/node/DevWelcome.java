@@ -1,6 +1,6 @@
 package dev.funes.cli.node;
 
-import dev.funes.cli.node.DevListenerPorts.ListenerOptions;
+import dev.funes.cli.node.DevListeners.ListenerOptions;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevSecurity;
 import java.io.IOException;
@@ -37,8 +37,8 @@ final class DevWelcome {
         security == null
             ? DevProfile.export(local(addresses.getFirst()), environment)
             : DevProfile.export(security, environment);
-    List<String> kafka = addresses(DevListenerPorts.KAFKA);
-    List<String> http = addresses(DevListenerPorts.HTTP);
+    List<String> kafka = addresses(DevListeners.KAFKA);
+    List<String> http = addresses(DevListeners.HTTP);
     String securityLines = security == null ? "" : DevProfile.write(security, addresses, kafka);
     return """
         %d node%s up: %s
@@ -66,18 +66,15 @@ final class DevWelcome {
   private String kafkaLine(List<String> servers) {
     return servers.isEmpty()
         ? ""
-        : "Kafka bootstrap servers: "
-            + String.join(",", servers)
-            + note(DevListenerPorts.KAFKA)
-            + "\n";
+        : "Kafka bootstrap servers: " + String.join(",", servers) + note(DevListeners.KAFKA) + "\n";
   }
 
   private String urlLines() {
-    return urlLine("RabbitMQ clients", DevListenerPorts.AMQP, "amqp", "amqps")
-        + urlLine("SQS and SNS endpoint", DevListenerPorts.AWS, "http", "https")
-        + urlLine("MQTT clients", DevListenerPorts.MQTT, "mqtt", "mqtts")
-        + urlLine("STOMP clients", DevListenerPorts.STOMP, "stomp", "stomp+ssl")
-        + urlLine("Console and HTTP API", DevListenerPorts.HTTP, "http", "https");
+    return urlLine("RabbitMQ clients", DevListeners.AMQP, "amqp", "amqps")
+        + urlLine("SQS and SNS endpoint", DevListeners.AWS, "http", "https")
+        + urlLine("MQTT clients", DevListeners.MQTT, "mqtt", "mqtts")
+        + urlLine("STOMP clients", DevListeners.STOMP, "stomp", "stomp+ssl")
+        + urlLine("Console and HTTP API", DevListeners.HTTP, "http", "https");
   }
 
   private String urlLine(String label, String listener, String scheme, String secureScheme) {

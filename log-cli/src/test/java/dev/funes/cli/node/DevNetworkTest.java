@@ -47,6 +47,24 @@ class DevNetworkTest {
   }
 
   @Test
+  void settingsReachTheirListeners() throws IOException {
+    DevNetwork network =
+        parse("--allowed-origin=http://localhost:3000", "--aws-allowed-url=http://localhost:8080/");
+
+    assertThat(network.addresses(true).listeners())
+        .filteredOn(listener -> !listener.settings().isEmpty())
+        .extracting(listener -> listener.name() + listener.settings())
+        .containsExactly(
+            "aws{allowed-urls=[http://localhost:8080/]}",
+            "mqtt{allowed-origins=[http://localhost:3000]}",
+            "stomp{allowed-origins=[http://localhost:3000]}");
+    assertThatThrownBy(() -> parse("--allowed-origin=localhost"))
+        .hasMessageStartingWith("--allowed-origin accepts origins such as");
+    assertThatThrownBy(() -> parse("--aws-allowed-url=*"))
+        .hasMessageStartingWith("--aws-allowed-url accepts URLs such as");
+  }
+
+  @Test
   void overlappingPortsAreRejected() {
     assertThatThrownBy(() -> parse("--kafka-port=8000", "--http-port=8002"))
         .hasMessageStartingWith("--http-port: the ports from 8002 overlap those of --kafka-port");

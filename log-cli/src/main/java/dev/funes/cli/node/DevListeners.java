@@ -1,13 +1,18 @@
 package dev.funes.cli.node;
 
+import dev.funes.server.DevListener;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
-/** The options of {@code funes dev} that set the ports of the optional listeners. */
-final class DevListenerPorts {
+/** The options of {@code funes dev} for the optional listeners. */
+final class DevListeners {
   static final String KAFKA = "kafka";
   static final String HTTP = "http";
   static final String AMQP = "amqp";
@@ -21,6 +26,11 @@ final class DevListenerPorts {
   private static final int AWS_PORT_DEFAULT = 9324;
   private static final int MQTT_PORT_DEFAULT = 1883;
   private static final int STOMP_PORT_DEFAULT = 61613;
+
+  private static final String ORIGIN_OPTION = "--allowed-origin";
+  private static final String URL_OPTION = "--aws-allowed-url";
+  private static final String ORIGINS = "allowed-origins";
+  private static final String URLS = "allowed-urls";
 
   private static final String BEFORE_DEFAULT =
       " The other nodes use the following ports. 0 disables the listener. Default: ";
@@ -102,6 +112,41 @@ final class DevListenerPorts {
       paramLabel = "PORT",
       description = "Like --advertised-port, for HTTP clients. Default: --http-port.")
   private @Nullable Integer httpAdvertisedPort;
+
+  @Option(
+      names = ORIGIN_OPTION,
+      paramLabel = "ORIGIN",
+      description =
+          "Let web pages of this origin, such as http://localhost:3000, use MQTT and STOMP over WebSocket. May be repeated.")
+  private List<String> origins = new ArrayList<>();
+
+  @Option(
+      names = URL_OPTION,
+      paramLabel = "URL",
+      description = "Let SNS subscriptions call URLs under this prefix. May be repeated.")
+  private List<String> urls = new ArrayList<>();
+
+  Map<String, List<String>> settings(String listener) {
+    return switch (listener) {
+      case MQTT, STOMP -> Map.of(ORIGINS, origins);
+      case AWS -> Map.of(URLS, urls);
+      default -> Map.of();
+    };
+  }
+
+  void validateSettings(CommandLine commandLine) {
+    origins.forEach(
+        each ->
+            require(commandLine, ORIGIN_OPTION, DevListener.settingProblem(MQTT, ORIGINS, each)));
+    urls.forEach(
+        each -> require(commandLine, URL_OPTION, DevListener.settingProblem(AWS, URLS, each)));
+  }
+
+  private static void require(CommandLine commandLine, String option, @Nullable String problem) {
+    if (problem != null) {
+      throw new ParameterException(commandLine, option + " " + problem);
+    }
+  }
 
   List<ListenerOptions> enabled() {
     return Stream.of(
