@@ -17,8 +17,15 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +113,32 @@ class StompSecurityTest {
     assertThat(open("quinn").rejected(CONNECT)).contains("quinn");
   }
 
+  @Test
+  void webSocketWorksInsideTls() throws Exception {
+    CompletableFuture<String> response = new CompletableFuture<>();
+    WebSocket.Listener listener =
+        new WebSocket.Listener() {
+          @Override
+          public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+            response.complete(text.toString());
+            return response;
+          }
+        };
+    try (HttpClient http = HttpClient.newBuilder().sslContext(tls(certificate("admin"))).build()) {
+      WebSocket socket =
+          http.newWebSocketBuilder()
+              .buildAsync(URI.create("wss://localhost:" + port()), listener)
+              .get();
+      try {
+        socket.sendText("CONNECT\naccept-version:1.2\n\n\0", true).get();
+        assertThat(response.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
+            .startsWith("CONNECTED");
+      } finally {
+        socket.abort();
+      }
+    }
+  }
+
   private static void allow(Operation operation, ResourceType type) {
     admin.security().addRules(List.of(AccessRule.allow("carl", operation, type, "orders")));
   }
@@ -115,17 +148,22 @@ class StompSecurityTest {
   }
 
   private TestClient open(String user) throws IOException {
-    return open(
-        SslContextBuilder.forClient()
-            .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
+    return open(certificate(user));
   }
 
   private TestClient open(SslContextBuilder builder) throws IOException {
-    var tls =
-        (JdkSslContext)
-            builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile()).build();
-    clients.add(new TestClient(tls.context().getSocketFactory().createSocket("localhost", port())));
+    clients.add(new TestClient(tls(builder).getSocketFactory().createSocket("localhost", port())));
     return clients.getLast();
+  }
+
+  private static SslContextBuilder certificate(String user) {
+    return SslContextBuilder.forClient()
+        .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile());
+  }
+
+  private static SSLContext tls(SslContextBuilder builder) throws IOException {
+    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
+    return ((JdkSslContext) builder.build()).context();
   }
 
   private static int port() {

@@ -2,6 +2,7 @@ package dev.funes.stomp.message;
 
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
 import dev.funes.stomp.frame.Rejections;
 import java.util.Optional;
@@ -31,9 +32,6 @@ public record Destination(Type type, String exchange, String key) {
       this.prefix = prefix;
     }
   }
-
-  /** How a reply address of the gateway names a topic. */
-  private static final String TOPIC_ADDRESS = TopicSession.EXCHANGE + "/";
 
   /** Throws INVALID if the text is no destination. */
   public static Destination parse(String text) {
@@ -78,16 +76,16 @@ public record Destination(Type type, String exchange, String key) {
 
   /** Returns the destination that reaches a reply address of any protocol. */
   static Destination ofReplyAddress(String address) {
-    return address.startsWith(TOPIC_ADDRESS)
-        ? new Destination(
-            Type.TOPIC, TopicSession.EXCHANGE, address.substring(TOPIC_ADDRESS.length()))
+    String topicKey = TopicAddress.routingKey(address);
+    return topicKey != null
+        ? new Destination(Type.TOPIC, TopicSession.EXCHANGE, topicKey)
         : new Destination(Type.REPLY_QUEUE, "", address);
   }
 
   /** Returns the key with which other protocols reach it through the default exchange. */
   String replyAddress() {
     return switch (type) {
-      case TOPIC -> TOPIC_ADDRESS + key;
+      case TOPIC -> TopicAddress.of(key);
       case EXCHANGE -> text();
       default -> key;
     };
