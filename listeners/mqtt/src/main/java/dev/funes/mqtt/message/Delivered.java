@@ -1,6 +1,7 @@
 package dev.funes.mqtt.message;
 
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.record.Header;
@@ -13,6 +14,7 @@ import io.netty.handler.codec.mqtt.MqttProperties.StringProperty;
 import io.netty.handler.codec.mqtt.MqttProperties.UserProperty;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a message, which any protocol may have written, its MQTT topic and properties. */
@@ -68,35 +70,35 @@ public final class Delivered {
   }
 
   private void addHeaders() {
-    if (hasNote(HeaderNames.UTF8) && Texts.isUtf8(payload(message))) {
+    if (hasNote(Notes.UTF8) && Texts.isUtf8(payload(message))) {
       properties.add(new IntegerProperty(MqttProperties.PAYLOAD_FORMAT_INDICATOR, 1));
     }
-    boolean needsType = !hasNote(HeaderNames.UNTYPED);
+    boolean needsType = !hasNote(Notes.UNTYPED);
     for (Header header : message.headers()) {
       String name = header.name();
       if (needsType && name.equals(MessageHeaders.CONTENT_TYPE)) {
         needsType = false;
         addText(MqttProperties.CONTENT_TYPE, Texts.decode(header.value()));
-      } else if (!name.startsWith(HeaderNames.RESERVED_PREFIX)
+      } else if (!name.startsWith(MessageHeaders.RESERVED_PREFIX)
           || name.equals(MessageHeaders.MESSAGE_ID)) {
         addUserProperty(name, header.value());
       }
     }
     if (message.key() != null) {
-      addUserProperty(HeaderNames.KEY, message.key());
+      addUserProperty(MessageHeaders.KEY, message.key());
     }
   }
 
   private void addRequest() {
     String requester = ReplyAddress.of(message.headers());
-    String address = requester != null ? requester : text(message, HeaderNames.REPLY_TO);
+    String address = requester != null ? requester : text(message, MessageHeaders.REPLY_TO);
     if (address != null) {
       String key = TopicAddress.routingKey(address);
       String topic = key == null ? Topics.QUEUE + address : Topics.swap(key);
       boolean valid = !Topics.hasWildcard(topic) && Topics.problem(topic) == null;
       addText(MqttProperties.RESPONSE_TOPIC, valid ? topic : null);
     }
-    byte[] correlation = value(message, HeaderNames.CORRELATION_ID);
+    byte[] correlation = value(message, MessageHeaders.CORRELATION_ID);
     if (correlation != null && correlation.length > Texts.BYTES_MAX) {
       omitted++;
     } else if (correlation != null) {
@@ -105,10 +107,10 @@ public final class Delivered {
   }
 
   private void addExpiry(long nowMillis) {
-    String time = text(message, MessageHeaders.EXPIRES_AT);
-    if (time != null && time.matches("\\d{1,18}")) {
-      long seconds =
-          Math.clamp(Math.ceilDiv(Long.parseLong(time) - nowMillis, 1_000), 1, EXPIRY_SECONDS_MAX);
+    OptionalLong millis =
+        MessageTimes.millisLeft(value(message, MessageHeaders.EXPIRES_AT), nowMillis);
+    if (millis.isPresent()) {
+      long seconds = Math.clamp(Math.ceilDiv(millis.getAsLong(), 1_000), 1, EXPIRY_SECONDS_MAX);
       properties.add(
           new IntegerProperty(MqttProperties.PUBLICATION_EXPIRY_INTERVAL, (int) seconds));
     }
@@ -135,8 +137,7 @@ public final class Delivered {
     return message.headers().stream()
         .anyMatch(
             header ->
-                header.name().equals(HeaderNames.NOTE)
-                    && note.equals(Texts.decode(header.value())));
+                header.name().equals(Notes.HEADER) && note.equals(Texts.decode(header.value())));
   }
 
   private static @Nullable String text(Message message, String name) {

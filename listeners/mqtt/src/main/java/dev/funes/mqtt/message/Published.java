@@ -103,14 +103,14 @@ public final class Published {
       if (!Texts.isUtf8(payload)) {
         throw Reason.PAYLOAD_FORMAT_INVALID.error("the payload is marked as UTF-8, but is not");
       }
-      add(HeaderNames.NOTE, HeaderNames.UTF8);
+      add(Notes.HEADER, Notes.UTF8);
     }
     String type = Props.text(properties, MqttProperties.CONTENT_TYPE);
     if (type != null) {
       add(MessageHeaders.CONTENT_TYPE, valid("the Content Type", type));
     } else if (Props.user(properties).stream()
         .anyMatch(pair -> pair.key.equals(MessageHeaders.CONTENT_TYPE))) {
-      add(HeaderNames.NOTE, HeaderNames.UNTYPED);
+      add(Notes.HEADER, Notes.UNTYPED);
     }
   }
 
@@ -119,14 +119,14 @@ public final class Published {
     if (topic != null) {
       Topics.requireName("response topic", topic);
       add(
-          HeaderNames.REPLY_TO,
+          MessageHeaders.REPLY_TO,
           topic.startsWith(Topics.QUEUE)
               ? topic.substring(Topics.QUEUE.length())
               : TopicAddress.of(Topics.swap(topic)));
     }
     byte[] correlation = Props.binary(properties, MqttProperties.CORRELATION_DATA);
     if (correlation != null) {
-      headers.add(new Header(HeaderNames.CORRELATION_ID, correlation));
+      headers.add(new Header(MessageHeaders.CORRELATION_ID, correlation));
     }
   }
 
@@ -140,9 +140,9 @@ public final class Published {
     for (StringPair pair : pairs) {
       String name = valid("the name of a user property", pair.key);
       String value = valid("the value of a user property", pair.value);
-      if (name.equals(HeaderNames.KEY)) {
+      if (name.equals(MessageHeaders.KEY)) {
         key = value.getBytes(UTF_8);
-      } else if (name.startsWith(HeaderNames.RESERVED_PREFIX)
+      } else if (name.startsWith(MessageHeaders.RESERVED_PREFIX)
           && !name.equals(MessageHeaders.MESSAGE_ID)) {
         throw Reason.IMPLEMENTATION_SPECIFIC_ERROR.error(
             "the user property '%s' has the reserved prefix 'funes-'"

@@ -1,0 +1,174 @@
+package dev.funes.mqtt;
+
+import static dev.funes.mqtt.RawClient.connect;
+import static dev.funes.mqtt.RawClient.message;
+import static dev.funes.mqtt.RawClient.persistent;
+import static dev.funes.mqtt.RawClient.withWill;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.QuotaLimits;
+import dev.funes.server.testing.FunesCluster;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLSocketFactory;
+import org.eclipse.paho.client.mqttv3.MqttClient;
+import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
+import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** TLS, logins, access rules and quotas. */
+class MqttSecurityTest {
+  @RegisterExtension
+  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("mqtt");
+
+  private static final String PASSWORD = "a long enough password";
+  private static final String TOPICS = "exchange.amq.topic";
+
+  private static Admin admin;
+
+  private final List<RawClient> clients = new ArrayList<>();
+
+  @BeforeAll
+  static void openAdmin() {
+    admin =
+        Admin.open(
+            ClientConfig.builder()
+                .servers(cluster.addresses())
+                .tls(cluster.caFile())
+                .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
+                .requestTimeout(RawClient.PATIENCE)
+                .build());
+  }
+
+  @AfterAll
+  static void closeAdmin() {
+    admin.close();
+  }
+
+  @AfterEach
+  void disconnect() {
+    clients.forEach(RawClient::close);
+  }
+
+  @Test
+  void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
+    admin.security().createUser("paula", PASSWORD);
+    SSLSocketFactory tls = tls(SslContextBuilder.forClient());
+    try (RawClient plaintext = new RawClient(cluster.address("mqtt", 1))) {
+      assertThat(plaintext.send(login(PASSWORD).build()).rest()).isEmpty();
+    }
+    assertThat(socket(tls).tryConnect(connect(""))).startsWith("86");
+    assertThat(socket(tls).tryConnect(login("wrong").protocolVersion(MqttVersion.MQTT_3_1_1)))
+        .isEqualTo("04");
+
+    RawClient client = socket(tls).connected(login(PASSWORD));
+    admin.security().deleteUser("paula");
+
+    assertThat(client.error()).isEqualTo("87 the credential has expired or was revoked");
+  }
+
+  @Test
+  void aCertificateWorksOverWebSocket() throws Exception {
+    MqttConnectOptions options = new MqttConnectOptions();
+    options.setSocketFactory(certificate("admin"));
+    RawClient watcher = socket(certificate("admin")).connected(connect("")).subscribe(0, "secure");
+
+    try (var client =
+        new MqttClient("wss://" + cluster.address("mqtt", 1), "web", new MemoryPersistence())) {
+      client.connect(options);
+      client.publish("secure", "hello".getBytes(UTF_8), 1, false);
+      client.disconnect();
+    }
+
+    assertThat(watcher.bodies(1)).containsExactly("hello");
+  }
+
+  @Test
+  void accessRulesApplyToEachOperation() throws Exception {
+    SSLSocketFactory carl = certificate("carl");
+    socket(certificate("admin")).connected(persistent("taken")).subscribe(1, "$queue/jobs");
+    RawClient client = socket(carl).connected(connect(""));
+
+    assertThat(socket(carl).tryConnect(withWill(connect(""), "a"))).startsWith("87");
+    assertThat(client.tryPublish("a", "", false)).startsWith("87");
+    assertThat(client.tryPublish("$queue/jobs", "", false))
+        .startsWith("87")
+        .isEqualTo(client.tryPublish("$queue/none", "", false).replace("none", "jobs"));
+    assertThat(client.trySubscribe(1, "a", "$share/g/a", "$queue/jobs", "$queue/none"))
+        .containsOnly(0x87);
+
+    allow("carl", Operation.READ, TOPICS);
+    allow("carl", Operation.WRITE, TOPICS);
+    assertThat(client.subscribe(1, "a").publish("a", "allowed").bodies(1))
+        .containsExactly("allowed");
+    assertThat(socket(carl).tryConnect(persistent("taken"))).startsWith("87");
+
+    admin.security().removeRules(List.of(AccessRuleFilter.ALL.withPrincipal("carl")), false);
+    socket(certificate("admin")).connected(connect("")).publish("a", "secret");
+    assertThat(client.rest()).map(RawClient::outcome).singleElement().asString().startsWith("87");
+  }
+
+  @Test
+  void quotasLimitConnectionsAndDelayAFastPublisher() throws Exception {
+    allow("quinn", Operation.WRITE, TOPICS);
+    admin
+        .security()
+        .alterQuota("quinn", QuotaLimits.NONE.withConnections(1).withProduceBytesPerSecond(1024));
+    RawClient client = socket(certificate("quinn")).connected(connect(""));
+    assertThat(socket(certificate("quinn")).tryConnect(connect(""))).startsWith("97");
+
+    client.publish("q", "x".repeat(500_000)).send(message("q", "waits", 1, false, 100));
+    RawClient other = socket(certificate("admin")).connected(connect(""));
+    other.publish("q", "passes");
+    assertThat(client.ping()).isZero();
+
+    admin.security().alterQuota("quinn", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
+    assertThat(RawClient.outcome(client.next(MqttMessageType.PUBACK))).isEqualTo("00");
+  }
+
+  private static ConnectBuilder login(String password) {
+    return connect("").username("paula").password(password.getBytes(UTF_8));
+  }
+
+  private static void allow(String user, Operation operation, String topic) {
+    admin
+        .security()
+        .addRules(List.of(AccessRule.allow(user, operation, ResourceType.TOPIC, topic)));
+  }
+
+  private RawClient socket(SSLSocketFactory tls) throws IOException {
+    URI uri = URI.create("tcp://" + cluster.address("mqtt", 1));
+    clients.add(new RawClient(tls.createSocket(uri.getHost(), uri.getPort())));
+    return clients.getLast();
+  }
+
+  private static SSLSocketFactory certificate(String user) throws IOException {
+    return tls(
+        SslContextBuilder.forClient()
+            .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
+  }
+
+  private static SSLSocketFactory tls(SslContextBuilder builder) throws IOException {
+    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
+    return ((JdkSslContext) builder.build()).context().getSocketFactory();
+  }
+}

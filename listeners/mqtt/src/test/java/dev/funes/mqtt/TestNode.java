@@ -1,0 +1,68 @@
+package dev.funes.mqtt;
+
+import dev.funes.client.ClientConfig;
+import dev.funes.server.testing.FunesCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** One node that test classes share. It closes the raw clients of a test after it. */
+final class TestNode implements BeforeAllCallback, AfterEachCallback {
+  private final List<RawClient> clients = new ArrayList<>();
+  private FunesCluster cluster;
+
+  private record Running(FunesCluster cluster, ExtensionContext context) implements AutoCloseable {
+    @Override
+    public void close() {
+      cluster.afterAll(context);
+    }
+  }
+
+  /** Returns a name that no other test uses. */
+  static String unique() {
+    return "t" + UUID.randomUUID().toString().substring(0, 8);
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    ExtensionContext root = context.getRoot();
+    ExtensionContext.Store store = root.getStore(ExtensionContext.Namespace.GLOBAL);
+    if (store.get(Running.class) == null) {
+      FunesCluster node = FunesCluster.ofNodes(1).withListener("mqtt");
+      node.beforeAll(root);
+      store.put(Running.class, new Running(node, root));
+    }
+    cluster = store.get(Running.class, Running.class).cluster();
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    clients.forEach(RawClient::close);
+    clients.clear();
+  }
+
+  String address() {
+    return cluster.address("mqtt", 1);
+  }
+
+  ClientConfig nativeConfig() {
+    return ClientConfig.builder()
+        .servers(cluster.addresses())
+        .requestTimeout(RawClient.PATIENCE)
+        .build();
+  }
+
+  /** Opens a socket, without a CONNECT. */
+  RawClient socket() {
+    clients.add(new RawClient(address()));
+    return clients.getLast();
+  }
+
+  /** Connects with MQTT 5 and a clean session. */
+  RawClient client() {
+    return socket().connected(RawClient.connect(""));
+  }
+}
