@@ -12,6 +12,7 @@ import java.util.Map;
 /** Resolves the imports and type names of a Protobuf file, and checks it. */
 final class ProtoLinker {
   private static final int FULL_NAME_CHARS_MAX = 500;
+  private static final int RANGES_MAX = 1000;
 
   private ProtoLinker() {}
 
@@ -68,6 +69,11 @@ final class ProtoLinker {
               + " is longer than "
               + FULL_NAME_CHARS_MAX
               + " characters");
+    }
+    if (type.getReservedRangeCount() + type.getReservedNameCount() + type.getExtensionRangeCount()
+        > RANGES_MAX) {
+      throw new InvalidSchemaException(
+          name + " has more than " + RANGES_MAX + " reserved names and ranges");
     }
     for (FieldDescriptorProto field : type.getFieldList()) {
       int number = field.getNumber();
