@@ -1,5 +1,14 @@
 package dev.funes.kafka.log;
 
+import dev.funes.replication.node.Replica;
+import dev.funes.broker.schema.TopicValues;
+import dev.funes.cluster.Topic;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.FeatureLevel;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.concurrent.ForkJoinPool;
+
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -144,6 +153,18 @@ class TopicSchemasTest {
   }
 
   @Test
+void aRejectionUnderOldMetadataIsCheckedAgain() {
+  String name = topic("amounts");
+  Replica replica = CLUSTER.node(1).replica();
+  Topic stale = replica.view().topic(name);
+  register(0, "anything", SchemaType.SCHEMA_TYPE_JSON, "{}");
+  setSubject(name, "anything");
+  var values = new TopicValues(Routing.of(replica, Runnable::run, FeatureLevel.SCHEMAS), new SimpleMeterRegistry(), ForkJoinPool.commonPool());
+
+  assertThat(eventually().ignoreExceptions().until(() -> values.batch(stale, batch(-1, 0, BAD)).join(), Objects::nonNull)).isEmpty();
+}
+
+@Test
   void producersContinueAfterARejection() throws Exception {
     String topic = topic("amounts");
     try (Producer producer = Producer.open(LOG.config())) {
@@ -331,7 +352,7 @@ class TopicSchemasTest {
         .until(
             () ->
                 CLUSTER.nodes().stream()
-                    .allMatch(node -> node.replica().view().topic(topic).schemaSubject() != null));
+                    .allMatch(node -> subject.equals(node.replica().view().topic(topic).schemaSubject())));
   }
 
   private static long producerId() {
