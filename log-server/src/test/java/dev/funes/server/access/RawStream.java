@@ -4,6 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import dev.funes.proto.v1.Error;
+import dev.funes.server.grpc.transport.ErrorMapping;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -16,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A call of any RPC that the client keeps open and never retries. */
 final class RawStream extends ClientCall.Listener<Message> {
@@ -23,6 +26,8 @@ final class RawStream extends ClientCall.Listener<Message> {
   private final Message prototype;
   private final BlockingQueue<Message> responses = new LinkedBlockingQueue<>();
   private final CompletableFuture<Status> status = new CompletableFuture<>();
+
+  private volatile @Nullable Error error;
 
   /** Sends the first request, which is given in protobuf's text format. */
   @SuppressWarnings("unchecked") // Every method has protobuf messages.
@@ -58,6 +63,7 @@ final class RawStream extends ClientCall.Listener<Message> {
 
   @Override
   public void onClose(Status end, Metadata trailers) {
+    error = ErrorMapping.detail(end.asRuntimeException(trailers));
     status.complete(end);
   }
 
@@ -76,6 +82,12 @@ final class RawStream extends ClientCall.Listener<Message> {
   String end() {
     Status end = status.orTimeout(SecureClients.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     return end.getCode() + ": " + end.getDescription();
+  }
+
+  /** The code of the error with which the call has ended; empty if there is none. */
+  String errorCode() {
+    Error known = error;
+    return known == null ? "" : known.getCode().name();
   }
 
   boolean isOpen() {

@@ -226,7 +226,7 @@ final class SchemaRegistryTest {
             .orElseThrow();
     RawStream stream = new RawStream(clients.channel(user, 1), method, request);
     try {
-      return stream.next();
+      return stream.next() + stream.errorCode();
     } finally {
       stream.cancel();
     }

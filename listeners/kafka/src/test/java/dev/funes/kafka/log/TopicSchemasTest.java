@@ -1,20 +1,13 @@
 package dev.funes.kafka.log;
 
-import dev.funes.replication.node.Replica;
-import dev.funes.broker.schema.TopicValues;
-import dev.funes.cluster.Topic;
-import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
-
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.util.concurrent.ForkJoinPool;
-
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.schema.TopicValues;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
 import dev.funes.client.ErrorCode;
@@ -24,6 +17,8 @@ import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueConsumer;
 import dev.funes.client.QueueSettings;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.EncodeValuesRequest;
@@ -39,11 +34,13 @@ import dev.funes.proto.v1.TopicSchema;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
+import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +51,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -153,18 +151,26 @@ class TopicSchemasTest {
   }
 
   @Test
-void aRejectionUnderOldMetadataIsCheckedAgain() {
-  String name = topic("amounts");
-  Replica replica = CLUSTER.node(1).replica();
-  Topic stale = replica.view().topic(name);
-  register(0, "anything", SchemaType.SCHEMA_TYPE_JSON, "{}");
-  setSubject(name, "anything");
-  var values = new TopicValues(Routing.of(replica, Runnable::run, FeatureLevel.SCHEMAS), new SimpleMeterRegistry(), ForkJoinPool.commonPool());
+  void aRejectionUnderOldMetadataIsCheckedAgain() {
+    String name = topic("amounts");
+    Replica replica = CLUSTER.node(1).replica();
+    Topic stale = replica.view().topic(name);
+    register(0, "anything", SchemaType.SCHEMA_TYPE_JSON, "{}");
+    setSubject(name, "anything");
+    var values =
+        new TopicValues(
+            Routing.of(replica, Runnable::run, FeatureLevel.SCHEMAS),
+            new SimpleMeterRegistry(),
+            ForkJoinPool.commonPool());
 
-  assertThat(eventually().ignoreExceptions().until(() -> values.batch(stale, batch(-1, 0, BAD)).join(), Objects::nonNull)).isEmpty();
-}
+    assertThat(
+            eventually()
+                .ignoreExceptions()
+                .until(() -> values.batch(stale, batch(-1, 0, BAD)).join(), Objects::nonNull))
+        .isEmpty();
+  }
 
-@Test
+  @Test
   void producersContinueAfterARejection() throws Exception {
     String topic = topic("amounts");
     try (Producer producer = Producer.open(LOG.config())) {
@@ -271,7 +277,7 @@ void aRejectionUnderOldMetadataIsCheckedAgain() {
           """
       AVRO | {'type':'record','name':'R','fields':[{'name':'n','type':['null','int']}]} | {"n":#} | json.n == 2
       PROTOBUF | syntax = 'proto3'; message R { int64 n = 1; } | {"n":#} | json.n == 2
-      XSD | <s:schema xmlns:s='http://www.w3.org/2001/XMLSchema'><s:element name='r'><s:complexType><s:sequence><s:element name='n' type='s:int'/></s:sequence></s:complexType></s:element></s:schema> | <r><n>#</n></r> | json.r.n == 2
+      XSD | <s:schema xmlns:s='http://www.w3.org/2001/XMLSchema'><s:element name='r'><s:complexType><s:sequence><s:element name='n' type='s:int'/></s:sequence></s:complexType></s:element></s:schema> | <r><n>#</n></r> | json.n == 2
       """)
   void fetchesAndQueuesFilterOnDecodedFields(
       String type, String schema, String value, String filter) {
@@ -352,7 +358,9 @@ void aRejectionUnderOldMetadataIsCheckedAgain() {
         .until(
             () ->
                 CLUSTER.nodes().stream()
-                    .allMatch(node -> subject.equals(node.replica().view().topic(topic).schemaSubject())));
+                    .allMatch(
+                        node ->
+                            subject.equals(node.replica().view().topic(topic).schemaSubject())));
   }
 
   private static long producerId() {
