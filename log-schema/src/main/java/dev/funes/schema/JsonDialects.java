@@ -57,7 +57,7 @@ final class JsonDialects {
               keywords.putAll(draft.getKeywords());
               keywords
                   .keySet()
-                  .removeAll(Set.of("contentEncoding", "contentMediaType", "notAllowed"));
+                  .removeAll(Set.of("contentEncoding", "contentMediaType", "notAllowed", "id"));
               keywords.put("pattern", new Replacement("pattern"));
               keywords.put("uniqueItems", new Replacement("uniqueItems"));
               keywords.put("const", new Replacement("const"));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParserFactory;
@@ -23,6 +24,7 @@ import org.xml.sax.helpers.DefaultHandler;
 final class XmlInput {
   static final String LOCALE = "http://apache.org/xml/properties/locale";
 
+  private static final int LANGUAGE_CHARS_MAX = 100;
   private static final String NO_DOCTYPE = "http://apache.org/xml/features/disallow-doctype-decl";
 
   private XmlInput() {}
@@ -37,11 +39,26 @@ final class XmlInput {
       factory.setIgnoringComments(true);
       var builder = factory.newDocumentBuilder();
       builder.setErrorHandler(new DefaultHandler());
-      return builder.parse(new InputSource(new StringReader(text))).getDocumentElement();
+      Element root = builder.parse(new InputSource(new StringReader(text))).getDocumentElement();
+      checkLanguages(root);
+      return root;
     } catch (SAXException e) {
       throw new InvalidSchemaException(describe(e));
     } catch (IOException | ParserConfigurationException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  /** The JDK checks a language tag in quadratic time. */
+  private static void checkLanguages(Element element) {
+    if (element.getAttributeNS(XMLConstants.XML_NS_URI, "lang").length() > LANGUAGE_CHARS_MAX) {
+      throw new InvalidSchemaException(
+          "xml:lang is longer than " + LANGUAGE_CHARS_MAX + " characters");
+    }
+    for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+      if (node instanceof Element child) {
+        checkLanguages(child);
+      }
     }
   }
 

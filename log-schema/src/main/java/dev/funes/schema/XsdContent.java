@@ -133,10 +133,11 @@ final class XsdContent {
   }
 
   private void countStates(BitSet first) {
+    long distinct = symbols.stream().distinct().count();
     Set<BitSet> states = new HashSet<>(Set.of(first));
     for (var pending = new ArrayDeque<>(states); !pending.isEmpty(); ) {
       // The JDK compares every pair of symbols in every state.
-      budget.spend(1 + symbols.size() + (long) symbols.size() * symbols.size() / 500);
+      budget.spend(1 + symbols.size() + distinct * distinct / 60);
       IdentityHashMap<Element, BitSet> next = new IdentityHashMap<>();
       pending.remove().stream()
           .forEach(

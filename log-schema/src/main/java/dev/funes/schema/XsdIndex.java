@@ -20,6 +20,10 @@ import org.w3c.dom.Element;
 final class XsdIndex {
   private static final int UNION_MEMBERS_MAX = 200;
 
+  /** The only built-in type that the JDK checks with a pattern. */
+  private static final XsdPattern LANGUAGE =
+      new XsdPattern(RegexTree.parse("[a-zA-Z]{1,8}(-[a-zA-Z0-9]{1,8})*", true), new HashMap<>());
+
   /** The facets that a text may be checked against. A pattern is listed once for each use. */
   private static final class Facets {
     final List<XsdPattern> patterns = new ArrayList<>();
@@ -49,6 +53,9 @@ final class XsdIndex {
         contents.put(element, XsdContent.check(element, components, budget));
       }
     }
+    var language = new Facets();
+    language.patterns.add(LANGUAGE);
+    facets.put("type language", new ArrayList<>(List.of(language)));
     Set<String> known = new HashSet<>();
     for (Element element : components.all()) {
       String name = element.getAttribute("name").strip();
@@ -145,6 +152,9 @@ final class XsdIndex {
         Element target = walk.components().find(kind, element, name);
         if (target != null) {
           collect(target, found, walk, depth + 1);
+        } else if (name.equals("language") || name.endsWith(":language")) {
+          found.count++;
+          found.patterns.add(LANGUAGE);
         }
       }
     }

@@ -48,7 +48,7 @@ class JsonSchemaTest {
 
   @Test
   void boundsValues() {
-    Schema schema = parse(JSON, "{'multipleOf':0.1}");
+    Schema schema = parse(JSON, "{'id':'old','multipleOf':0.1}");
     rejectsValue(schema, "1e999999999", "more than 1000 digits");
     rejectsValue(schema, "1".repeat(2000), "1000");
     rejectsValue(schema, "[".repeat(100_000), "deeper than 64");

@@ -63,6 +63,13 @@ class XmlSchemaTest {
   void boundsPatterns() {
     Schema words = pattern("([a-z]+ ?)*\\d|[\\i-[:]][\\c-[:]]*!");
     words.validate(bytes("<a>some ordinary words that match this pattern 1</a>"));
+    Schema language = parse(XSD, xsd("<element name='a' type='language'/>"));
+    language.validate(bytes("<a>en-GB</a>"));
+    rejectsValue(language, "<a>" + "a-".repeat(400_000) + "a</a>", "limit");
+    rejectsSchema(
+        XSD,
+        xsd("<annotation><documentation xml:lang='" + "a-".repeat(99) + "a'/></annotation>"),
+        "xml:lang");
     rejectsValue(words, "<a>no match</a>", "not facet-valid");
     rejectsValue(words, "<a>" + "a".repeat(200_000) + "</a>", "limit");
     rejectsValue(pattern("(a|a){60}b"), "<a>" + "a".repeat(60) + "</a>", "work limit");
