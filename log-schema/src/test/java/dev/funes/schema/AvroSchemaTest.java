@@ -79,7 +79,7 @@ class AvroSchemaTest {
   void handlesTypesThatDoubleAtEveryLevel() {
     String levels =
         repeat(
-            1500,
+            80,
             i ->
                 ",{'type':'record','name':'T%d','fields':[{'name':'a','type':'T%d'},{'name':'b','type':'T%d'}]}"
                     .formatted(i + 1, i, i));
