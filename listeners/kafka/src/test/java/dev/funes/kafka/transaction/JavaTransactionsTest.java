@@ -87,6 +87,8 @@ final class JavaTransactionsTest {
                 () ->
                     consumer.poll(Duration.ofMillis(50)).isEmpty()
                         && consumer.assignment().size() == 2);
+        // Otherwise committed() may reuse an offset request that the last poll left unfinished.
+        assertThat(consumer.position(first)).isZero();
         member = consumer.groupMetadata();
 
         stage(producer, 5, member);
