@@ -65,6 +65,7 @@ final class MqttConnection extends ProtocolConnection {
   private State state = State.NEW;
   private String clientId = "";
   private int keepAliveSeconds;
+  private boolean hasReason;
   private @Nullable Principal principal;
   private @Nullable Session session;
 
@@ -269,8 +270,9 @@ final class MqttConnection extends ProtocolConnection {
     }
   }
 
+  /** Also logs an error in a packet that arrived just before the client disconnected. */
   private void fail(MqttException error) {
-    if (output.isOpen()) {
+    if (!hasReason) {
       String subject =
           clientId.isEmpty() ? "" : "client id '" + GatewayException.shown(clientId) + "': ";
       client.log(subject + error.getMessage(), null);
@@ -280,6 +282,7 @@ final class MqttConnection extends ProtocolConnection {
   }
 
   private void end(MqttException reason) {
+    hasReason = true;
     state = State.ENDED;
     if (output.isOpen()) {
       if (session == null) {
