@@ -7,6 +7,15 @@ import static dev.funes.mqtt.TestNode.unique;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.proto.v1.AlterTopicRequest;
+import dev.funes.proto.v1.RegisterSchemaRequest;
+import dev.funes.proto.v1.SchemaServiceGrpc;
+import dev.funes.proto.v1.SchemaType;
+import dev.funes.proto.v1.TopicSchema;
+import dev.funes.proto.v1.TopicServiceGrpc;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttMessage;
@@ -98,6 +107,20 @@ class ErrorsTest {
   }
 
   @Test
+  void aPayloadThatViolatesTheSchemaIsRejectedWithItsField() {
+    String queue = "$queue/" + topic;
+    RawClient client = node.client().subscribe(1, queue);
+    requireSchema("{\"properties\":{\"n\":{\"type\":\"integer\"}}}");
+
+    MqttMessage rejection =
+        client.send(message(queue, "{\"n\":\"x\"}", 2, false, 9)).next(MqttMessageType.PUBREC);
+    client.send(message(queue, "{\"n\":1}", 2, false, 9));
+
+    assertThat(RawClient.outcome(rejection)).startsWith("83").contains("field n");
+    assertThat(client.bodies(1)).containsExactly("{\"n\":1}");
+  }
+
+  @Test
   void withoutAReasonCodeARejectionClosesTheConnectionAndDropsLaterMessages() {
     RawClient watcher = node.client().subscribe(0, topic);
     RawClient old = node.socket().connected(connect("").protocolVersion(MqttVersion.MQTT_3_1_1));
@@ -137,6 +160,23 @@ class ErrorsTest {
     }
 
     assertThat(watcher.bodies(1)).containsExactly("early");
+  }
+
+  private void requireSchema(String json) {
+    ManagedChannel grpc =
+        Grpc.newChannelBuilder(node.grpcAddress(), InsecureChannelCredentials.create()).build();
+    try {
+      var register = RegisterSchemaRequest.newBuilder().setSubject(topic);
+      register.getSchemaBuilder().setType(SchemaType.SCHEMA_TYPE_JSON).setText(json);
+      var _ = SchemaServiceGrpc.newBlockingStub(grpc).registerSchema(register.build());
+      var alter =
+          AlterTopicRequest.newBuilder()
+              .setName(topic)
+              .setSchema(TopicSchema.newBuilder().setSubject(topic));
+      var _ = TopicServiceGrpc.newBlockingStub(grpc).alterTopic(alter.build());
+    } finally {
+      grpc.shutdownNow();
+    }
   }
 
   private static byte[] hex(String text) {

@@ -122,6 +122,13 @@ class MqttSecurityTest {
         .containsExactly("allowed");
     assertThat(socket(carl).tryConnect(persistent("taken"))).startsWith("87");
 
+    for (Operation operation : List.of(Operation.CREATE, Operation.READ, Operation.WRITE)) {
+      allowPrefix("carl", operation, ResourceType.TOPIC, "mqtt.share.g_");
+    }
+    allowPrefix("carl", Operation.READ, ResourceType.GROUP, "mqtt.share.g_");
+    RawClient member = socket(carl).connected(connect(""));
+    assertThat(member.trySubscribe(1, "$share/g/b", "$share/h/b")).containsExactly(1, 0x87);
+
     admin.security().removeRules(List.of(AccessRuleFilter.ALL.withPrincipal("carl")), false);
     socket(certificate("admin")).connected(connect("")).publish("a", "secret");
     assertThat(client.rest()).map(RawClient::outcome).singleElement().asString().startsWith("87");
@@ -153,6 +160,11 @@ class MqttSecurityTest {
     admin
         .security()
         .addRules(List.of(AccessRule.allow(user, operation, ResourceType.TOPIC, topic)));
+  }
+
+  private static void allowPrefix(
+      String user, Operation operation, ResourceType type, String prefix) {
+    admin.security().addRules(List.of(AccessRule.allow(user, operation, type, prefix).asPrefix()));
   }
 
   private RawClient socket(SSLSocketFactory tls) throws IOException {

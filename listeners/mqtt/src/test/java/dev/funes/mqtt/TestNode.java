@@ -48,6 +48,10 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
     return cluster.address("mqtt", 1);
   }
 
+  String grpcAddress() {
+    return cluster.address(1);
+  }
+
   ClientConfig nativeConfig() {
     return ClientConfig.builder()
         .servers(cluster.addresses())
