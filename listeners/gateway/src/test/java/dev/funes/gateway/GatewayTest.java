@@ -25,6 +25,7 @@ import dev.funes.gateway.GatewayException.Difference;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.gateway.TestClient.Sink;
+import dev.funes.gateway.session.TestSession;
 import dev.funes.proto.v1.AclEffect;
 import dev.funes.proto.v1.AclOperation;
 import dev.funes.proto.v1.AclPattern;
@@ -40,6 +41,7 @@ import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -461,6 +463,43 @@ class GatewayTest {
     assertThat(new String(client.broker.metrics().scrape(client.context).join(), UTF_8))
         .containsPattern("produced_records_total\\{listener=\"test\",topic=\"slow\"} 1")
         .contains("funes_gateway_messages_total{result=\"routed\"}");
+  }
+
+  @Test
+  void topicSessionsObeyAccessRulesAndOwnersAndLimits() {
+    allow("owner", "exchange.amq.topic");
+    try (var owner = session("owner", "owned", null).subscribe("owned", 1);
+        var stranger = session("stranger", "", null)) {
+      Map<Kind, List<Runnable>> rejected =
+          Map.of(
+              Kind.ACCESS_DENIED,
+              List.of(
+                  () -> session("stranger", "owned", null),
+                  () -> session("stranger", "other", "a will"),
+                  () -> stranger.subscribe("#", 0),
+                  () -> stranger.publish("owned", "denied")),
+              Kind.LIMIT,
+              List.of(
+                  () -> owner.subscribe("+.".repeat(SessionSpec.WILDCARDS_MAX + 1), 0),
+                  () -> session("owner", "other", "x".repeat(SessionSpec.WILL_BYTES_MAX))));
+      rejected.forEach(
+          (kind, operations) ->
+              assertThat(operations)
+                  .extracting(each -> kind(CompletableFuture.runAsync(each, Runnable::run)))
+                  .containsOnly(kind));
+
+      owner.publish("owned", "still connected");
+      assertThat(owner.until("still connected")).hasSize(1);
+    }
+  }
+
+  private static TestSession session(String user, String name, String willValue) {
+    Optional<SessionSpec.Will> will =
+        Optional.ofNullable(willValue)
+            .map(value -> TestSession.message("will", value, 1, false))
+            .map(message -> new SessionSpec.Will(message, Duration.ZERO, Optional.empty()));
+    var spec = new SessionSpec(name, SessionSpec.Dialect.MQTT, true, Duration.ZERO, 1, will);
+    return new TestSession(CLUSTER, 1, user(user), spec);
   }
 
   private long unusedMillis(String queue) {

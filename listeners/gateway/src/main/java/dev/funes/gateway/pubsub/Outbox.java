@@ -12,7 +12,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ final class Outbox {
 
   private @Nullable ByteString retainedNext;
   private final List<TopicDelivery> batch = new ArrayList<>(0);
+  private final Set<Integer> releases = new LinkedHashSet<>(2);
   private int batchBytes;
 
   Outbox(Subscriptions subscriptions, InFlight inFlight, Backlog backlog) {
@@ -82,6 +85,22 @@ final class Outbox {
   boolean unsubscribe(String pattern) {
     removeScan(pattern);
     return subscriptions.remove(pattern);
+  }
+
+  /** Notes that the client has a message of QoS 2. Returns false if none has this id. */
+  boolean received(int id) {
+    boolean isKnown = inFlight.received(id);
+    if (isKnown) {
+      releases.add(id);
+    }
+    return isKnown;
+  }
+
+  /** Returns the ids that the client may release once the current state is stored. */
+  List<Integer> takeReleases() {
+    List<Integer> taken = List.copyOf(releases);
+    releases.clear();
+    return taken;
   }
 
   /** Adds the records of a page that wait to be sent again, whether or not they still match. */

@@ -2,10 +2,9 @@ package dev.funes.gateway.pubsub;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.broker.quota.Throttle;
 import dev.funes.gateway.Caller;
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.Message;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
@@ -20,14 +19,11 @@ import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the {@link Outbox} of one session to its feed and its sink. Thread-safe, but subscribing
- * and unsubscribing must not overlap. It calls its session and its sink without holding its lock.
+ * Connects the {@link Outbox} of one session to its feed and its pump. Thread-safe, but subscribing
+ * and unsubscribing must not overlap.
  */
 public final class Subscriber {
   /** The session that owns a subscriber. */
@@ -41,24 +37,18 @@ public final class Subscriber {
   private final Feeds node;
   private final Caller caller;
   private final Resource topic;
-  private final TopicSink sink;
   private final Owner owner;
-  private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final Pump pump;
 
   // Guarded by this.
   private final Outbox outbox;
-  private final List<Integer> releases = new ArrayList<>(0);
   private @Nullable Feed feed;
   private long changes;
 
   /** The position must not move, because the start of a new subscription is not known yet. */
   private boolean subscribing;
 
-  /** Nothing is sent until a save, a read of retained messages or a quota delay has ended. */
-  private boolean waiting;
-
   private boolean catchingUp;
-  private boolean started;
   private boolean closed;
 
   /**
@@ -71,7 +61,7 @@ public final class Subscriber {
     this.node = node;
     this.caller = caller;
     this.topic = Resource.topic(caller.exchangeTopic(TopicSession.EXCHANGE));
-    this.sink = sink;
+    this.pump = new Pump(node.meters, caller, topic, sink, owner, this);
     this.owner = owner;
     this.outbox =
         new Outbox(
@@ -94,7 +84,7 @@ public final class Subscriber {
               synchronized (this) {
                 attach(joined);
                 outbox.restore(entries, progress, progress.getTopicId() == joined.topicId());
-                releases.addAll(outbox.inFlight.receivedIds());
+                outbox.inFlight.receivedIds().forEach(outbox::received);
                 node.meters.subscriptions.addAndGet(entries.size());
                 joined.add(this, entries.stream().map(each -> words(each.getPattern())).toList());
               }
@@ -116,6 +106,7 @@ public final class Subscriber {
             _ -> current != null ? completedFuture(current) : node.join(caller.virtualHost(), this))
         .thenComposeAsync(joined -> register(joined, added).endOffset(), node.thread)
         .thenAccept(endOffset -> activate(added, endOffset))
+        .thenCompose(_ -> readFirstRetained())
         .whenComplete((_, _) -> change(() -> subscribing = false));
   }
 
@@ -133,10 +124,12 @@ public final class Subscriber {
   }
 
   public void resume() {
-    synchronized (this) {
-      started = true;
-    }
-    schedule();
+    pump.start();
+  }
+
+  /** Sends what is due, on the sink's executor. */
+  public void schedule() {
+    pump.schedule();
   }
 
   public void acknowledge(int id) {
@@ -145,13 +138,9 @@ public final class Subscriber {
   }
 
   public synchronized boolean received(int id) {
-    boolean isKnown = outbox.inFlight.received(id);
-    if (isKnown && !releases.contains(id)) {
-      releases.add(id);
-      changes++;
-      schedule();
-    }
-    return isKnown;
+    changes++;
+    schedule();
+    return outbox.received(id);
   }
 
   public synchronized void redeliver(int id) {
@@ -193,6 +182,23 @@ public final class Subscriber {
       node.thread.execute(() -> current.leave(this));
     }
     closed = true;
+    pump.stop();
+  }
+
+  /** Returns what the pump does next; null if it must wait for an event. */
+  synchronized Pump.@Nullable Work next(boolean isReady) {
+    Feed current = feed;
+    if (closed || current == null) {
+      return null;
+    }
+    boolean takes = isReady && !subscribing;
+    List<Integer> released = outbox.takeReleases();
+    List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
+    if (!batch.isEmpty() || !released.isEmpty()) {
+      changes++;
+      return new Pump.Send(released, batch);
+    }
+    return takes && outbox.inFlight.hasRoom() ? readMore(current) : null;
   }
 
   synchronized void offer(List<TopicRecord> matched) {
@@ -220,6 +226,48 @@ public final class Subscriber {
 
   void fail(GatewayException cause) {
     owner.fail(cause);
+  }
+
+  private Pump.@Nullable Read readMore(Feed current) {
+    Delivery repeated = outbox.inFlight.nextRetainedResend();
+    if (repeated != null) {
+      return () ->
+          node.retained
+              .get(repeated.getRetainedKey())
+              .thenAccept(found -> change(() -> outbox.retainedReread(repeated, found)));
+    }
+    RetainedScan scan = outbox.dueScan();
+    if (scan != null) {
+      return () -> read(current, scan);
+    }
+    if (!catchingUp && !outbox.backlog.follows() && outbox.backlog.peek() == null) {
+      catchingUp = true;
+      node.thread.execute(() -> current.catchUp(this));
+    }
+    return null;
+  }
+
+  /**
+   * Reads the first retained messages before a subscription is confirmed, so that the client's next
+   * publish cannot replace them unseen. If that fails, the pump reads them.
+   */
+  private CompletableFuture<Void> readFirstRetained() {
+    Feed current;
+    RetainedScan scan;
+    synchronized (this) {
+      current = feed;
+      scan = outbox.dueScan();
+    }
+    return current == null || scan == null
+        ? completedFuture(null)
+        : Futures.ended(read(current, scan));
+  }
+
+  private CompletableFuture<Void> read(Feed current, RetainedScan scan) {
+    long offset = current.retainedEnd(scan.getUntilOffset());
+    return node.retained
+        .scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
+        .thenAccept(found -> change(() -> outbox.retainedRead(scan, found)));
   }
 
   private List<String> words(String pattern) {
@@ -262,126 +310,5 @@ public final class Subscriber {
   private synchronized void change(Runnable change) {
     change.run();
     changes++;
-  }
-
-  /** Sends what is due, on the sink's executor. */
-  public void schedule() {
-    if (scheduled.compareAndSet(false, true)) {
-      later(this::pump);
-    }
-  }
-
-  private void later(Runnable task) {
-    try {
-      sink.executor().execute(task);
-    } catch (RejectedExecutionException stopping) {
-      // The listener is closing its connections.
-    }
-  }
-
-  private void pump() {
-    scheduled.set(false);
-    boolean isReady = sink.isReady();
-    List<Integer> released;
-    List<TopicDelivery> batch;
-    synchronized (this) {
-      if (!started || closed || waiting || feed == null) {
-        return;
-      }
-      released = List.copyOf(releases);
-      releases.clear();
-      boolean takes = isReady && !subscribing;
-      batch = takes ? outbox.take(node.clock.millis()) : List.of();
-      if (batch.isEmpty() && released.isEmpty()) {
-        if (takes && outbox.inFlight.hasRoom()) {
-          readMore(feed);
-        }
-        return;
-      }
-      changes++;
-      waiting = true;
-    }
-    // After a crash, a message of QoS 2 must be sent with the same id, and never after its release.
-    boolean saves = !released.isEmpty() || batch.stream().anyMatch(each -> each.qos() == 2);
-    after(saves ? owner.save() : completedFuture(null), _ -> send(released, batch));
-  }
-
-  private void send(List<Integer> released, List<TopicDelivery> batch) {
-    if (!released.isEmpty()) {
-      sink.release(released);
-    }
-    Throttle quota = caller.context().fetchThrottle();
-    if (!batch.isEmpty()) {
-      sink.deliver(batch);
-      node.meters.delivered.increment(batch.size());
-      if (quota.isLimited()) {
-        quota.charge(batch.stream().map(TopicDelivery::message).mapToLong(Subscriber::bytes).sum());
-      }
-    }
-    after(quota.whenAllowed(() -> {}), _ -> proceed(() -> {}));
-  }
-
-  private static long bytes(Message message) {
-    return message.routingKey().length() + (message.value() == null ? 0L : message.value().length);
-  }
-
-  /** Starts the read that the outbox waits for, if any. */
-  private void readMore(Feed current) {
-    Delivery repeated = outbox.inFlight.nextRetainedResend();
-    RetainedScan scan = outbox.dueScan();
-    if (repeated != null) {
-      waiting = true;
-      later(
-          () ->
-              after(
-                  node.retained.get(repeated.getRetainedKey()),
-                  found -> proceed(() -> outbox.retainedReread(repeated, found))));
-    } else if (scan != null) {
-      waiting = true;
-      long offset = current.retainedEnd(scan.getUntilOffset());
-      later(
-          () ->
-              after(
-                  node.retained.scan(
-                      words(scan.getPattern()), scan.getFrom(), current.topicId(), offset),
-                  found -> proceed(() -> outbox.retainedRead(scan, found))));
-    } else if (!catchingUp && !outbox.backlog.follows() && outbox.backlog.peek() == null) {
-      catchingUp = true;
-      node.thread.execute(() -> current.catchUp(this));
-    }
-  }
-
-  private void proceed(Runnable update) {
-    synchronized (this) {
-      update.run();
-      waiting = false;
-    }
-    schedule();
-  }
-
-  /** Continues on the sink's executor, if the session is still open and may read the topic. */
-  private <T> void after(CompletableFuture<T> operation, Consumer<T> next) {
-    CompletableFuture<T> allowed =
-        caller.allows(Operation.READ, topic)
-            ? operation
-            : caller.require(Operation.READ, topic).thenCompose(_ -> operation);
-    var _ =
-        allowed
-            .thenAcceptAsync(
-                result -> {
-                  if (isOpen()) {
-                    next.accept(result);
-                  }
-                },
-                allowed.isDone() ? Runnable::run : this::later)
-            .exceptionally(
-                failure -> {
-                  owner.fail(GatewayException.from(failure));
-                  return null;
-                });
-  }
-
-  private synchronized boolean isOpen() {
-    return !closed;
   }
 }

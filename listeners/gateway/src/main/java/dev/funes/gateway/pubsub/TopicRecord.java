@@ -102,6 +102,15 @@ public record TopicRecord(
     return record;
   }
 
+  /** The bytes of a message's routing key, value and headers. */
+  public static long contentBytes(Message message) {
+    long bytes = message.routingKey().length() + length(message.value());
+    for (Header header : message.headers()) {
+      bytes += header.name().length() + length(header.value());
+    }
+    return bytes;
+  }
+
   static boolean isRetained(List<Header> headers) {
     for (Header header : headers) {
       if (header.name().equals(MessageHeaders.RETAIN)) {
@@ -112,7 +121,11 @@ public record TopicRecord(
   }
 
   static boolean isEmpty(Message message) {
-    return message.value() == null || message.value().length == 0;
+    return length(message.value()) == 0;
+  }
+
+  private static long length(byte @Nullable [] bytes) {
+    return bytes == null ? 0 : bytes.length;
   }
 
   private static String text(byte @Nullable [] bytes) {

@@ -7,7 +7,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicAddress;
@@ -17,8 +16,6 @@ import dev.funes.gateway.TopicSubscription;
 import dev.funes.gateway.publish.ClientPublisher;
 import dev.funes.gateway.pubsub.Subscriber;
 import dev.funes.gateway.pubsub.TopicRecord;
-import dev.funes.proto.v1.StoredProgress;
-import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.proto.v1.TableRow;
 import java.time.Duration;
 import java.util.List;
@@ -26,26 +23,20 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The session of one connection. Thread-safe. */
 final class LiveSession implements TopicSession, Subscriber.Owner {
-  /** How often a position that only skips records is stored, in calls of {@link #tick}. */
-  private static final int IDLE_TICKS = 30;
-
-  private static final int NOTE_BYTES_MAX = 512;
   private static final CompletableFuture<Void> DONE = completedFuture(null);
 
   private final Sessions node;
-  private final SessionSpec spec;
   private final TopicSink sink;
   private final String self;
   private final boolean isPersistent;
   private final Subscriber subscriber;
   private final SessionPublisher publisher;
+  private final SessionState state;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
   /** Null until the session is claimed, and for one that has no rows. */
@@ -56,11 +47,6 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
 
   private volatile boolean isResumed;
   private volatile boolean closing;
-  private volatile Set<String> notes = Set.of();
-  private final AtomicBoolean subscriptionsChanged = new AtomicBoolean();
-  private volatile long savedChanges;
-  private volatile long savedPosition;
-  private int ticks = ThreadLocalRandom.current().nextInt(IDLE_TICKS);
 
   /**
    * Completes when the opening and the changes of subscriptions so far have ended. Guarded by this.
@@ -70,7 +56,6 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
   LiveSession(
       Sessions node, Caller caller, ClientPublisher client, SessionSpec spec, TopicSink sink) {
     this.node = node;
-    this.spec = spec;
     this.sink = sink;
     // A hash, because the readers of the topic need not learn the names of sessions.
     UUID id =
@@ -82,6 +67,7 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
     this.subscriber = new Subscriber(node.feeds, caller, spec, self, sink, this);
     this.publisher =
         new SessionPublisher(caller, client, node.feeds.retained(), this, isPersistent);
+    this.state = new SessionState(spec.name(), subscriber, publisher);
   }
 
   static GatewayException takenOver() {
@@ -104,7 +90,8 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
                               takeover.head(),
                               takeover.will(),
                               this::rows);
-                      return stored.map(this::restore).orElse(DONE);
+                      isResumed = stored.isPresent();
+                      return stored.map(state::restore).orElse(DONE);
                     })
                 .thenRun(() -> isOpen = true));
   }
@@ -120,11 +107,7 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
 
   /** Stores what has changed. One thread calls it every second. */
   void tick() {
-    if (isPersistent
-        && holdsRows()
-        && (changes() != savedChanges
-            || (++ticks % IDLE_TICKS == 0
-                && subscriber.store(null).getPosition() != savedPosition))) {
+    if (isPersistent && holdsRows() && state.isDue()) {
       var _ = save();
     }
   }
@@ -204,24 +187,14 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
 
   @Override
   public Set<String> notes() {
-    return notes;
+    return state.notes();
   }
 
   @Override
   public CompletableFuture<Void> storeNotes(Set<String> replacing) {
     return whileOpen(
         () -> {
-          GatewayLimits.require(
-              "the queue subscriptions of a session",
-              replacing.size(),
-              SessionSpec.SUBSCRIPTIONS_MAX);
-          replacing.forEach(
-              note ->
-                  GatewayLimits.require(
-                      "the bytes of a queue subscription",
-                      note.getBytes(UTF_8).length,
-                      NOTE_BYTES_MAX));
-          notes = Set.copyOf(replacing);
+          state.setNotes(replacing);
           return saveSubscriptions();
         });
   }
@@ -286,42 +259,12 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
             .whenComplete((_, _) -> closed.complete(null));
   }
 
-  private CompletableFuture<Void> restore(SessionRows.Stored stored) {
-    isResumed = true;
-    notes = Set.copyOf(stored.subscriptions().getNotesList());
-    publisher.restore(stored.progress().getUnreleasedList());
-    savedPosition = stored.progress().getPosition();
-    // The start offsets change if the topic was replaced, and must be stored with the position.
-    subscriptionsChanged.set(true);
-    return subscriber.restore(stored.subscriptions().getEntriesList(), stored.progress());
-  }
-
   private List<TableRow> rows() {
-    if (!isOpen || !isPersistent) {
-      return List.of();
-    }
-    savedChanges = changes();
-    boolean hasSubscriptions = subscriptionsChanged.getAndSet(false);
-    var subscriptions =
-        StoredSubscriptions.newBuilder().addAllNotes(hasSubscriptions ? notes : Set.of());
-    StoredProgress progress =
-        subscriber
-            .store(hasSubscriptions ? subscriptions : null)
-            .addAllUnreleased(publisher.unreleased())
-            .build();
-    savedPosition = progress.getPosition();
-    TableRow row = SessionRows.progress(spec.name(), progress);
-    return hasSubscriptions
-        ? List.of(row, SessionRows.subscriptions(spec.name(), subscriptions.build()))
-        : List.of(row);
-  }
-
-  private long changes() {
-    return subscriber.changes() + publisher.changes();
+    return isOpen && isPersistent ? state.rows() : List.of();
   }
 
   private CompletableFuture<Void> saveSubscriptions() {
-    subscriptionsChanged.set(true);
+    state.subscriptionsChanged();
     return save();
   }
 

@@ -12,6 +12,7 @@ import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.publish.ClientPublisher;
 import dev.funes.gateway.pubsub.RetainedMessages;
 import dev.funes.gateway.pubsub.Subscriber;
+import dev.funes.gateway.pubsub.TopicRecord;
 import dev.funes.proto.v1.StoredProgress.Unreleased;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
@@ -176,11 +177,7 @@ final class SessionPublisher {
   }
 
   private CompletableFuture<Void> publishAfter(CompletableFuture<Void> saved, Message message) {
-    long bytes = MESSAGE_OVERHEAD_BYTES + (message.value() == null ? 0L : message.value().length);
-    for (Header header : message.headers()) {
-      bytes += header.name().length() + (header.value() == null ? 0L : header.value().length);
-    }
-    long held = bytes;
+    long held = MESSAGE_OVERHEAD_BYTES + TopicRecord.contentBytes(message);
     CompletableFuture<Void> turn = new CompletableFuture<>();
     CompletableFuture<Void> previous;
     synchronized (this) {

@@ -10,19 +10,15 @@ import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the state of one connected session, with one change in flight. Thread-safe. */
 final class SessionWriter {
-  /** Returns the rows of the session's current state. */
-  interface State {
-    List<TableRow> rows();
-  }
-
   private final Departures node;
   private final String name;
   private final StoredWill will;
-  private final State state;
+  private final Supplier<List<TableRow>> state;
   private final SharedCall<Void> writes = new SharedCall<>(this::write);
 
   private volatile StoredSession head;
@@ -33,7 +29,12 @@ final class SessionWriter {
   /** Set once the session has ended, or its stored head is not known. */
   private volatile @Nullable GatewayException stopped;
 
-  SessionWriter(Departures node, String name, StoredSession head, StoredWill will, State state) {
+  SessionWriter(
+      Departures node,
+      String name,
+      StoredSession head,
+      StoredWill will,
+      Supplier<List<TableRow>> state) {
     this.node = node;
     this.name = name;
     this.head = head;
@@ -69,11 +70,11 @@ final class SessionWriter {
       if (!publishesWill) {
         next.clearWillDelayMillis();
       }
-      return node.settle(name, head, node.disconnected(next.build()), will, state.rows());
+      return node.settle(name, head, node.disconnected(next.build()), will, state.get());
     }
     StoredSession written = next.build();
     return node.rows()
-        .change(name, head, written, state.rows())
+        .change(name, head, written, state.get())
         .handle(
             (applied, failure) -> {
               if (failure != null || !applied) {

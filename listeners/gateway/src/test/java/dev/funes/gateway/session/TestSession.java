@@ -29,7 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /** A connection with one session, which records what it is sent. */
-final class TestSession implements TopicSink, AutoCloseable {
+public final class TestSession implements TopicSink, AutoCloseable {
   private static final Executor LOOP =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
 
@@ -37,11 +37,11 @@ final class TestSession implements TopicSink, AutoCloseable {
   final List<Integer> released = new CopyOnWriteArrayList<>();
   final CompletableFuture<GatewayException> failure = new CompletableFuture<>();
   final GatewayClient client;
-  final TopicSession api;
+  public final TopicSession api;
   volatile boolean ready = true;
   volatile boolean acknowledges;
 
-  TestSession(FunesCluster cluster, int node, Principal principal, SessionSpec spec) {
+  public TestSession(FunesCluster cluster, int node, Principal principal, SessionSpec spec) {
     ListenerContext parts = NodeContexts.of(cluster, node);
     var context = RequestContext.ofClient(principal, parts.broker().connect("test", ""));
     client = parts.component(Gateway.class).connect(context, "/").join();
@@ -49,7 +49,7 @@ final class TestSession implements TopicSink, AutoCloseable {
     api.resume();
   }
 
-  static Message message(String key, String value, int qos, boolean retain) {
+  public static Message message(String key, String value, int qos, boolean retain) {
     var headers =
         List.of(
             new Header(MessageHeaders.QOS, Integer.toString(qos).getBytes(UTF_8)),
@@ -65,7 +65,7 @@ final class TestSession implements TopicSink, AutoCloseable {
         .until(condition);
   }
 
-  TestSession subscribe(String pattern, int qos) {
+  public TestSession subscribe(String pattern, int qos) {
     api.subscribe(
             List.of(
                 new TopicSubscription(
@@ -74,7 +74,7 @@ final class TestSession implements TopicSink, AutoCloseable {
     return this;
   }
 
-  void publish(String key, String value) {
+  public void publish(String key, String value) {
     api.publish(message(key, value, 1, false)).join();
   }
 
@@ -83,7 +83,7 @@ final class TestSession implements TopicSink, AutoCloseable {
   }
 
   /** Returns the values so far, once they include this one. */
-  List<String> until(String value) {
+  public List<String> until(String value) {
     eventually(() -> failure.isDone() || values().contains(value));
     assertThat(failure).isNotDone();
     return values();

@@ -3,9 +3,9 @@ package dev.funes.gateway.session;
 import static dev.funes.gateway.session.TestSession.eventually;
 import static dev.funes.gateway.session.TestSession.message;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
@@ -18,14 +18,15 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.publish.Dispatcher;
+import dev.funes.gateway.pubsub.Rows;
 import dev.funes.gateway.route.Routes;
-import dev.funes.proto.v1.AclEffect;
-import dev.funes.proto.v1.AclOperation;
-import dev.funes.proto.v1.AclPattern;
-import dev.funes.proto.v1.AclResourceType;
-import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AccessRowsResponse.Result;
+import dev.funes.proto.v1.RowTable;
+import dev.funes.proto.v1.StoredSession;
+import dev.funes.proto.v1.TableRow;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import io.micrometer.core.instrument.Counter;
@@ -40,17 +41,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TopicSessionsTest {
   @RegisterExtension
-  static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(3).withElectionMillis(300, 600).withSecurity();
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(300, 600);
 
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -164,42 +167,68 @@ class TopicSessionsTest {
   }
 
   @Test
-  void accessRulesAndOwnersAndLimitsApply() {
-    var reader = new Principal("reader", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
-    var stranger = new Principal("stranger", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
-    var rules = AddAclsRequest.newBuilder();
-    rules
-        .addRulesBuilder()
-        .setPrincipal("reader")
-        .setHost("*")
-        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
-        .setResourceName("exchange.amq.topic")
-        .setPattern(AclPattern.ACL_PATTERN_PREFIX)
-        .setOperation(AclOperation.ACL_OPERATION_READ)
-        .setEffect(AclEffect.ACL_EFFECT_ALLOW);
-    Futures.retry(
-            () -> broker(1).security().addAcls(NodeContexts.anonymous(broker(1)), rules.build()))
-        .join();
-    SessionSpec owned = spec("owned", false, HOUR, Optional.empty());
-    TestSession owner = open(1, reader, owned).subscribe("owned", 1);
+  void aMessageForAMissingQueueIsRejectedAndFreesItsId() {
+    TopicSession session = persistent(1, "missing").api;
 
-    assertFails(Kind.ACCESS_DENIED, () -> open(2, stranger, owned));
-    assertFails(
-        Kind.ACCESS_DENIED, () -> open(2, stranger, SessionSpec.unnamed(1)).subscribe("#", 0));
-    assertFails(
-        Kind.ACCESS_DENIED, () -> open(1, reader, spec("w", true, HOUR, will("a", "b", HOUR))));
-    assertFails(Kind.ACCESS_DENIED, () -> owner.publish("owned", "x"));
-    assertFails(Kind.LIMIT, () -> owner.subscribe("+.".repeat(SessionSpec.WILDCARDS_MAX + 1), 0));
-    assertFails(
-        Kind.LIMIT, () -> open(1, spec("w", true, HOUR, will("a", "b".repeat(200_000), HOUR))));
-    assertFails(
-        Kind.NOT_FOUND,
-        () -> unnamed(1).api.publish(new Message("", "none", null, null, List.of())).join());
-    unnamed(3).publish("owned", "still here");
-    assertThat(owner.until("still here")).hasSize(1);
+    assertThat(
+            session
+                .publishOnce(1, new Message("", "none", null, null, List.of()))
+                .handle((_, failure) -> GatewayException.from(failure).kind())
+                .join())
+        .isEqualTo(Kind.NOT_FOUND);
+    assertThat(session.release(1).join()).isFalse();
   }
 
   @Test
+  void aChangeOfRowsIsConditionalAndRepeatableAndBounded() {
+    var rows = new Rows(broker(1).rows(), RowTable.ROW_TABLE_RETAINED);
+    int shard = broker(1).rows().shardCount() - 1;
+    ByteString key = ByteString.copyFromUtf8("test");
+    ByteString value = ByteString.copyFromUtf8("value");
+    List<TableRow> put = List.of(Rows.put(key, value));
+    List<TableRow> other = List.of(Rows.put(key, key));
+
+    assertThat(rows.change(shard, null, put, 1).join()).isEqualTo(Result.FULL);
+    assertThat(rows.change(shard, null, put, Long.MAX_VALUE).join()).isEqualTo(Result.DONE);
+    assertThat(rows.change(shard, null, put, Long.MAX_VALUE).join()).isEqualTo(Result.DONE);
+    assertThat(rows.change(shard, null, other, Long.MAX_VALUE).join()).isEqualTo(Result.CONFLICT);
+    assertThat(
+            new Rows(broker(2).rows(), rows.table()).get(shard, List.of(key)).join().getRowsList())
+        .isEqualTo(put);
+    assertThat(rows.change(shard, value, List.of(Rows.delete(key)), 0).join())
+        .isEqualTo(Result.DONE);
+  }
+
+  @Test
+  void aConnectionThatMissedItsTakeoverCannotStoreAnything() {
+    TestSession fenced = persistent(1, "fenced").subscribe("fenced", 1);
+    var rows = new SessionRows(broker(2).rows());
+    eventually(
+        () -> {
+          StoredSession head = rows.read("fenced").join().orElseThrow().head();
+          return rows.change(
+                  "fenced",
+                  head,
+                  head.toBuilder().setHolder("new").setNodeId(99).build(),
+                  List.of())
+              .join();
+        });
+
+    assertThat(
+            fenced
+                .api
+                .storeNotes(Set.of("late"))
+                .exceptionally(_ -> null)
+                .thenCompose(_ -> fenced.failure)
+                .join()
+                .kind())
+        .isEqualTo(Kind.IN_USE);
+    fenced.close();
+    assertThat(rows.read("fenced").join().orElseThrow().subscriptions().getNotesList()).isEmpty();
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE) // The node stays down.
   void nothingIsLostOrRepeatedWithQos2WhenTheSessionsNodeAndTheLeaderAreKilled() throws Exception {
     unnamed(1).publish("crash", "creates the topic");
     int killed = leaderOfTopic();
@@ -214,7 +243,7 @@ class TopicSessionsTest {
     lost.api.received(received);
     eventually(() -> lost.released.contains(received));
     TestSession publisher = unnamed(other);
-    opened.removeIf(each -> !List.of(watcher, publisher).contains(each));
+    opened.retainAll(List.of(watcher, publisher));
     List<String> values = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
     List<CompletableFuture<Void>> published = new ArrayList<>();
     for (String value : values) {
@@ -223,35 +252,30 @@ class TopicSessionsTest {
         CLUSTER.kill(killed);
       }
     }
-    try {
-      Futures.all(published).join();
-      TestSession resumed = persistent(other, "crash").acknowledging();
-      resumed.api.publishOnce(8, message("crash", "sent", 2, false)).join();
-      assertThat(resumed.api.release(8).join()).isTrue();
-      resumed.api.publishOnce(8, message("crash", "id reused", 2, false)).join();
+    Futures.all(published).join();
+    TestSession resumed = persistent(other, "crash").acknowledging();
+    resumed.api.publishOnce(8, message("crash", "sent", 2, false)).join();
+    assertThat(resumed.api.release(8).join()).isTrue();
+    resumed.api.publishOnce(8, message("crash", "id reused", 2, false)).join();
 
-      assertThat(resumed.until("id reused"))
-          .isEqualTo(
-              Stream.of(List.of("sent"), values, List.of("id reused"))
-                  .flatMap(List::stream)
-                  .toList());
-      assertThat(resumed.deliveries.getFirst().id()).isEqualTo(lost.deliveries.get(1).id());
-      assertThat(resumed.released).containsExactly(received);
+    assertThat(resumed.until("id reused"))
+        .isEqualTo(
+            Stream.of(List.of("sent"), values, List.of("id reused"))
+                .flatMap(List::stream)
+                .toList());
+    assertThat(resumed.deliveries.getFirst().id()).isEqualTo(lost.deliveries.get(1).id());
+    assertThat(resumed.released).containsExactly(received);
 
-      List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
-      eventually(
-          () -> {
-            for (SessionSweeper sweeper : impatient) {
-              sweeper.sweepLedShards();
-            }
-            return watcher.values().contains("died");
-          });
-      watcher.publish("will.crash", "end");
-      assertThat(watcher.until("end")).containsExactly("died", "end");
-    } finally {
-      CLUSTER.restart(killed);
-      CLUSTER.awaitLeaders();
-    }
+    List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
+    eventually(
+        () -> {
+          for (SessionSweeper sweeper : impatient) {
+            sweeper.sweepLedShards();
+          }
+          return watcher.values().contains("died");
+        });
+    watcher.publish("will.crash", "end");
+    assertThat(watcher.until("end")).containsExactly("died", "end");
   }
 
   /** A sweeper for which a node is gone as soon as it does not respond. */
@@ -278,12 +302,6 @@ class TopicSessionsTest {
         .value();
   }
 
-  private static void assertFails(Kind kind, ThrowingCallable operation) {
-    assertThatThrownBy(operation)
-        .extracting(failure -> GatewayException.from(failure).kind())
-        .isEqualTo(kind);
-  }
-
   private static Broker broker(int node) {
     return NodeContexts.of(CLUSTER, node).broker();
   }
@@ -307,11 +325,7 @@ class TopicSessionsTest {
   }
 
   private TestSession open(int node, SessionSpec spec) {
-    return open(node, Principal.ANONYMOUS, spec);
-  }
-
-  private TestSession open(int node, Principal principal, SessionSpec spec) {
-    opened.add(new TestSession(CLUSTER, node, principal, spec));
+    opened.add(new TestSession(CLUSTER, node, Principal.ANONYMOUS, spec));
     return opened.getLast();
   }
 }
