@@ -110,6 +110,18 @@ class SnsHttpTest {
   }
 
   @Test
+  void aFifoTopicIsRoutedWithSecurityOn() {
+    String topic = aws.topic("secure.fifo");
+    aws.subscribe(topic, "secure", Map.of("RawMessageDelivery", "true"));
+
+    aws.sns()
+        .publish(
+            r -> r.topicArn(topic).message("a").messageGroupId("g").messageDeduplicationId("d"));
+
+    assertThat(aws.bodies("secure", 1)).containsExactly("a");
+  }
+
+  @Test
   void onlyUrlsUnderAnAllowedPrefixCanSubscribe() {
     String topic = aws.topic("prefix");
 

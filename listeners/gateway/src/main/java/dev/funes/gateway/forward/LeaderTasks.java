@@ -39,7 +39,8 @@ public final class LeaderTasks implements Workers.Task {
     if (!all.isEmpty()) {
       Topology topology = Calls.await(node.broker().topology().describe(node.own()));
       for (Job job : all) {
-        Topic topic = topology.view().topic(job.topic());
+        // With security on, the view of the topology has no topics.
+        Topic topic = node.broker().view().topic(job.topic());
         NodeId leader = topic == null ? null : topology.replicasOf(topic.partition(0)).leader();
         if (topology.self().equals(leader)) {
           Future<?> task = running.get(job.id());

@@ -35,6 +35,9 @@ public final class Workers implements AutoCloseable {
       GatewayException cause = GatewayException.from(e); // Logs what is unexpected.
       LOG.debug("cannot {} now: {}", action, cause.getMessage());
       return false;
+    } catch (Error e) { // The task's future would hide it.
+      LOG.error("cannot {}", action, e);
+      throw e;
     }
   }
 

@@ -155,8 +155,12 @@ final class Webhook implements Workers.Task {
   private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification)
       throws InterruptedException {
     Subscriber subscriber = current.subscriber();
-    Poster.Result result =
-        shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
+    Poster.Result result;
+    try {
+      result = shared.poster().post(subscriber.getUrl(), notification.toUrl(subscriber));
+    } catch (InterruptedException stopping) { // The next leader need not wait for the lease.
+      return settlement(delivery, Settlement.Action.RETURN);
+    }
     List<Duration> delays = pacing(current).retryDelays();
     int retries = delivery.getDeliveryCount() - 1;
     if (result == Poster.Result.FAILED && retries < delays.size()) {
