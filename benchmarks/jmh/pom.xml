@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-schema</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>log-replication</artifactId>
     </dependency>
     <dependency>

@@ -150,17 +150,19 @@ class Sqs:
 
     def consume(self, name):
         self.queue = self.url(name)
+        self.unsettled = []
 
     def poll(self):
+        """Deletes the messages of the previous call, which the caller has processed by now."""
+        if self.unsettled:
+            self.sqs.delete_message_batch(QueueUrl=self.queue, Entries=self.unsettled)
         messages = self.sqs.receive_message(
             QueueUrl=self.queue, MaxNumberOfMessages=10, WaitTimeSeconds=1
         ).get("Messages", [])
-        entries = [
+        self.unsettled = [
             {"Id": str(i), "ReceiptHandle": each["ReceiptHandle"]}
             for i, each in enumerate(messages)
         ]
-        if entries:
-            self.sqs.delete_message_batch(QueueUrl=self.queue, Entries=entries)
         return [message["Body"] for message in messages]
 
 
@@ -184,7 +186,7 @@ class PushClient:
         try:
             return [self.deliveries.get(timeout=0.5)]
         except queue.Empty:
-            if self.closed:
+            if self.closed and self.deliveries.empty():
                 raise ConnectionError("the connection is closed") from None
             return []
 

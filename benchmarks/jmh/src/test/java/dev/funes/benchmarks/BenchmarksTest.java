@@ -16,7 +16,14 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 /** Runs each benchmark once and looks at no figure: so that they cannot rot. */
 class BenchmarksTest {
   private static final List<String> SUBJECTS =
-      List.of("Append", "Apply", "BatchBuild", "BatchValidate", "Fetch", "IndexLookup");
+      List.of(
+          "Append",
+          "Apply",
+          "BatchBuild",
+          "BatchValidate",
+          "Fetch",
+          "IndexLookup",
+          "SchemaValidate");
 
   @Test
   void everyBenchmarkRuns() throws RunnerException {
