@@ -22,6 +22,7 @@
     <module>log-record</module>
     <module>log-security</module>
     <module>log-core</module>
+    <module>log-store</module>
     <module>third-party/ratis-server</module>
     <module>log-replication</module>
     <module>log-filter</module>
@@ -165,6 +166,11 @@
       <dependency>
         <groupId>dev.funes</groupId>
         <artifactId>log-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.funes</groupId>
+        <artifactId>log-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -471,6 +477,25 @@
         <groupId>org.eclipse.paho</groupId>
         <artifactId>org.eclipse.paho.client.mqttv3</artifactId>
         <version>${paho.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>

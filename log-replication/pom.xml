@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
+      <artifactId>log-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
       <artifactId>log-security</artifactId>
     </dependency>
     <dependency>
