@@ -10,6 +10,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class DevCluster implements AutoCloseable {
   private final UnaryOperator<RaftSettings> raft;
   private final long initialRebalanceDelayMillis;
   private final @Nullable DevSecurity security;
+  private final @Nullable StoreSettings objectStore;
   private final TreeMap<NodeId, FunesNode> running = new TreeMap<>();
   private final TreeMap<NodeId, NodeEndpoint> joined = new TreeMap<>();
 
@@ -58,8 +60,10 @@ public final class DevCluster implements AutoCloseable {
       DevAddresses addresses,
       UnaryOperator<RaftSettings> raft,
       long initialRebalanceDelayMillis,
-      @Nullable DevSecurity security) {
+      @Nullable DevSecurity security,
+      @Nullable StoreSettings objectStore) {
     this.security = security;
+    this.objectStore = objectStore;
     this.placement = placement;
     this.data = data;
     this.limits = limits;
@@ -111,7 +115,8 @@ public final class DevCluster implements AutoCloseable {
             addresses,
             UnaryOperator.identity(),
             NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
-            security)
+            security,
+            null)
         .started();
   }
 
@@ -173,6 +178,31 @@ public final class DevCluster implements AutoCloseable {
       UnaryOperator<RaftSettings> raft,
       long initialRebalanceDelayMillis,
       @Nullable DevSecurity security) {
+    return start(
+        placement,
+        data,
+        limits,
+        replicaLimits,
+        fatal,
+        addresses,
+        raft,
+        initialRebalanceDelayMillis,
+        security,
+        null);
+  }
+
+  /** Starts a cluster with all of the above, and with an object store unless that is null. */
+  public static DevCluster start(
+      Placement placement,
+      Path data,
+      ApiLimits limits,
+      ReplicaLimits replicaLimits,
+      FatalHandler fatal,
+      DevAddresses addresses,
+      UnaryOperator<RaftSettings> raft,
+      long initialRebalanceDelayMillis,
+      @Nullable DevSecurity security,
+      @Nullable StoreSettings objectStore) {
     return new DevCluster(
             placement,
             data,
@@ -182,7 +212,8 @@ public final class DevCluster implements AutoCloseable {
             addresses,
             raft,
             initialRebalanceDelayMillis,
-            security)
+            security,
+            objectStore)
         .started();
   }
 
@@ -391,7 +422,8 @@ public final class DevCluster implements AutoCloseable {
             ? null
             : security.node(
                 known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)),
-        CompactionLimits.DEFAULTS);
+        CompactionLimits.DEFAULTS,
+        objectStore);
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

@@ -11,6 +11,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.store.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     for another member
  * @param security null if the file has no {@code security} section
  * @param compactionLimits the memory and rate of log compaction
+ * @param objectStore null if the file has no {@code object-store} section
  */
 public record NodeConfig(
     NodeId self,
@@ -56,7 +58,8 @@ public record NodeConfig(
     TopicAutoCreation autoCreation,
     long initialRebalanceDelayMillis,
     @Nullable SecurityConfig security,
-    CompactionLimits compactionLimits) {
+    CompactionLimits compactionLimits,
+    @Nullable StoreSettings objectStore) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -109,7 +112,8 @@ public record NodeConfig(
         autoCreation,
         initialRebalanceDelayMillis,
         null,
-        CompactionLimits.DEFAULTS);
+        CompactionLimits.DEFAULTS,
+        null);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -246,6 +250,7 @@ public record NodeConfig(
         top.millis(
             "group-initial-rebalance-delay-millis", 0, 300_000, INITIAL_REBALANCE_DELAY_MILLIS);
     SecurityConfig security = SecuritySection.read(top, paths.beside(file), cluster, nodeId, data);
+    StoreSettings objectStore = StoreSection.read(top, paths.beside(file), nodeId);
     limitSection.rejectUnknownKeys();
     top.rejectUnknownKeys();
 
@@ -270,7 +275,8 @@ public record NodeConfig(
         autoCreation,
         initialRebalanceDelayMillis,
         security,
-        compactionLimits);
+        compactionLimits,
+        objectStore);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */

@@ -14,6 +14,7 @@ import dev.funes.server.DevSecurity;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.store.StoreSettings;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,6 +67,7 @@ public final class FunesCluster
   private long initialRebalanceDelayMillis = NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS;
   private @Nullable TlsMode tlsMode;
   private @Nullable TokenSettings tokens;
+  private @Nullable StoreSettings objectStore;
   private @Nullable DevSecurity security;
   private @Nullable Path data;
   private @Nullable DevCluster cluster;
@@ -86,6 +88,7 @@ public final class FunesCluster
     copy.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
     copy.tlsMode = tlsMode;
     copy.tokens = tokens;
+    copy.objectStore = objectStore;
     change.accept(copy);
     return copy;
   }
@@ -108,6 +111,11 @@ public final class FunesCluster
   /** Returns a copy with different limits for client requests. */
   public FunesCluster with(ApiLimits other) {
     return copy(copy -> copy.apiLimits = other);
+  }
+
+  /** Returns a copy whose nodes use an object store, for tiered storage and backups. */
+  public FunesCluster withObjectStore(StoreSettings settings) {
+    return copy(copy -> copy.objectStore = settings);
   }
 
   /** Returns a copy that stores each partition on the given number of nodes. */
@@ -344,7 +352,8 @@ public final class FunesCluster
                   null, null, 0, listeners.keySet().stream().map(this::onFreePorts).toList()),
               raft,
               initialRebalanceDelayMillis,
-              security);
+              security,
+              objectStore);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,0 +1,77 @@
+package dev.funes.server;
+
+import dev.funes.store.StoreSettings;
+import dev.funes.store.StoreSettings.S3;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the {@code object-store} section of the configuration file. It opens no other file. */
+final class StoreSection {
+  private static final String KEY = "object-store";
+
+  private StoreSection() {}
+
+  /**
+   * Returns null if the file has no such section.
+   *
+   * @param paths resolves paths relative to the configuration file
+   */
+  static @Nullable StoreSettings read(ConfigSection top, ConfigPaths paths, int nodeId) {
+    if (!top.has(KEY)) {
+      top.rejectEmpty(KEY, "set url or directory under it, or remove it");
+      return null;
+    }
+    ConfigSection section = top.section(KEY);
+    if (section.has("url") == section.has("directory")) {
+      throw top.problem(KEY, "must have either 'url' or 'directory'");
+    }
+    StoreSettings settings =
+        section.has("url") ? s3(section, paths, nodeId) : directory(section, paths, nodeId);
+    section.rejectUnknownKeys();
+    return settings;
+  }
+
+  private static StoreSettings directory(ConfigSection section, ConfigPaths paths, int nodeId) {
+    if (section.text("directory").contains("{id}")) {
+      throw section.problem("directory", "must not contain {id}, because all nodes share it");
+    }
+    if (section.text("directory").contains("://")) {
+      throw section.problem("directory", "must be a path; set 'url' for a bucket");
+    }
+    return new StoreSettings.Directory(paths.directory(section, "directory", nodeId));
+  }
+
+  private static StoreSettings s3(ConfigSection section, ConfigPaths paths, int nodeId) {
+    StoreSettings.Location location = parse(section, "url", S3::parseUrl);
+    URI endpoint = section.has("endpoint") ? parse(section, "endpoint", S3::parseEndpoint) : null;
+    String region = Objects.requireNonNullElse(section.optionalText("region"), S3.REGION_DEFAULT);
+    if (!region.matches("[a-zA-Z0-9-]{1,60}")) {
+      throw section.problem("region", "must be a name such as eu-west-1");
+    }
+    return new S3(
+        location.bucket(),
+        location.prefix(),
+        endpoint,
+        region,
+        section.flag("path-style", endpoint != null),
+        file(section, "access-key-id-file", paths, nodeId),
+        file(section, "secret-access-key-file", paths, nodeId),
+        section.millis("timeout-millis", 100, 3_600_000, S3.TIMEOUT_MILLIS_DEFAULT));
+  }
+
+  private static @Nullable Path file(
+      ConfigSection section, String key, ConfigPaths paths, int nodeId) {
+    return section.has(key) ? paths.file(section, key, nodeId) : null;
+  }
+
+  private static <T> T parse(ConfigSection section, String key, Function<String, T> parser) {
+    try {
+      return parser.apply(section.text(key));
+    } catch (IllegalArgumentException e) {
+      throw section.problem(key, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.funes.store;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Where an object store is. The settings name the files that hold secrets, never the secrets. */
+public sealed interface StoreSettings {
+
+  /** Opens the store without contacting it, so this also succeeds during an outage. */
+  ObjectStore open();
+
+  /** The directory, or the URL of the bucket and prefix, for messages. */
+  String location();
+
+  /** A directory, which must exist. All nodes must see the same one, as with NFS. */
+  record Directory(Path path) implements StoreSettings {
+    @Override
+    public ObjectStore open() {
+      return new DirectoryStore(path);
+    }
+
+    @Override
+    public String location() {
+      return path.toString();
+    }
+  }
+
+  /**
+   * A bucket of an S3-compatible store.
+   *
+   * @param prefix precedes every key; empty, or ending in a slash
+   * @param endpoint null for Amazon S3
+   * @param pathStyle whether the bucket is named in the path instead of the host name
+   * @param accessKeyIdFile null to read {@code AWS_ACCESS_KEY_ID}
+   * @param secretAccessKeyFile null to read {@code AWS_SECRET_ACCESS_KEY}
+   * @param timeoutMillis the limit for one request with its retries
+   */
+  record S3(
+      String bucket,
+      String prefix,
+      @Nullable URI endpoint,
+      String region,
+      boolean pathStyle,
+      @Nullable Path accessKeyIdFile,
+      @Nullable Path secretAccessKeyFile,
+      long timeoutMillis)
+      implements StoreSettings {
+    public static final String REGION_DEFAULT = "us-east-1";
+    public static final long TIMEOUT_MILLIS_DEFAULT = 30_000;
+
+    private static final Pattern URL =
+        Pattern.compile("s3://([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.{0,200}?)/?)?");
+
+    /**
+     * Splits {@code s3://BUCKET/PREFIX}.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static Location parseUrl(String url) {
+      Matcher matcher = URL.matcher(url);
+      String prefix = matcher.matches() ? matcher.group(2) : ".";
+      if (prefix == null || prefix.isEmpty()) {
+        return new Location(matcher.group(1), "");
+      }
+      if (!StoreCalls.isKey(prefix)) {
+        throw new IllegalArgumentException(
+            "must be s3://BUCKET or s3://BUCKET/PREFIX, with a bucket of 3 to 63 characters from"
+                + " [a-z0-9.-] and a prefix of up to 200 from [a-zA-Z0-9._/-]");
+      }
+      return new Location(matcher.group(1), prefix + "/");
+    }
+
+    /**
+     * Parses an endpoint.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static URI parseEndpoint(String text) {
+      String rule = "must be http://HOST[:PORT] or https://HOST[:PORT], without credentials";
+      URI uri;
+      try {
+        uri = new URI(text);
+      } catch (URISyntaxException e) {
+        throw new IllegalArgumentException(rule); // the cause would repeat any credentials
+      }
+      if (!text.matches("https?://[^@?#]+") || uri.getHost() == null) {
+        throw new IllegalArgumentException(rule);
+      }
+      return uri;
+    }
+
+    @Override
+    public ObjectStore open() {
+      return new S3Store(this, System::getenv);
+    }
+
+    @Override
+    public String location() {
+      return "s3://" + bucket + "/" + prefix;
+    }
+  }
+
+  /** The parts of an S3 URL. */
+  record Location(String bucket, String prefix) {}
+}
