@@ -2,6 +2,8 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.AddRaftGroupsRequest;
+import dev.funes.proto.v1.AddRaftGroupsResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
@@ -41,6 +43,9 @@ public interface ClusterApi {
       RequestContext context, RegisterNodeRequest request);
 
   CompletableFuture<BalanceResponse> balance(RequestContext context, BalanceRequest request);
+
+  CompletableFuture<AddRaftGroupsResponse> addRaftGroups(
+      RequestContext context, AddRaftGroupsRequest request);
 
   CompletableFuture<TransferLeaderResponse> transferLeader(
       RequestContext context, TransferLeaderRequest request);

@@ -52,6 +52,20 @@ class ClusterCommandsTest {
   }
 
   @Test
+  void raftGroupsAreAddedOnlyWithinTheLimits() {
+    assertThat(
+            cli.run("cluster", "add-raft-groups", "--total", "5", "--dry-run").succeeded().text())
+        .startsWith("would add 2 data raft groups\n")
+        .containsPattern("4 +- +[123],[123],[123] +new");
+    assertThat(cli.run("cluster", "add-raft-groups", "--total", "3").succeeded().text())
+        .isEqualTo("added 0 data raft groups\n");
+    cli.run("cluster", "add-raft-groups", "--total", "2")
+        .failedWith(ExitCode.USAGE, "total must be at least 3, was 2");
+    cli.run("cluster", "add-raft-groups", "--total", "33")
+        .failedWith(ExitCode.USAGE, "total must be at most 32, was 33");
+  }
+
+  @Test
   void aNodeThatCannotBeSparedIsNotEmptied() {
     for (String option : new String[] {"--dry-run", "--no-wait"}) {
       cli.run("cluster", "drain", "2", option)
@@ -152,13 +166,13 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 4");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 5");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 4\n");
+        .endsWith("the cluster is already at feature level 5\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":4,\"featureLevel\":4,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":4");
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":5,\"featureLevel\":5,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":5");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

@@ -517,7 +517,8 @@ public final class Admin implements AutoCloseable {
   }
 
   /**
-   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes.
+   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes. From
+   * feature level 5 on, it also adds Raft groups until each active node can lead one.
    *
    * @param dryRun if true, returns the moves without starting them
    */
@@ -525,7 +526,20 @@ public final class Admin implements AutoCloseable {
     return cluster.balance(false, dryRun);
   }
 
-  /** Stops {@link #balance} after the move that is in progress. */
+  /**
+   * Adds data Raft groups, which only new partitions use. They cannot be removed. Returns when the
+   * request is stored; {@link ClusterDescription#movesLeft} reports the progress.
+   *
+   * @param total the number of data Raft groups afterwards
+   * @param dryRun if true, returns the moves without starting them
+   * @throws FunesException INVALID_ARGUMENT if the total is too low or too high, or the cluster is
+   *     below feature level 5
+   */
+  public List<RaftGroupMove> addRaftGroups(int total, boolean dryRun) {
+    return cluster.addRaftGroups(total, dryRun);
+  }
+
+  /** Stops {@link #balance} and {@link #addRaftGroups} after the move that is in progress. */
   public void stopBalancing() {
     cluster.balance(true, false);
   }

@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.v1.AddNodeRequest;
+import dev.funes.proto.v1.AddRaftGroupsRequest;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
@@ -76,6 +77,15 @@ final class ClusterCalls {
             .call(
                 ClusterServiceGrpc.getBalanceMethod(),
                 BalanceRequest.newBuilder().setStop(stop).setDryRun(dryRun).build())
+            .getMovesList());
+  }
+
+  List<RaftGroupMove> addRaftGroups(int total, boolean dryRun) {
+    return moves(
+        calls
+            .call(
+                ClusterServiceGrpc.getAddRaftGroupsMethod(),
+                AddRaftGroupsRequest.newBuilder().setTotal(total).setDryRun(dryRun).build())
             .getMovesList());
   }
 

@@ -19,6 +19,11 @@ public record RaftGroupMove(int raftGroup, List<Integer> from, List<Integer> to)
 
   /** Returns true if the set of replicas changes, and false if only the leader does. */
   public boolean movesData() {
-    return !Set.copyOf(from).equals(Set.copyOf(to));
+    return !addsRaftGroup() && !Set.copyOf(from).equals(Set.copyOf(to));
+  }
+
+  /** Returns true if the Raft group is new. {@link #from} is then empty. */
+  public boolean addsRaftGroup() {
+    return from.isEmpty();
   }
 }

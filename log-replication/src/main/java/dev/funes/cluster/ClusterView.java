@@ -112,8 +112,11 @@ public final class ClusterView {
       changed.remove(former.name());
     }
     changed.put(topic.name(), topic);
+    boolean addsPartitions = former == null || former.partitionCount() < topic.partitionCount();
     return new ClusterView(
-        placement,
+        addsPartitions && featureLevel >= FeatureLevel.GROWTH
+            ? PartitionSpread.place(placement, topics(), topic)
+            : placement,
         members,
         changed,
         Math.max(lastTopicId, topic.topicId()),
@@ -125,9 +128,12 @@ public final class ClusterView {
   /** The next version, without this topic. */
   public ClusterView without(Topic topic) {
     TreeMap<String, Topic> changed = new TreeMap<>(byName);
-    changed.remove(topic.name(), topic);
+    Placement remaining =
+        changed.remove(topic.name(), topic)
+            ? placement.withPartitions(placement.partitions().without(topic.topicId()))
+            : placement;
     return new ClusterView(
-        placement, members, changed, lastTopicId, version + 1, featureLevel, security);
+        remaining, members, changed, lastTopicId, version + 1, featureLevel, security);
   }
 
   /** The next version, at this feature level. */
@@ -205,6 +211,14 @@ public final class ClusterView {
 
   public @Nullable Topic topic(long topicId) {
     return byId.get(topicId);
+  }
+
+  /** True if the partition can only have been created after this view. */
+  public boolean isNewer(PartitionId partition) {
+    Topic topic = byId.get(partition.topicId());
+    return topic == null
+        ? partition.topicId() > lastTopicId
+        : !topic.hasPartition(partition.partition());
   }
 
   /** All topics in the order of their names. */

@@ -33,8 +33,11 @@ public final class FeatureLevel {
   /** Adds the schema registry, and topics that have a schema. */
   public static final int SCHEMAS = 4;
 
+  /** Adds data Raft groups in a running cluster, and the stored placement of partitions. */
+  public static final int GROWTH = 5;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = QUEUES;
+  public static final int SUPPORTED = GROWTH;
 
   private FeatureLevel() {}
 

@@ -29,9 +29,13 @@ final class LeadershipPath {
     Map<NodeId, Step> cameBy = new HashMap<>();
     Deque<NodeId> queue = new ArrayDeque<>(List.of(start));
     int enough = leads.getOrDefault(start, 0) - 2;
+    if (leads.values().stream().noneMatch(led -> led <= enough)) {
+      return null;
+    }
+    List<RaftGroupId> groups = placement.dataRaftGroups();
     while (!queue.isEmpty()) {
       NodeId node = queue.remove();
-      for (RaftGroupId group : placement.dataRaftGroups()) {
+      for (RaftGroupId group : groups) {
         List<NodeId> replicas = placement.replicas(group);
         if (!replicas.getFirst().equals(node)) {
           continue;

@@ -19,16 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId name of the cluster; must not change while its data is kept
  * @param nodes all nodes, in the order of their ids, at most {@value #NODES_MAX}
  * @param replicationFactor nodes that hold each data raft group, 1 to the number of nodes
- * @param dataRaftGroupCount fixed for the life of a cluster, 1 or more
+ * @param dataRaftGroupCount 1 or more; never decreases
  * @param dataReplicas the nodes of each data raft group, the preferred leader first; as many
  *     different ones as the replication factor says
+ * @param partitions the Raft group of each partition
+ * @param growth the Raft groups that are being added
  */
 public record Placement(
     String clusterId,
     List<NodeEndpoint> nodes,
     int replicationFactor,
     int dataRaftGroupCount,
-    Map<RaftGroupId, List<NodeId>> dataReplicas) {
+    Map<RaftGroupId, List<NodeId>> dataReplicas,
+    PartitionPlacement partitions,
+    RaftGroupGrowth growth) {
 
   public static final int REPLICATION_FACTOR_DEFAULT = 3;
 
@@ -55,11 +59,28 @@ public record Placement(
               + ", was "
               + replicationFactor);
     }
-    if (dataRaftGroupCount < 1) {
+    if (partitions.highestRaftGroup() > dataRaftGroupCount - (growth.founding() ? 1 : 0)) {
       throw new IllegalArgumentException(
-          "data raft groups must be 1 or more, was " + dataRaftGroupCount);
+          "raft group " + partitions.highestRaftGroup() + " has partitions, but is not founded");
     }
     dataReplicas = checked(nodes, replicationFactor, dataRaftGroupCount, dataReplicas);
+  }
+
+  /** A placement in which everything is hashed. */
+  public Placement(
+      String clusterId,
+      List<NodeEndpoint> nodes,
+      int replicationFactor,
+      int dataRaftGroupCount,
+      Map<RaftGroupId, List<NodeId>> dataReplicas) {
+    this(
+        clusterId,
+        nodes,
+        replicationFactor,
+        dataRaftGroupCount,
+        dataReplicas,
+        PartitionPlacement.hashed(dataRaftGroupCount),
+        RaftGroupGrowth.NONE);
   }
 
   /** The placement of a new cluster: replicas and leaders go round the nodes. */
@@ -73,15 +94,14 @@ public record Placement(
         initialReplicas(nodes, replicationFactor, dataRaftGroupCount));
   }
 
-  /** With as many data raft groups as a new cluster has if nobody says how many. */
+  /** For development and tests: a data Raft group for each node to lead, and at least 3. */
   public static Placement of(String clusterId, List<NodeEndpoint> nodes, int replicationFactor) {
-    return new Placement(
-        clusterId, nodes, replicationFactor, defaultDataRaftGroupCount(nodes.size()));
+    return new Placement(clusterId, nodes, replicationFactor, Math.max(3, nodes.size()));
   }
 
-  /** How many a new cluster has: one for each node to lead, and at least 3 (ADR 2). */
+  /** The default of {@code raft-groups}: even leadership on one, two, three or six nodes. */
   public static int defaultDataRaftGroupCount(int nodeCount) {
-    return Math.max(3, nodeCount);
+    return Math.max(6, nodeCount);
   }
 
   public static Placement of(String clusterId, List<NodeEndpoint> nodes) {
@@ -98,6 +118,25 @@ public record Placement(
 
   public List<RaftGroupId> dataRaftGroups() {
     return raftGroups().subList(1, dataRaftGroupCount + 1);
+  }
+
+  /** The data Raft groups that store consumer groups, transactional ids and shared rows. */
+  public List<RaftGroupId> hashedRaftGroups() {
+    return dataRaftGroups().subList(0, partitions.hashedCount());
+  }
+
+  /** The data Raft groups, without one that is being founded. */
+  public List<RaftGroupId> readyRaftGroups() {
+    return dataRaftGroups().subList(0, readyRaftGroupCount());
+  }
+
+  public int readyRaftGroupCount() {
+    return dataRaftGroupCount - (growth.founding() ? 1 : 0);
+  }
+
+  /** True for an added Raft group that has not had a leader yet. */
+  public boolean isFounding(RaftGroupId group) {
+    return growth.founding() && group.value() == dataRaftGroupCount;
   }
 
   /** Raft groups that this node replicates, the metadata raft group first. */
@@ -128,19 +167,17 @@ public record Placement(
     return replicas(group).getFirst();
   }
 
-  /** Neighbouring partitions of a topic, and the first partitions of topics, get different ones. */
+  /**
+   * The Raft group that stores a partition of the same view. For a partition that is deleted or
+   * newer than the view, the result is some data Raft group; see {@link ClusterView#isNewer}.
+   */
   public RaftGroupId raftGroupOf(PartitionId partition) {
-    long spread =
-        Math.floorMod(partition.topicId() - 1 + partition.partition(), dataRaftGroupCount);
-    return new RaftGroupId(1 + (int) spread);
+    return new RaftGroupId(partitions.raftGroupOf(partition.topicId(), partition.partition()));
   }
 
   /** Where the offsets of a consumer group live. */
   public RaftGroupId raftGroupOfConsumerGroup(String group) {
-    // String.hashCode is specified, so this is the same on every JVM; the mix spreads similar
-    // names.
-    int hash = group.hashCode() * 0x9e3779b9;
-    return new RaftGroupId(1 + Math.floorMod(hash ^ (hash >>> 16), dataRaftGroupCount));
+    return new RaftGroupId(partitions.raftGroupOf(group));
   }
 
   /** The Raft group whose leader coordinates a transactional id. */
@@ -175,7 +212,25 @@ public record Placement(
   }
 
   private Placement withNodes(List<NodeEndpoint> changed) {
-    return new Placement(clusterId, changed, replicationFactor, dataRaftGroupCount, dataReplicas);
+    return new Placement(
+        clusterId,
+        changed,
+        replicationFactor,
+        dataRaftGroupCount,
+        dataReplicas,
+        partitions,
+        growth);
+  }
+
+  public Placement withPartitions(PartitionPlacement changed) {
+    return new Placement(
+        clusterId, nodes, replicationFactor, dataRaftGroupCount, dataReplicas, changed, growth);
+  }
+
+  /** With these data Raft groups, which may be more than before. */
+  public Placement withGrowth(Map<RaftGroupId, List<NodeId>> replicas, RaftGroupGrowth changed) {
+    return new Placement(
+        clusterId, nodes, replicationFactor, replicas.size(), replicas, partitions, changed);
   }
 
   /**
@@ -191,7 +246,7 @@ public record Placement(
     }
     Map<RaftGroupId, List<NodeId>> changed = new TreeMap<>(dataReplicas);
     changed.put(group, replicas);
-    return new Placement(clusterId, nodes, replicationFactor, dataRaftGroupCount, changed);
+    return withGrowth(changed, growth);
   }
 
   private static Map<RaftGroupId, List<NodeId>> initialReplicas(

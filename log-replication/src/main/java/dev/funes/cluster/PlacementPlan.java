@@ -3,6 +3,7 @@ package dev.funes.cluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nodes that are to be emptied come first. When balancing is asked for, the replicas of each
  * raft group are then spread over zones, after that over nodes, and at last the leads, which moves
- * no data. Each step makes things strictly better, so it ends.
+ * no data. Raft groups are added before the leads are spread, and after the replicas, so that new
+ * nodes take their share of the existing data. Each step makes things strictly better, so it ends.
  */
 public final class PlacementPlan {
 
@@ -25,15 +27,26 @@ public final class PlacementPlan {
   private static final int MOVES_MAX = 100_000;
 
   /**
-   * A data raft group changes its nodes or only their order.
+   * A data raft group is added, or changes its nodes or only their order.
    *
-   * @param from as it is placed now, the preferred leader first
+   * @param from as it is placed now, the preferred leader first; empty if it is added
    * @param to as it is to be
    */
   public record Move(RaftGroupId group, List<NodeId> from, List<NodeId> to) {
     public Move {
       from = List.copyOf(from);
       to = List.copyOf(to);
+    }
+
+    public boolean adds() {
+      return from.isEmpty();
+    }
+
+    /** The placement when the move is complete. */
+    public Placement applyTo(Placement placement) {
+      return adds()
+          ? RaftGroupGrowth.withFounded(RaftGroupGrowth.withFounding(placement, to))
+          : placement.withReplicas(group, to);
     }
 
     /** False when only the lead changes. */
@@ -45,6 +58,8 @@ public final class PlacementPlan {
   private final Placement placement;
   private final ClusterMembers members;
   private final List<NodeEndpoint> active;
+  private final List<RaftGroupId> groups;
+  private final Map<NodeId, String> zoneOf = new HashMap<>();
 
   /** Replicas that each active node has. */
   private final Map<NodeId, Integer> loads = new TreeMap<>();
@@ -57,11 +72,16 @@ public final class PlacementPlan {
     this.members = members;
     this.active =
         placement.nodes().stream().filter(node -> members.duty(node.id()).isActive()).toList();
+    this.groups = placement.dataRaftGroups();
+    for (NodeEndpoint node : placement.nodes()) {
+      // A node without a zone counts as a zone of its own.
+      zoneOf.put(node.id(), node.zone().isEmpty() ? "node " + node.id() : "zone " + node.zone());
+    }
     for (NodeEndpoint node : active) {
       loads.put(node.id(), 0);
       leads.put(node.id(), 0);
     }
-    for (RaftGroupId group : placement.dataRaftGroups()) {
+    for (RaftGroupId group : groups) {
       List<NodeId> replicas = placement.replicas(group);
       replicas.forEach(node -> loads.computeIfPresent(node, (_, count) -> count + 1));
       leads.computeIfPresent(replicas.getFirst(), (_, count) -> count + 1);
@@ -77,7 +97,7 @@ public final class PlacementPlan {
         throw new IllegalStateException("expected a plan that ends, had " + placement);
       }
       moves.add(move);
-      now = now.withReplicas(move.group(), move.to());
+      now = move.applyTo(now);
     }
     return List.copyOf(moves);
   }
@@ -89,13 +109,13 @@ public final class PlacementPlan {
     if (move == null && members.balancing()) {
       move = plan.spreadOverZones();
       move = move != null ? move : plan.spreadOverNodes();
-      move = move != null ? move : plan.spreadLeads();
     }
-    return move;
+    move = move != null ? move : plan.adding();
+    return move == null && members.balancing() ? plan.spreadLeads() : move;
   }
 
   private @Nullable Move emptying() {
-    for (RaftGroupId group : placement.dataRaftGroups()) {
+    for (RaftGroupId group : groups) {
       for (NodeId from : placement.replicas(group)) {
         NodeId to =
             switch (members.duty(from)) {
@@ -113,6 +133,31 @@ public final class PlacementPlan {
       }
     }
     return null;
+  }
+
+  /**
+   * The next Raft group, in as many zones as possible and on the nodes with the fewest replicas.
+   */
+  private @Nullable Move adding() {
+    int count = placement.dataRaftGroupCount();
+    if (count >= placement.growth().target() || active.size() < placement.replicationFactor()) {
+      return null;
+    }
+    List<NodeId> founders = new ArrayList<>();
+    while (founders.size() < placement.replicationFactor()) {
+      Set<String> taken = zones(founders);
+      founders.add(
+          loads.keySet().stream()
+              .filter(node -> !founders.contains(node))
+              .min(
+                  Comparator.<NodeId, Boolean>comparing(node -> taken.contains(zoneOf.get(node)))
+                      .thenComparingInt(this::load)
+                      .thenComparingInt(this::lead)
+                      .thenComparing(Comparator.naturalOrder()))
+              .orElseThrow());
+    }
+    founders.sort(Comparator.comparingInt(this::lead));
+    return new Move(new RaftGroupId(count + 1), List.of(), founders);
   }
 
   private boolean canTake(NodeId node, RaftGroupId group) {
@@ -153,7 +198,7 @@ public final class PlacementPlan {
   private @Nullable Move spreadOverZones() {
     Set<String> zones = zones(active.stream().map(NodeEndpoint::id).toList());
     int reachable = Math.min(zones.size(), placement.replicationFactor());
-    for (RaftGroupId group : placement.dataRaftGroups()) {
+    for (RaftGroupId group : groups) {
       int now = zones(placement.replicas(group)).size();
       if (now >= reachable) {
         continue;
@@ -195,7 +240,7 @@ public final class PlacementPlan {
   /** A raft group that may go from one node to the other, if possible one that it does not lead. */
   private @Nullable Move shift(NodeId from, NodeId to) {
     Move found = null;
-    for (RaftGroupId group : placement.dataRaftGroups()) {
+    for (RaftGroupId group : groups) {
       List<NodeId> replicas = placement.replicas(group);
       if (replicas.contains(from)
           && !replicas.contains(to)
@@ -239,12 +284,7 @@ public final class PlacementPlan {
 
   private Set<String> zones(Collection<NodeId> nodes) {
     Set<String> zones = new HashSet<>();
-    for (NodeId id : nodes) {
-      NodeEndpoint node = placement.node(id);
-      String zone = node == null ? "" : node.zone();
-      // Who does not say where it is, is taken to be somewhere else.
-      zones.add(zone.isEmpty() ? "node " + id : "zone " + zone);
-    }
+    nodes.forEach(id -> zones.add(zoneOf.get(id)));
     return zones;
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupGrowth;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
@@ -67,7 +68,6 @@ public record NodeConfig(
   /** The default directory for Raft logs, relative to the data directory. */
   static final String RAFT_DATA_DEFAULT = "raft";
 
-  private static final int RAFT_GROUPS_MAX = 1_000;
   private static final long MIB = 1L << 20;
 
   /** A batch and its framing must fit into one Raft entry. */
@@ -239,7 +239,10 @@ public record NodeConfig(
     }
     int raftGroups =
         top.integer(
-            "raft-groups", 1, RAFT_GROUPS_MAX, Placement.defaultDataRaftGroupCount(nodes.size()));
+            "raft-groups",
+            1,
+            RaftGroupGrowth.RAFT_GROUPS_MAX,
+            Placement.defaultDataRaftGroupCount(nodes.size()));
     boolean raftGroupsGiven = top.has("raft-groups");
     ConfigSection limitSection = top.section("limits");
     ApiLimits limits = apiLimits(limitSection);

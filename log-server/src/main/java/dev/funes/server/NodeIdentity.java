@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes of the configuration when the directory was new
  * @param replicationFactor of the configuration when the directory was new
- * @param raftGroups of the cluster, for ever
+ * @param raftGroups the number with which the cluster was founded
  * @param dataId names this directory: the cluster knows each node with one, so that an empty
  *     directory is never taken for the one that was lost
  * @param joined whether the node came to a cluster that was there already
@@ -155,8 +155,11 @@ record NodeIdentity(
   private void requireSame(Path file, NodeConfig config, int format) {
     require(file, "cluster", cluster, config.placement().clusterId());
     require(file, "node", node, config.self().value());
-    if (config.raftGroupsGiven()) {
-      require(file, "raft-groups", raftGroups, config.placement().dataRaftGroupCount());
+    int configured = config.placement().dataRaftGroupCount();
+    if (config.raftGroupsGiven() && configured != raftGroups) {
+      throw new StartException(
+          "%s: this directory was created for raft-groups %d, but the configuration specifies %d; remove the setting, and add raft groups with 'funes cluster add-raft-groups'"
+              .formatted(file, raftGroups, configured));
     }
     if (format == FORMAT_MIN) {
       // It is about to tell the metadata raft group how the cluster began.

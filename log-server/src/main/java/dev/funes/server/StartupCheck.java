@@ -107,13 +107,27 @@ final class StartupCheck {
   private static NodeIdentity checkBootstrap(
       NodeConfig config, int contactMillis, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
+    int raftGroups = config.placement().dataRaftGroupCount();
     if (contactMillis > 0 && !others.isEmpty()) {
       for (Known known : ask(dialer, others, contactMillis)) {
         requireUnknown(config, known);
+        if (known.founded()) {
+          // A late founder may have another default than the others had.
+          raftGroups = foundingCount(config, known);
+        }
       }
     }
-    return NodeIdentity.create(
-        config, config.placement().dataRaftGroupCount(), FeatureLevel.SUPPORTED);
+    return NodeIdentity.create(config, raftGroups, FeatureLevel.SUPPORTED);
+  }
+
+  private static int foundingCount(NodeConfig config, Known known) {
+    int configured = config.placement().dataRaftGroupCount();
+    if (config.raftGroupsGiven() && known.foundingRaftGroupCount() != configured) {
+      throw new StartException(
+          "the cluster was founded with %d data raft groups, but 'raft-groups' is %d in the configuration; remove the setting"
+              .formatted(known.foundingRaftGroupCount(), configured));
+    }
+    return known.foundingRaftGroupCount();
   }
 
   private static NodeIdentity checkJoin(NodeConfig config, PeerDialer dialer) {
@@ -121,15 +135,9 @@ final class StartupCheck {
     for (Known known : ask(dialer, others, JOIN_CONTACT_MILLIS)) {
       if (known.founded()) {
         requireUnknown(config, known);
-        if (config.raftGroupsGiven()
-            && known.dataRaftGroupCount() != config.placement().dataRaftGroupCount()) {
-          throw new StartException(
-              "the cluster has %d data raft groups, but 'raft-groups' is %d in the configuration"
-                  .formatted(known.dataRaftGroupCount(), config.placement().dataRaftGroupCount()));
-        }
         return NodeIdentity.create(
             config,
-            known.dataRaftGroupCount(),
+            foundingCount(config, known),
             Math.min(known.initialFeatureLevel(), FeatureLevel.SUPPORTED));
       }
     }

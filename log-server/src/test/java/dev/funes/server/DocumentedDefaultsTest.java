@@ -75,7 +75,8 @@ class DocumentedDefaultsTest {
     NodeConfig config = load("");
 
     assertHasDefaultLimits(config);
-    assertThat(config.placement()).isEqualTo(Placement.of("demo", config.placement().nodes()));
+    assertThat(config.placement())
+        .isEqualTo(new Placement("demo", config.placement().nodes(), 3, 6));
   }
 
   @ParameterizedTest

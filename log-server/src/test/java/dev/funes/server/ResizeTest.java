@@ -44,8 +44,8 @@ class ResizeTest {
         assertThat(admin.balance(true)).isNotEmpty();
         admin.balance(false);
         awaitThat(admin, now -> !now.balancing() && now.movesLeft() == 0 && isSettled(now));
-        assertThat(replicas(admin.describeCluster(), 4)).isBetween(1, 2);
-        assertThat(replicas(admin.describeCluster(), 5)).isBetween(1, 2);
+        assertThat(replicas(admin.describeCluster(), 4)).isEqualTo(3);
+        assertThat(replicas(admin.describeCluster(), 5)).isEqualTo(3);
         load.awaitMore(ENOUGH);
 
         remove(admin, 5);

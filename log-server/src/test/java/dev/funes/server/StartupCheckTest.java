@@ -67,7 +67,7 @@ class StartupCheckTest {
   void aNodeThatJoinsMustNotExpectAnotherNumberOfRaftGroups() {
     awaitRegistered();
 
-    assertRefused("the cluster has 3 data raft groups", "test", true, true);
+    assertRefused("the cluster was founded with 3 data raft groups", "test", true, true);
   }
 
   private void assertRefused(

@@ -4,6 +4,8 @@ import dev.funes.broker.ClusterApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.AddRaftGroupsRequest;
+import dev.funes.proto.v1.AddRaftGroupsResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
@@ -84,6 +86,13 @@ final class AuthorizedCluster implements ClusterApi {
       RequestContext context, BalanceRequest request) {
     return guard.change(
         context, ALTER, Change.of(request), () -> cluster.balance(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AddRaftGroupsResponse> addRaftGroups(
+      RequestContext context, AddRaftGroupsRequest request) {
+    return guard.change(
+        context, ALTER, Change.of(request), () -> cluster.addRaftGroups(context, request));
   }
 
   @Override

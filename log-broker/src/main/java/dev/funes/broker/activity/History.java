@@ -81,7 +81,7 @@ final class History {
     Reading reading = new Reading(afterMillis);
     reading.addRates(Scope.TOPIC, topicId, reading.gaps(Scope.CLUSTER, 0));
     double[] lag = reading.read(new Figure(Scope.LAG, topicId, "", Measure.LAG_RECORDS));
-    for (RaftGroupId id : view.placement().dataRaftGroups()) {
+    for (RaftGroupId id : view.placement().hashedRaftGroups()) {
       combine(lag, reading.gaps(Scope.RAFT_GROUP, id.value()), Double::sum);
     }
     for (Figure figure : details.keys()) {

@@ -81,7 +81,7 @@ final class RaftGroupReports {
 
   /** The Raft groups without a recent report on their consumer groups. */
   List<RaftGroupId> uncoordinated(Placement placement) {
-    return placement.dataRaftGroups().stream()
+    return placement.hashedRaftGroups().stream()
         .filter(
             id -> {
               Held<GroupsSample> held = groups.get(id.value());

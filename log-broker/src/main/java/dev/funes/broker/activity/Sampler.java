@@ -69,7 +69,7 @@ final class Sampler {
     gauges.setSizes(own.localPartitions(), view);
     sources.values().forEach(source -> source.totals.removeDeletedTopics(view));
     boolean leaderless =
-        view.placement().dataRaftGroups().stream().anyMatch(id -> replica.leader(id) == null);
+        view.placement().readyRaftGroups().stream().anyMatch(id -> replica.leader(id) == null);
     leaderlessRounds = leaderless ? leaderlessRounds + 1 : 0;
     traffic.leaderless(leaderlessRounds > 1);
     return Round.of(timeMillis, view.placement(), rates, reports);

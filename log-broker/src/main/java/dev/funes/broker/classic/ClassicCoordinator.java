@@ -99,7 +99,7 @@ final class ClassicCoordinator implements AutoCloseable {
   private void tick() {
     clock.elapsedMillis(); // The clock takes a long gap between readings for a stall.
     List.copyOf(leaderships.keySet()).forEach(this::leadership);
-    for (RaftGroupId raftGroup : replica.placement().dataRaftGroups()) {
+    for (RaftGroupId raftGroup : replica.placement().hashedRaftGroups()) {
       Leadership leadership = leadership(raftGroup);
       if (leadership != null) {
         // The sessions of a group whose write failed must still expire.

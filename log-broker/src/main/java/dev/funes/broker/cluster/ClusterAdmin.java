@@ -8,12 +8,15 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.AddRaftGroupsRequest;
+import dev.funes.proto.v1.AddRaftGroupsResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
@@ -47,6 +50,7 @@ public final class ClusterAdmin implements ClusterApi {
   private final NodeStatus node;
   private final ClusterStatus cluster;
   private final ClusterChanges changes;
+  private final Balancing balancing;
   private final FeatureGate features;
   private final ClusterUpgrade upgrade;
   private final ScrubStarts scrubs;
@@ -63,6 +67,7 @@ public final class ClusterAdmin implements ClusterApi {
     this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(replica, routing.barriers());
+    this.balancing = new Balancing(replica.metadata(), routing.barriers(), changes);
     this.upgrade = new ClusterUpgrade(replica.metadata(), routing.barriers(), cluster, changes);
     this.scrubs = new ScrubStarts(replica, peers);
     this.nodePeers = peers;
@@ -172,7 +177,7 @@ public final class ClusterAdmin implements ClusterApi {
     return changes.onLeader(
         context,
         () ->
-            changes
+            balancing
                 .balance(!request.getStop(), request.getDryRun())
                 .thenApply(
                     moves ->
@@ -181,6 +186,28 @@ public final class ClusterAdmin implements ClusterApi {
                             .build()),
         request.toBuilder().setForwarded(true).build(),
         BalanceResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<AddRaftGroupsResponse> addRaftGroups(
+      RequestContext context, AddRaftGroupsRequest request) {
+    // Checked first, because an older metadata leader does not know the request.
+    return features
+        .require(FeatureLevel.GROWTH, "adding raft groups")
+        .thenCompose(
+            _ ->
+                changes.onLeader(
+                    context,
+                    () ->
+                        balancing
+                            .addRaftGroups(request.getTotal(), request.getDryRun())
+                            .thenApply(
+                                moves ->
+                                    AddRaftGroupsResponse.newBuilder()
+                                        .addAllMoves(ClusterNodes.toProto(moves))
+                                        .build()),
+                    request.toBuilder().setForwarded(true).build(),
+                    AddRaftGroupsResponse.class));
   }
 
   @Override

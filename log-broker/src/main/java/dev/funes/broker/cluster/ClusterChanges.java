@@ -120,19 +120,6 @@ final class ClusterChanges {
     }
   }
 
-  CompletableFuture<List<Move>> balance(boolean balancing, boolean dryRun) {
-    return barriers
-        .view()
-        .thenCompose(
-            view -> {
-              List<Move> moves =
-                  PlacementPlan.of(view.placement(), view.members().withBalancing(balancing));
-              return dryRun
-                  ? CompletableFuture.completedFuture(moves)
-                  : done(metadata.setBalancing(balancing)).thenApply(_ -> moves);
-            });
-  }
-
   /** Makes a replica the preferred leader; it is given the lead afterwards. */
   CompletableFuture<Void> prefer(RaftGroupId group, NodeId node) {
     return barriers.view().thenCompose(view -> prefer(view.placement(), group, node));

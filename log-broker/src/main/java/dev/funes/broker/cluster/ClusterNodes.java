@@ -98,6 +98,7 @@ final class ClusterNodes {
         .addAllRetiredNodes(members.retired().stream().map(NodeId::value).toList())
         .setReplicationFactor(placement.replicationFactor())
         .setDataRaftGroupCount(placement.dataRaftGroupCount())
+        .setFoundingRaftGroupCount(placement.partitions().hashedCount())
         .setBalancing(members.balancing())
         .setFeatureLevel(view.featureLevel())
         .setMovesLeft(PlacementPlan.of(placement, members).size());

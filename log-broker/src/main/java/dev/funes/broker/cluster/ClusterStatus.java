@@ -186,6 +186,9 @@ final class ClusterStatus {
       List<Integer> behind,
       Map<NodeId, RaftGroup> seen) {
     List<String> states = new ArrayList<>();
+    if (replica.placement().isFounding(new RaftGroupId(merged.getRaftGroup()))) {
+      states.add("being added");
+    }
     if (merged.getVotersCount() > 0) {
       String moving = RaftGroupState.of(merged.getWishedList(), merged.getVotersList(), behind);
       RaftGroup leading = leader == null ? null : seen.get(leader);

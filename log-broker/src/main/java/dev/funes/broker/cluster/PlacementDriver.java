@@ -3,8 +3,10 @@ package dev.funes.broker.cluster;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.PlacementPlan;
 import dev.funes.cluster.PlacementPlan.Move;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
@@ -58,12 +60,24 @@ final class PlacementDriver {
 
   private static boolean hasWork(ClusterView view) {
     return view.members().balancing()
+        || view.placement().growth().founding()
         || gone(view) != null
         || PlacementPlan.next(view.placement(), view.members()) != null;
   }
 
   private CompletableFuture<?> step(ClusterView view, DescribeClusterResponse status) {
+    Placement placement = view.placement();
+    RaftGroupId last = placement.dataRaftGroups().getLast();
+    // Even if a founder is down: it can be replaced only after this.
+    if (placement.isFounding(last) && hasReadyLeader(last, status)) {
+      LOG.info("raft group {}: elected its first leader, and takes new partitions", last);
+      return logIfRejected(replica.metadata().raftGroupFounded(last));
+    }
+    Move move = PlacementPlan.next(placement, view.members());
     String reason = waitsFor(view, status);
+    if (reason.isEmpty() && move != null && move.adds()) {
+      reason = unreachableFounder(move, status);
+    }
     if (!reason.equals(lastReason)) {
       lastReason = reason;
       if (!reason.isEmpty()) {
@@ -73,7 +87,10 @@ final class PlacementDriver {
     if (!reason.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    Move move = PlacementPlan.next(view.placement(), view.members());
+    if (move != null && move.adds()) {
+      LOG.info("raft group {}: adding it on nodes {}", move.group(), move.to());
+      return logIfRejected(replica.metadata().addRaftGroup(move.group(), move.to()));
+    }
     if (move != null) {
       LOG.info("raft group {}: moving from nodes {} to {}", move.group(), move.from(), move.to());
       return logIfRejected(replica.metadata().setReplicas(move.group(), move.from(), move.to()));
@@ -85,6 +102,22 @@ final class PlacementDriver {
     }
     LOG.info("raft groups are balanced across the nodes");
     return logIfRejected(replica.metadata().setBalancing(false));
+  }
+
+  /** Only a leader that has committed an entry of its term reports voters. */
+  private static boolean hasReadyLeader(RaftGroupId id, DescribeClusterResponse status) {
+    return status.getRaftGroupsList().stream()
+        .anyMatch(group -> group.getRaftGroup() == id.value() && group.getVotersCount() > 0);
+  }
+
+  private static String unreachableFounder(Move move, DescribeClusterResponse status) {
+    return status.getNodesList().stream()
+        .filter(node -> !node.getReachable())
+        .map(node -> new NodeId(node.getAddress().getNodeId()))
+        .filter(move.to()::contains)
+        .findFirst()
+        .map(node -> "raft group " + move.group() + ": node " + node + " is unreachable")
+        .orElse("");
   }
 
   /** A replaced node on which nothing is placed any more. */

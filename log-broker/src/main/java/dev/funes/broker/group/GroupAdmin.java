@@ -50,7 +50,7 @@ final class GroupAdmin {
   /** Every raft group's leader knows its consumer groups. */
   CompletableFuture<ListGroupsResponse> list(RequestContext context, ListGroupsRequest request) {
     List<CompletableFuture<List<GroupSummary>>> parts =
-        replica.placement().dataRaftGroups().stream()
+        replica.placement().hashedRaftGroups().stream()
             .filter(group -> !context.forwarded() || group.value() == request.getRaftGroup())
             .map(
                 group ->
@@ -73,7 +73,7 @@ final class GroupAdmin {
 
   CompletableFuture<List<GroupSummary>> listCoordinated() {
     List<CompletableFuture<List<GroupSummary>>> parts = new ArrayList<>();
-    for (RaftGroupId raftGroup : replica.placement().dataRaftGroups()) {
+    for (RaftGroupId raftGroup : replica.placement().hashedRaftGroups()) {
       if (replica.isHere(raftGroup)) {
         NodeId leader = replica.leader(raftGroup);
         if (leader == null) {

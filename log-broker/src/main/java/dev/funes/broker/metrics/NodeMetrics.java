@@ -4,6 +4,7 @@ import dev.funes.broker.MetricsApi;
 import dev.funes.broker.Readiness;
 import dev.funes.broker.RecentReplication;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Placement;
 import dev.funes.raft.StageTimes.Stage;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.Resource;
@@ -113,9 +114,12 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   }
 
   private Readiness checkReadiness() {
+    Placement placement = replica.placement();
     return ReadinessRules.check(
         replica.monitor().isShuttingDown(),
-        replica.placement().raftGroupsOf(replica.self()),
+        placement.raftGroupsOf(replica.self()).stream()
+            .filter(id -> !placement.isFounding(id))
+            .toList(),
         sampler.latest());
   }
 

@@ -160,6 +160,6 @@ public final class RowOperations implements RowApi, RowPeerApi {
   }
 
   private List<RaftGroupId> groups() {
-    return routing.replica().placement().dataRaftGroups();
+    return routing.replica().placement().hashedRaftGroups();
   }
 }

@@ -2,7 +2,10 @@ package dev.funes.broker.transaction;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
+import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CloseSlotsRequest;
@@ -11,6 +14,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.TransactionEnd;
@@ -20,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +41,17 @@ final class SlotClosing {
   private static final long FIRST_RETRY_MILLIS = 10;
   private static final long RETRY_MILLIS_MAX = 500;
 
-  private final Supplier<Placement> placement;
+  private final Replica replica;
+  private final Barriers barriers;
   private final LeaderCalls calls;
   private final Executor executor;
 
   /** Participants in one Raft group. */
   private record Recipients(RaftGroupId raftGroup, List<Participant> participants) {}
 
-  SlotClosing(Supplier<Placement> placement, LeaderCalls calls, Executor executor) {
-    this.placement = placement;
+  SlotClosing(Routing routing, LeaderCalls calls, Executor executor) {
+    this.replica = routing.replica();
+    this.barriers = routing.barriers();
     this.calls = calls;
     this.executor = executor;
   }
@@ -59,7 +64,18 @@ final class SlotClosing {
    */
   CompletableFuture<Void> send(
       TransactionEnd end, List<Participant> participants, BooleanSupplier wanted) {
-    Placement now = placement.get();
+    // An older view would name the wrong Raft group, and the slot would stay open for ever.
+    ClusterView view = replica.view();
+    return participants.stream()
+            .anyMatch(each -> each instanceof Participant.Partition(var id) && view.isNewer(id))
+        ? barriers
+            .view()
+            .thenCompose(current -> send(current.placement(), end, participants, wanted))
+        : send(view.placement(), end, participants, wanted);
+  }
+
+  private CompletableFuture<Void> send(
+      Placement now, TransactionEnd end, List<Participant> participants, BooleanSupplier wanted) {
     List<CompletableFuture<?>> sent = new ArrayList<>();
     participants.stream()
         .collect(Collectors.groupingBy(participant -> participant.raftGroup(now)))
@@ -78,13 +94,14 @@ final class SlotClosing {
 
   /** Serves the call of a coordinator on another node. */
   CompletableFuture<CloseSlotsResponse> receive(CloseSlotsRequest request) {
-    Placement now = placement.get();
-    RaftGroupId raftGroup = TransactionRequests.dataRaftGroup(now, request.getRaftGroup());
+    ClusterView view = replica.view();
+    RaftGroupId raftGroup =
+        TransactionRequests.dataRaftGroup(view.placement(), request.getRaftGroup());
     ProducerPair producer = TransactionRequests.pair("producer", request.getProducer());
     TransactionRequests.requireNotNegative("number", request.getNumber());
     List<Participant> participants =
         request.getParticipantsList().stream().map(TransactionRequests::participant).toList();
-    if (!participants.stream().allMatch(each -> each.raftGroup(now).equals(raftGroup))) {
+    if (participants.stream().anyMatch(each -> isElsewhere(each, raftGroup, view))) {
       throw new BrokerException(
           Errors.invalid("participants", "a participant is not in Raft group " + raftGroup));
     }
@@ -92,6 +109,15 @@ final class SlotClosing {
         new TransactionEnd(
             producer.producerId(), producer.epoch(), request.getNumber(), request.getCommit());
     return calls.here(raftGroup, group -> close(group, end, participants));
+  }
+
+  /** A view cannot tell where a deleted or newer partition is. */
+  private static boolean isElsewhere(
+      Participant participant, RaftGroupId raftGroup, ClusterView view) {
+    boolean isUnknown =
+        participant instanceof Participant.Partition(var id)
+            && (view.topic(id.topicId()) == null || view.isNewer(id));
+    return !isUnknown && !participant.raftGroup(view.placement()).equals(raftGroup);
   }
 
   private void attempt(
@@ -134,7 +160,8 @@ final class SlotClosing {
                 .map(
                     proposed ->
                         proposed.thenAccept(
-                            outcome -> OutcomeMapping.requireDone(placement.get(), "", outcome)))
+                            outcome ->
+                                OutcomeMapping.requireDone(replica.placement(), "", outcome)))
                 .toArray(CompletableFuture[]::new))
         .thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
   }

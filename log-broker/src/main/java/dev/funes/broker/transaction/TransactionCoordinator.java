@@ -47,7 +47,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     Replica replica = routing.replica();
     LeaderCalls calls = new LeaderCalls(routing, peers);
     TransactionMeters meters = new TransactionMeters(registry);
-    this.slots = new SlotClosing(replica::placement, calls, executor);
+    this.slots = new SlotClosing(routing, calls, executor);
     this.deliveries = new Deliveries(slots, meters, executor);
     Transitions transitions = new Transitions(replica::placement, deliveries, executor);
     this.enlistments = new Enlistments(calls, routing.barriers(), transitions);

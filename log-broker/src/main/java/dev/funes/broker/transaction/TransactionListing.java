@@ -83,7 +83,9 @@ final class TransactionListing {
                       .filter(DataGroup::leads)
                       .map(group -> scan(group, request))
                       .toList()
-                  : view.placement().dataRaftGroups().stream().map(id -> ask(id, request)).toList();
+                  : view.placement().hashedRaftGroups().stream()
+                      .map(id -> ask(id, request))
+                      .toList();
           return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
               .thenApply(
                   _ ->

@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Balance the replicas of data Raft groups across zones and nodes, and their"
           + " leaders across nodes.",
+      "If there are more active nodes than data Raft groups, Raft groups are added.",
       "The cluster makes only the moves that are needed, one Raft group at a time."
     },
     footer = {
@@ -36,7 +37,9 @@ final class BalanceCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Show the planned moves without making them.")
   private boolean dryRun;
 
-  @Option(names = "--stop", description = "Stop balancing after the move in progress.")
+  @Option(
+      names = "--stop",
+      description = "Stop balancing and adding Raft groups after the move in progress.")
   private boolean stop;
 
   @Override

@@ -41,9 +41,9 @@ final class Moves {
           for (RaftGroupMove move : moves) {
             table.row(
                 move.raftGroup(),
-                ids(move.from()),
+                move.addsRaftGroup() ? "-" : ids(move.from()),
                 ids(move.to()),
-                move.movesData() ? "data" : "leader");
+                move.addsRaftGroup() ? "new" : move.movesData() ? "data" : "leader");
           }
           table.print(out);
         }
@@ -69,6 +69,13 @@ final class Moves {
   }
 
   static String count(List<RaftGroupMove> moves) {
-    return moves.size() + (moves.size() == 1 ? " move" : " moves");
+    long added = moves.stream().filter(RaftGroupMove::addsRaftGroup).count();
+    long moved = moves.size() - added;
+    String text = moved + (moved == 1 ? " move" : " moves");
+    return added == 0 ? text : text + " and add " + raftGroups(added);
+  }
+
+  static String raftGroups(long count) {
+    return count + (count == 1 ? " data raft group" : " data raft groups");
   }
 }

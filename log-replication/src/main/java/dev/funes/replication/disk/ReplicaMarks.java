@@ -17,6 +17,8 @@ import java.nio.file.StandardOpenOption;
  *       never starts with voters of its own making.
  *   <li>{@code rejoin-<raft group id>}: the replica was found damaged, and must not vote or
  *       acknowledge before its raft group has forgotten it.
+ *   <li>{@code seen-<raft group id>}: this node has had its one chance to found an added Raft
+ *       group. The mark outlives the replica, because a restart replays old metadata.
  * </ul>
  */
 public final class ReplicaMarks {
@@ -56,6 +58,16 @@ public final class ReplicaMarks {
     delete(rejoin(id));
   }
 
+  public boolean hasSeen(RaftGroupId id) {
+    return Files.exists(seen(id));
+  }
+
+  public void setSeen(RaftGroupId id) throws IOException {
+    if (!hasSeen(id)) {
+      write(seen(id), "");
+    }
+  }
+
   /** A new cluster is being founded, and not all replicas of this node have been made. */
   public boolean isFounding() {
     return Files.exists(directory.resolve(FOUNDING));
@@ -67,6 +79,10 @@ public final class ReplicaMarks {
 
   public void clearFounding() throws IOException {
     delete(directory.resolve(FOUNDING));
+  }
+
+  private Path seen(RaftGroupId id) {
+    return directory.resolve("seen-" + id.uuid(clusterId));
   }
 
   private Path joined(RaftGroupId id) {

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +52,7 @@ public final class Membership implements AutoCloseable {
   private final ReplicaMarks marks;
   private final Quarantine quarantine;
   private final FatalHandler fatal;
+  private final AddedRaftGroups added;
   private final VoterReconciler voterReconciler;
   private final ScheduledExecutorService thread;
   private final Set<RaftGroupId> toldToLeave = ConcurrentHashMap.newKeySet();
@@ -67,8 +69,10 @@ public final class Membership implements AutoCloseable {
     private long linesAtNanos = sinceNanos;
     private @Nullable CompletableFuture<VoterRemovalOutcome> answer;
     private int asked;
+    private int othersAsked;
     private boolean stopped;
     private @Nullable NodeId hint;
+    private @Nullable NodeId lastAsked;
 
     Question(String doing) {
       this.doing = doing;
@@ -84,7 +88,9 @@ public final class Membership implements AutoCloseable {
       Quarantine quarantine,
       VoterReconciler voterReconciler,
       FatalHandler fatal,
-      boolean metadataRuns) {
+      boolean metadataRuns,
+      AddedRaftGroups added) {
+    this.added = added;
     this.config = config;
     this.raft = raft;
     this.metadata = metadata;
@@ -182,6 +188,9 @@ public final class Membership implements AutoCloseable {
     }
     ClusterView view = metadata.view();
     Placement placement = view.placement();
+    if (!added.startAll(placement)) {
+      return;
+    }
     for (RaftGroupId id : placement.dataRaftGroups()) {
       boolean wished = placement.replicas(id).contains(config.self());
       if (notStopped.contains(id)) {
@@ -271,6 +280,9 @@ public final class Membership implements AutoCloseable {
     if (outcome instanceof VoterRemovalOutcome.NotLeader(NodeId leader)) {
       question.hint = leader;
     }
+    if (outcome instanceof VoterRemovalOutcome.NotYet && question.asked % 4 != 0) {
+      question.hint = question.lastAsked; // Probably the leader, unless it is cut off.
+    }
     if (outcome instanceof VoterRemovalOutcome.NotYet && question.stopped) {
       restart(id, question);
       return outcome;
@@ -308,17 +320,22 @@ public final class Membership implements AutoCloseable {
   private @Nullable CompletableFuture<VoterRemovalOutcome> ask(
       RaftGroupId id, Question question, boolean onlyAsk) {
     ReplicaPeers reached = peers;
+    Placement placement = metadata.view().placement();
     List<NodeEndpoint> others =
-        metadata.view().placement().nodes().stream()
-            .filter(node -> !node.id().equals(config.self()))
-            .toList();
+        placement.nodes().stream().filter(node -> !node.id().equals(config.self())).toList();
     if (reached == null || others.isEmpty()) {
       return null;
     }
     if (question.asked == 0) {
       LOG.info("raft group {}: {}, requesting the leader's approval", id, question.doing);
     }
-    NodeEndpoint to = others.get(question.asked % others.size());
+    // The replicas know the leader. The other nodes are asked too, in case the placement is old.
+    List<NodeEndpoint> replicas =
+        others.stream().filter(node -> placement.replicas(id).contains(node.id())).toList();
+    NodeEndpoint to =
+        question.asked % 2 == 0 && !replicas.isEmpty()
+            ? replicas.get(ThreadLocalRandom.current().nextInt(replicas.size()))
+            : others.get(question.othersAsked++ % others.size());
     NodeId hint = question.hint;
     for (NodeEndpoint node : others) {
       if (node.id().equals(hint)) {
@@ -327,6 +344,7 @@ public final class Membership implements AutoCloseable {
     }
     question.hint = null;
     question.asked++;
+    question.lastAsked = to.id();
     try {
       return reached.forget(to, id, config.self(), onlyAsk);
     } catch (RuntimeException e) {

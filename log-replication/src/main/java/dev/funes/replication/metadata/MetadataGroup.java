@@ -308,6 +308,25 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetBalancing(balancing));
   }
 
+  /**
+   * Sets the number of data Raft groups to grow to, and optionally starts balancing. Requires
+   * {@link dev.funes.cluster.FeatureLevel#GROWTH}.
+   */
+  public CompletableFuture<PlacementOutcome> setRaftGroupTarget(int count, boolean balances) {
+    return place(new PlacementCommand.SetRaftGroupTarget(count, balances));
+  }
+
+  /** Adds the next data Raft group. Invalid unless the target asks for it. */
+  public CompletableFuture<PlacementOutcome> addRaftGroup(
+      RaftGroupId group, List<NodeId> founders) {
+    return place(new PlacementCommand.AddRaftGroup(group, founders));
+  }
+
+  /** Records that an added Raft group has a leader. */
+  public CompletableFuture<PlacementOutcome> raftGroupFounded(RaftGroupId group) {
+    return place(new PlacementCommand.RaftGroupFounded(group));
+  }
+
   /** Raises the feature level. Invalid if the cluster has a node that has not confirmed it. */
   public CompletableFuture<PlacementOutcome> setFeatureLevel(int level, List<NodeId> confirmed) {
     return place(new PlacementCommand.SetLevel(level, confirmed));

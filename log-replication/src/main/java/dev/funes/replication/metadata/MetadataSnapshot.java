@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * snapshot until the cluster is upgraded. A section that would be empty is omitted.
  *
  * <p>Version 4 may also have the sections for the catalog and the access keys. It is written from
- * {@link FeatureLevel#QUEUES} on.
+ * {@link FeatureLevel#QUEUES} on. The section with the Raft groups of partitions exists only from
+ * {@link FeatureLevel#GROWTH} on.
  *
  * @param placement null if it is not stored yet
  */
@@ -78,6 +79,9 @@ record MetadataSnapshot(
 
   /** Follows the security section. */
   private static final byte SECTION_ACCESS_KEYS = 6;
+
+  /** The section of {@link GrowthWire}. */
+  private static final byte SECTION_GROWTH = 7;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -161,6 +165,9 @@ record MetadataSnapshot(
     if (catalog.version() > 0) {
       sections.put(SECTION_CATALOG, CatalogCodec.encode(catalog));
     }
+    if (placement != null && GrowthWire.isNeeded(placement)) {
+      sections.put(SECTION_GROWTH, GrowthWire.encode(placement));
+    }
     size += sections.values().stream().mapToInt(body -> Byte.BYTES + body.remaining()).sum();
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
@@ -235,8 +242,13 @@ record MetadataSnapshot(
         security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
+      } else if (tag == SECTION_GROWTH) {
+        if (placement == null) {
+          throw new MalformedEntryException("partitions are placed, but Raft groups are not");
+        }
+        placement = GrowthWire.read(in, placement);
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ACCESS_KEYS);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_GROWTH);
       }
     }
     Wire.readEnd(in);

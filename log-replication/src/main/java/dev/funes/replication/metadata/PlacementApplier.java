@@ -5,14 +5,18 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.cluster.RaftGroupGrowth;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.replication.metadata.PlacementCommand.AddNode;
+import dev.funes.replication.metadata.PlacementCommand.AddRaftGroup;
 import dev.funes.replication.metadata.PlacementCommand.Found;
+import dev.funes.replication.metadata.PlacementCommand.RaftGroupFounded;
 import dev.funes.replication.metadata.PlacementCommand.RegisterNode;
 import dev.funes.replication.metadata.PlacementCommand.RemoveNode;
 import dev.funes.replication.metadata.PlacementCommand.SetBalancing;
 import dev.funes.replication.metadata.PlacementCommand.SetDuty;
 import dev.funes.replication.metadata.PlacementCommand.SetLevel;
+import dev.funes.replication.metadata.PlacementCommand.SetRaftGroupTarget;
 import dev.funes.replication.metadata.PlacementCommand.SetReplicas;
 import dev.funes.replication.metadata.PlacementOutcome.Busy;
 import dev.funes.replication.metadata.PlacementOutcome.Done;
@@ -53,6 +57,16 @@ final class PlacementApplier {
         case SetBalancing(boolean balancing) ->
             changed(view, view.placement(), view.members().withBalancing(balancing));
         case SetLevel raise -> raise(view, raise);
+        case SetRaftGroupTarget(int count, boolean balances) ->
+            changed(
+                view,
+                RaftGroupGrowth.withTarget(view.placement(), count),
+                balances ? view.members().withBalancing(true) : view.members());
+        case AddRaftGroup add -> addRaftGroup(view, add);
+        case RaftGroupFounded(RaftGroupId group) ->
+            view.placement().isFounding(group)
+                ? changed(view, RaftGroupGrowth.withFounded(view.placement()), view.members())
+                : done(view);
       };
     } catch (IllegalArgumentException e) {
       return invalid(view, "placement", String.valueOf(e.getMessage()));
@@ -133,7 +147,22 @@ final class PlacementApplier {
     if (!replicas.equals(move.expected())) {
       return new Result(new Moved(replicas), view);
     }
+    if (placement.isFounding(move.group())) {
+      return new Result(new Busy(Batcher.BUSY_RETRY_MILLIS), view);
+    }
     return changed(view, placement.withReplicas(move.group(), move.next()), view.members());
+  }
+
+  /** A repeated or outdated command changes nothing, so a Raft group has one set of founders. */
+  private static Result addRaftGroup(ClusterView view, AddRaftGroup add) {
+    Placement placement = view.placement();
+    int next = placement.dataRaftGroupCount() + 1;
+    if (add.group().value() != next
+        || placement.growth().founding()
+        || placement.growth().target() < next) {
+      return invalid(view, "raft_group", "raft group " + add.group() + " is not to be added now");
+    }
+    return changed(view, RaftGroupGrowth.withFounding(placement, add.founders()), view.members());
   }
 
   private static Result duty(ClusterView view, SetDuty change) {

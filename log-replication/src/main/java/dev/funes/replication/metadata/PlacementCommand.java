@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The metadata commands that change the nodes, the placement or the feature level; types 5 to 12.
+ * The metadata commands that change the nodes, the placement or the feature level; types 5 to 12,
+ * and from {@link dev.funes.cluster.FeatureLevel#GROWTH} on 85 to 87.
  */
 sealed interface PlacementCommand extends MetadataCommand {
 
@@ -23,6 +24,9 @@ sealed interface PlacementCommand extends MetadataCommand {
   byte SET_DUTY = 10;
   byte SET_BALANCING = 11;
   byte SET_LEVEL = 12;
+  byte SET_RAFT_GROUP_TARGET = 85;
+  byte ADD_RAFT_GROUP = 86;
+  byte RAFT_GROUP_FOUNDED = 87;
 
   /** Stores the placement that the founding nodes have from their configuration; once. */
   record Found(Placement placement) implements PlacementCommand {}
@@ -57,9 +61,40 @@ sealed interface PlacementCommand extends MetadataCommand {
     }
   }
 
+  /**
+   * Sets the number of data Raft groups that the cluster grows to.
+   *
+   * @param balances also starts balancing, so that the plan covers both
+   */
+  record SetRaftGroupTarget(int count, boolean balances) implements PlacementCommand {}
+
+  /** Adds a data Raft group, if it is the next one and no other is being founded. */
+  record AddRaftGroup(RaftGroupId group, List<NodeId> founders) implements PlacementCommand {
+    public AddRaftGroup {
+      founders = List.copyOf(founders);
+    }
+  }
+
+  /** An added Raft group has had a leader, and may get partitions. */
+  record RaftGroupFounded(RaftGroupId group) implements PlacementCommand {}
+
   @Override
   default ByteBuffer encode() {
     return switch (this) {
+      case SetRaftGroupTarget(int count, boolean balances) ->
+          MetadataCommand.header(SET_RAFT_GROUP_TARGET, Integer.BYTES + Byte.BYTES)
+              .putInt(count)
+              .put((byte) (balances ? 1 : 0))
+              .flip();
+      case AddRaftGroup(RaftGroupId group, List<NodeId> founders) -> {
+        ByteBuffer out =
+            MetadataCommand.header(
+                ADD_RAFT_GROUP, Integer.BYTES + PlacementWire.idsBytes(founders));
+        PlacementWire.putIds(out.putInt(group.value()), founders);
+        yield out.flip();
+      }
+      case RaftGroupFounded(RaftGroupId group) ->
+          MetadataCommand.header(RAFT_GROUP_FOUNDED, Integer.BYTES).putInt(group.value()).flip();
       case Found(Placement placement) -> {
         ByteBuffer out = MetadataCommand.header(FOUND, PlacementWire.placementBytes(placement));
         PlacementWire.putPlacement(out, placement);
@@ -120,6 +155,10 @@ sealed interface PlacementCommand extends MetadataCommand {
       case SET_DUTY -> new SetDuty(PlacementWire.readNode(in), PlacementWire.readDuty(in));
       case SET_BALANCING -> new SetBalancing(Wire.readFlag(in));
       case SET_LEVEL -> new SetLevel(PlacementWire.readFeatureLevel(in), PlacementWire.readIds(in));
+      case SET_RAFT_GROUP_TARGET -> new SetRaftGroupTarget(Wire.readInt(in), Wire.readFlag(in));
+      case ADD_RAFT_GROUP ->
+          new AddRaftGroup(PlacementWire.readGroup(in), PlacementWire.readIds(in));
+      case RAFT_GROUP_FOUNDED -> new RaftGroupFounded(PlacementWire.readGroup(in));
       default ->
           throw new UnknownCommandException(
               "metadata command type",

@@ -13,6 +13,7 @@ import dev.funes.replication.data.DiskWatch;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.disk.ReplicaMarks;
+import dev.funes.replication.membership.AddedRaftGroups;
 import dev.funes.replication.membership.Membership;
 import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.metadata.MetadataGroup;
@@ -143,7 +144,9 @@ final class ReplicaStart {
             quarantine,
             voterReconciler,
             fatal,
-            metadataRuns);
+            metadataRuns,
+            new AddedRaftGroups(
+                placement.get().dataRaftGroupCount(), id -> startData(id, false), fatal));
   }
 
   /** Null when the metadata raft group has to be joined first. */
@@ -168,17 +171,35 @@ final class ReplicaStart {
         metadataDirectory, config.placement(), config.limits(), config.clock(), catchUp);
   }
 
-  private void startData(RaftGroupId id, boolean founding) throws IOException {
+  /** Called once for each data Raft group, when this process first knows of it. */
+  private void startData(RaftGroupId id, boolean foundsCluster) throws IOException {
     Placement now = metadataState.view().placement();
+    boolean founding = isAdded(id) ? now.isFounding(id) && !marks.hasSeen(id) : foundsCluster;
     boolean isHere = Files.exists(quarantine.raftFiles(id));
     boolean isFounder = founding && now.replicas(id).contains(config.self());
     if ((isHere || isFounder) && mayStart(id, founding)) {
       try {
-        dataGroups.start(id, founders(id));
+        dataGroups.start(id, isAdded(id) ? foundersOfAdded(id, now) : founders(id));
       } catch (IOException | CompletionException e) {
         heal(id, now, e);
       }
     }
+    if (isAdded(id)) {
+      // Not earlier: after a crash, a founder must find either its Raft log or no mark.
+      marks.setSeen(id);
+    }
+  }
+
+  /** Whether the Raft group came after those with which the cluster was founded. */
+  private boolean isAdded(RaftGroupId id) {
+    return id.value() > config.placement().dataRaftGroupCount();
+  }
+
+  /** Once the Raft group has had a leader, its Raft log names the voters. */
+  private List<NodeEndpoint> foundersOfAdded(RaftGroupId id, Placement now) {
+    return now.isFounding(id) && !marks.hasJoined(id)
+        ? now.nodes().stream().filter(node -> now.replicas(id).contains(node.id())).toList()
+        : List.of();
   }
 
   /**
@@ -194,7 +215,7 @@ final class ReplicaStart {
       return false;
     }
     return Files.exists(quarantine.raftFiles(id))
-        || isAlone(config.placement(), id)
+        || (!isAdded(id) && isAlone(config.placement(), id))
         || (founding && !marks.hasJoined(id));
   }
 

@@ -149,6 +149,7 @@ final class EveryRpcTest {
               rpc("DrainNode", "node_id: 9", "ALTER cluster *"),
               rpc("ReplaceNode", "node_id: 9", "ALTER cluster *"),
               rpc("Balance", "dry_run: true", "ALTER cluster *"),
+              rpc("AddRaftGroups", "total: 3 dry_run: true", "ALTER cluster *"),
               rpc("TransferLeader", "node_id: 9", "ALTER cluster *"),
               rpc("UpgradeCluster", "dry_run: true", "ALTER cluster *"),
               rpc("StartScrub", "node_id: 9", "ALTER cluster *"),

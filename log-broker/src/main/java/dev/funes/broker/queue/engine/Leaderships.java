@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupGrowth;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.data.DataGroup;
@@ -52,9 +53,13 @@ final class Leaderships {
 
   /** Throws a {@link BrokerException} unless this node leads the Raft group. */
   Leadership require(int raftGroup) {
-    if (raftGroup < 1 || raftGroup > context.replica().placement().dataRaftGroupCount()) {
+    if (raftGroup < 1 || raftGroup > RaftGroupGrowth.RAFT_GROUPS_MAX) {
       throw new BrokerException(
           Errors.invalid("raft_group", "data Raft group " + raftGroup + " does not exist"));
+    }
+    if (raftGroup > context.replica().placement().dataRaftGroupCount()) {
+      // It may have just been added.
+      throw new BrokerException(Errors.notLeader(context.replica().placement(), null));
     }
     RaftGroupId id = new RaftGroupId(raftGroup);
     Leadership leadership = find(id);

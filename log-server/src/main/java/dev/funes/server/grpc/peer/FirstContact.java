@@ -37,7 +37,7 @@ public final class FirstContact {
       int respondedBy,
       String clusterId,
       boolean founded,
-      int dataRaftGroupCount,
+      int foundingRaftGroupCount,
       Map<Integer, String> dataIds,
       Set<Integer> retired,
       int initialFeatureLevel) {}
@@ -102,7 +102,9 @@ public final class FirstContact {
         response.getNodeId(),
         response.getClusterId(),
         response.getFounded(),
-        response.getDataRaftGroupCount(),
+        response.getFoundingRaftGroupCount() > 0
+            ? response.getFoundingRaftGroupCount()
+            : response.getDataRaftGroupCount(),
         response.getMembersList().stream()
             .collect(
                 Collectors.toMap(

@@ -3,6 +3,8 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.ClusterApi;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
+import dev.funes.proto.v1.AddRaftGroupsRequest;
+import dev.funes.proto.v1.AddRaftGroupsResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
 import dev.funes.proto.v1.ClusterServiceGrpc;
@@ -71,6 +73,13 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   @Override
   public void balance(BalanceRequest request, StreamObserver<BalanceResponse> responses) {
     unary.call(responses, request.getForwarded(), context -> cluster.balance(context, request));
+  }
+
+  @Override
+  public void addRaftGroups(
+      AddRaftGroupsRequest request, StreamObserver<AddRaftGroupsResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> cluster.addRaftGroups(context, request));
   }
 
   @Override

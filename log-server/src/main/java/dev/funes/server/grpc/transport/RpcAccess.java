@@ -88,6 +88,7 @@ public enum RpcAccess {
                   "DrainNode",
                   "ReplaceNode",
                   "Balance",
+                  "AddRaftGroups",
                   "TransferLeader",
                   "UpgradeCluster"),
               CLIENTS.to(

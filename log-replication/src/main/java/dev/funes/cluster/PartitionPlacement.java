@@ -1,0 +1,131 @@
+package dev.funes.cluster;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which data Raft group stores a partition or a name. The answer never changes while the partition
+ * exists. Immutable.
+ *
+ * <p>A topic that was created or given more partitions at {@link FeatureLevel#GROWTH} has a stored
+ * Raft group for each partition. Everything else is hashed over the Raft groups with which the
+ * cluster was founded.
+ */
+public final class PartitionPlacement {
+  private final int hashedCount;
+  private final Map<Long, int[]> stored;
+  private final int highest;
+
+  private PartitionPlacement(int hashedCount, Map<Long, int[]> stored, int highest) {
+    this.hashedCount = hashedCount;
+    this.stored = stored;
+    this.highest = highest;
+  }
+
+  /** Hashes everything over the Raft groups 1 to {@code hashedCount}. */
+  public static PartitionPlacement hashed(int hashedCount) {
+    return of(hashedCount, Map.of());
+  }
+
+  /**
+   * A placement that was stored.
+   *
+   * @param stored by topic id, the Raft group of each partition
+   */
+  public static PartitionPlacement of(int hashedCount, Map<Long, int[]> stored) {
+    if (hashedCount < 1) {
+      throw new IllegalArgumentException("data raft groups must be 1 or more, was " + hashedCount);
+    }
+    Map<Long, int[]> copy = new HashMap<>();
+    stored.forEach((topicId, raftGroups) -> copy.put(topicId, raftGroups.clone()));
+    int highest = hashedCount;
+    for (int[] raftGroups : copy.values()) {
+      highest = Math.max(highest, highestOf(raftGroups));
+    }
+    return new PartitionPlacement(hashedCount, copy, highest);
+  }
+
+  /** The number of data Raft groups with which the cluster was founded. */
+  public int hashedCount() {
+    return hashedCount;
+  }
+
+  /** The ids of the topics whose Raft groups are stored, in ascending order. */
+  public List<Long> storedTopicIds() {
+    return stored.keySet().stream().sorted().toList();
+  }
+
+  /** The Raft group of each partition; empty if the topic is hashed. */
+  public int[] storedRaftGroups(long topicId) {
+    int[] raftGroups = stored.get(topicId);
+    return raftGroups == null ? new int[0] : raftGroups.clone();
+  }
+
+  /** No partition is in a Raft group with a higher number. */
+  int highestRaftGroup() {
+    return highest;
+  }
+
+  int raftGroupOf(long topicId, int partition) {
+    int[] raftGroups = stored.get(topicId);
+    return raftGroups != null && partition < raftGroups.length
+        ? raftGroups[partition]
+        : 1 + Math.floorMod(topicId - 1 + partition, hashedCount);
+  }
+
+  int raftGroupOf(String name) {
+    // String.hashCode is specified, so this is the same on every JVM; the mix spreads similar
+    // names.
+    int hash = name.hashCode() * 0x9e3779b9;
+    return 1 + Math.floorMod(hash ^ (hash >>> 16), hashedCount);
+  }
+
+  /** The caller must not change the array afterwards. */
+  PartitionPlacement with(long topicId, int[] raftGroups) {
+    Map<Long, int[]> changed = new HashMap<>(stored);
+    changed.put(topicId, raftGroups);
+    return new PartitionPlacement(hashedCount, changed, Math.max(highest, highestOf(raftGroups)));
+  }
+
+  PartitionPlacement without(long topicId) {
+    if (!stored.containsKey(topicId)) {
+      return this;
+    }
+    Map<Long, int[]> changed = new HashMap<>(stored);
+    changed.remove(topicId);
+    return new PartitionPlacement(hashedCount, changed, highest);
+  }
+
+  private static int highestOf(int[] raftGroups) {
+    int highest = 0;
+    for (int raftGroup : raftGroups) {
+      if (raftGroup < 1) {
+        throw new IllegalArgumentException("a partition cannot be in raft group " + raftGroup);
+      }
+      highest = Math.max(highest, raftGroup);
+    }
+    return highest;
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return this == other
+        || (other instanceof PartitionPlacement that
+            && hashedCount == that.hashedCount
+            && stored.size() == that.stored.size()
+            && stored.entrySet().stream()
+                .allMatch(each -> Arrays.equals(each.getValue(), that.stored.get(each.getKey()))));
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * hashedCount + stored.keySet().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "hashed over " + hashedCount + " raft groups, except " + stored.size() + " topics";
+  }
+}

@@ -1,0 +1,72 @@
+package dev.funes.cluster;
+
+import java.util.Collection;
+
+/**
+ * Chooses the Raft groups of new partitions. Apply calls it, so the result must never change for
+ * the same input.
+ *
+ * <p>In order of importance: a partition avoids the Raft group of its predecessor, a topic is
+ * spread evenly, and Raft groups with fewer partitions come first. A wide topic thus uses every
+ * leader, and narrow topics fill the Raft groups that were added last.
+ */
+final class PartitionSpread {
+  private final int raftGroupCount;
+
+  // Both count partitions, and are indexed by Raft group.
+  private final int[] ofCluster;
+  private final int[] ofTopic;
+
+  private PartitionSpread(int raftGroupCount) {
+    this.raftGroupCount = raftGroupCount;
+    this.ofCluster = new int[raftGroupCount + 1];
+    this.ofTopic = new int[raftGroupCount + 1];
+  }
+
+  /**
+   * Returns the placement with the new partitions of a topic.
+   *
+   * @param existing all topics before the change; includes the topic unless it is new
+   */
+  static Placement place(Placement placement, Collection<Topic> existing, Topic topic) {
+    PartitionPlacement partitions = placement.partitions();
+    PartitionSpread spread = new PartitionSpread(placement.readyRaftGroupCount());
+    int[] raftGroups = new int[topic.partitionCount()];
+    int placed = 0;
+    for (Topic each : existing) {
+      for (int partition = 0; partition < each.partitionCount(); partition++) {
+        int raftGroup = partitions.raftGroupOf(each.topicId(), partition);
+        spread.ofCluster[raftGroup]++;
+        if (each.topicId() == topic.topicId()) {
+          spread.ofTopic[raftGroup]++;
+          raftGroups[placed++] = raftGroup;
+        }
+      }
+    }
+    for (; placed < raftGroups.length; placed++) {
+      int predecessor = placed == 0 ? 0 : raftGroups[placed - 1];
+      raftGroups[placed] = spread.take(topic.topicId() - 1 + placed, predecessor);
+    }
+    return placement.withPartitions(partitions.with(topic.topicId(), raftGroups));
+  }
+
+  /** Among equal Raft groups, the first from {@code rotation} on wins. */
+  private int take(long rotation, int predecessor) {
+    int best = predecessor;
+    for (int i = 0; i < raftGroupCount; i++) {
+      int candidate = 1 + Math.floorMod(rotation + i, raftGroupCount);
+      if (candidate != predecessor && (best == predecessor || isEmptier(candidate, best))) {
+        best = candidate;
+      }
+    }
+    ofCluster[best]++;
+    ofTopic[best]++;
+    return best;
+  }
+
+  private boolean isEmptier(int raftGroup, int than) {
+    return ofTopic[raftGroup] != ofTopic[than]
+        ? ofTopic[raftGroup] < ofTopic[than]
+        : ofCluster[raftGroup] < ofCluster[than];
+  }
+}
