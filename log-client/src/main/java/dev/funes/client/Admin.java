@@ -91,7 +91,23 @@ public final class Admin implements AutoCloseable {
    */
   public TopicDetails createTopic(
       String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
-    return topics.create(name, partitionCount, settings, cleanup);
+    return createTopic(name, partitionCount, settings, cleanup, LocalRetention.DEFAULTS);
+  }
+
+  /**
+   * Creates a topic that may keep its old segments in the object store only.
+   *
+   * @throws FunesException as {@link #createTopic(String, int, TopicSettings, CleanupSettings)}
+   *     does; also INVALID_ARGUMENT if {@code local} has a limit and the topic is compacted, the
+   *     cluster has no object store, or it is below feature level 5
+   */
+  public TopicDetails createTopic(
+      String name,
+      int partitionCount,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      LocalRetention local) {
+    return topics.create(name, partitionCount, settings, cleanup, local);
   }
 
   /** Returns all topics, sorted by name. */
@@ -155,7 +171,19 @@ public final class Admin implements AutoCloseable {
    *     cleanup} has a value and the cluster is below feature level 3
    */
   public TopicDetails alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
-    return topics.alter(name, settings, cleanup);
+    return alterTopic(name, settings, cleanup, LocalRetention.DEFAULTS);
+  }
+
+  /**
+   * Like {@link #alterTopic(String, TopicSettings, CleanupSettings)}, and also changes the local
+   * retention.
+   *
+   * @throws FunesException also INVALID_ARGUMENT if {@code local} has a limit and the topic is
+   *     compacted, the cluster has no object store, or it is below feature level 5
+   */
+  public TopicDetails alterTopic(
+      String name, TopicSettings settings, CleanupSettings cleanup, LocalRetention local) {
+    return topics.alter(name, settings, cleanup, local);
   }
 
   /**

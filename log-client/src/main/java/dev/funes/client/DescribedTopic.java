@@ -1,13 +1,19 @@
 package dev.funes.client;
 
 import java.util.List;
+import java.util.Map;
 
 /** A topic and its partitions, as returned by {@link Admin#describeTopicWithDetails}. Immutable. */
 public final class DescribedTopic {
   private final TopicDetails topic;
   private final TopicDescription description;
+  private final Map<Integer, RemoteRecords> remote;
 
-  DescribedTopic(TopicDetails topic, List<PartitionDescription> partitions) {
+  DescribedTopic(
+      TopicDetails topic,
+      List<PartitionDescription> partitions,
+      Map<Integer, RemoteRecords> remote) {
+    this.remote = Map.copyOf(remote);
     this.topic = topic;
     this.description = new TopicDescription(topic.info(), partitions);
   }
@@ -15,6 +21,11 @@ public final class DescribedTopic {
   /** Returns the topic's metadata and configs. */
   public TopicDetails topic() {
     return topic;
+  }
+
+  /** Returns the records that are only in the object store, for each partition that has some. */
+  public Map<Integer, RemoteRecords> remoteRecords() {
+    return remote;
   }
 
   /** Returns the topic's metadata and partitions. */

@@ -11,6 +11,7 @@ import dev.funes.proto.v1.Topic;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.time.Instant;
+import java.util.stream.Collectors;
 
 /** Turns messages of the API into values of this package. */
 final class FromProto {
@@ -40,7 +41,8 @@ final class FromProto {
             topic.getTopicId(),
             topic.getPartitionCount(),
             settings(topic.getSettings()));
-    return new TopicDetails(info, topic.getConfigsMap(), CleanupMessages.of(topic));
+    return new TopicDetails(
+        info, topic.getConfigsMap(), CleanupMessages.of(topic), LocalRetention.of(topic));
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {
@@ -54,7 +56,13 @@ final class FromProto {
   static DescribedTopic description(DescribeTopicResponse response) {
     return new DescribedTopic(
         topic(response.getTopic()),
-        response.getPartitionsList().stream().map(FromProto::partition).toList());
+        response.getPartitionsList().stream().map(FromProto::partition).toList(),
+        response.getPartitionsList().stream()
+            .filter(Partition::hasLocalStartOffset)
+            .collect(
+                Collectors.toMap(
+                    Partition::getPartition,
+                    each -> new RemoteRecords(each.getLocalStartOffset(), each.getRemoteBytes()))));
   }
 
   private static PartitionDescription partition(Partition partition) {

@@ -24,6 +24,7 @@ import java.util.Map;
 /** What is asked about topics. Thread-safe; the caller blocks. */
 final class TopicCalls {
   private static final int COMPACTION_FEATURE_LEVEL = 3;
+  private static final int TIERING_FEATURE_LEVEL = 5;
 
   private final UnaryCalls calls;
 
@@ -32,20 +33,28 @@ final class TopicCalls {
   }
 
   TopicDetails create(
-      String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
+      String name,
+      int partitionCount,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      LocalRetention local) {
     CreateTopicRequest.Builder request =
         CreateTopicRequest.newBuilder()
             .setName(name)
             .setPartitionCount(partitionCount)
             .setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      requireCompaction();
+      require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    if (!local.equals(LocalRetention.DEFAULTS)) {
+      require(TIERING_FEATURE_LEVEL, "tiered storage");
+      request.setLocalRetention(local.toProto());
     }
     UnaryCalls.Result<CreateTopicResponse> result =
         calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
-      return changed(result.value().getTopic(), request.hasCleanup());
+      return changed(result.value().getTopic(), request.hasCleanup(), request.hasLocalRetention());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
@@ -83,33 +92,45 @@ final class TopicCalls {
             DescribeTopicRequest.newBuilder().setName(name).setLocal(local).build()));
   }
 
-  TopicDetails alter(String name, TopicSettings settings, CleanupSettings cleanup) {
+  TopicDetails alter(
+      String name, TopicSettings settings, CleanupSettings cleanup, LocalRetention local) {
     AlterTopicRequest.Builder request =
         AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      requireCompaction();
+      require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    if (!local.equals(LocalRetention.DEFAULTS)) {
+      require(TIERING_FEATURE_LEVEL, "tiered storage");
+      request.setLocalRetention(local.toProto());
     }
     return changed(
         calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic(),
-        request.hasCleanup());
+        request.hasCleanup(),
+        request.hasLocalRetention());
   }
 
-  /** An older node would ignore the cleanup settings and apply the rest of the request. */
-  private void requireCompaction() {
+  /** An older node would ignore the settings of the feature and apply the rest of the request. */
+  private void require(int level, String feature) {
     DescribeClusterResponse cluster =
         calls.call(
             ClusterServiceGrpc.getDescribeClusterMethod(),
             DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
     if (cluster.getNodesList().stream()
         .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
-        .anyMatch(node -> node.getSupportedFeatureLevel() < COMPACTION_FEATURE_LEVEL)) {
-      throw unsupported("node " + cluster.getNodeId() + " runs a release without compaction");
+        .anyMatch(node -> node.getSupportedFeatureLevel() < level)) {
+      throw unsupported("node " + cluster.getNodeId() + " runs a release without " + feature);
     }
   }
 
-  /** The request may have reached another node than the one that requireCompaction asked. */
-  private static TopicDetails changed(Topic topic, boolean sentCleanup) {
+  /** The request may have reached another node than the one that was asked. */
+  private static TopicDetails changed(Topic topic, boolean sentCleanup, boolean sentLocal) {
+    if (sentLocal && !topic.hasLocalRetention()) {
+      throw unsupported(
+          "a node that runs a release without tiered storage applied the request for topic "
+              + topic.getName()
+              + ", except for the local retention");
+    }
     if (sentCleanup && !topic.hasCleanup()) {
       throw unsupported(
           "a node that runs a release without compaction applied the request for topic "

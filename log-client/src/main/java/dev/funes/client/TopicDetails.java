@@ -9,8 +9,14 @@ public final class TopicDetails {
   private final TopicInfo info;
   private final Map<String, String> configs;
   private final CleanupSettings cleanup;
+  private final LocalRetention localRetention;
 
-  TopicDetails(TopicInfo info, Map<String, String> configs, CleanupSettings cleanup) {
+  TopicDetails(
+      TopicInfo info,
+      Map<String, String> configs,
+      CleanupSettings cleanup,
+      LocalRetention localRetention) {
+    this.localRetention = localRetention;
     this.cleanup = cleanup;
     this.info = info;
     this.configs = Collections.unmodifiableMap(new TreeMap<>(configs));
@@ -28,6 +34,11 @@ public final class TopicDetails {
    */
   public CleanupSettings cleanup() {
     return cleanup;
+  }
+
+  /** Returns the limits of tiered storage. Both are set. */
+  public LocalRetention localRetention() {
+    return localRetention;
   }
 
   /** Returns the configs that were set explicitly, by Kafka's names and ordered by name. */

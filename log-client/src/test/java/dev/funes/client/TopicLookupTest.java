@@ -23,8 +23,12 @@ class TopicLookupTest {
   private static DescribedTopic topic(String name) {
     return new DescribedTopic(
         new TopicDetails(
-            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), Map.of(), CleanupSettings.DEFAULTS),
-        List.of());
+            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS),
+            Map.of(),
+            CleanupSettings.DEFAULTS,
+            LocalRetention.OFF),
+        List.of(),
+        Map.of());
   }
 
   private static TopicLookup lookup(TopicLookup.Question question) {

@@ -3,27 +3,43 @@ package dev.funes.log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Where fetched batches are in their segment file, so that they can be sent without a copy. */
 public final class BatchLocation {
-  private final Segment segment;
+  private final @Nullable Segment segment;
   private final int position;
   private final long logStartOffset; // When the batches were read.
 
-  BatchLocation(Segment segment, int position, long logStartOffset) {
+  BatchLocation(@Nullable Segment segment, int position, long logStartOffset) {
     this.logStartOffset = logStartOffset;
     this.segment = segment;
     this.position = position;
   }
 
-  /** The generation of the segment; 0 unless compaction has rewritten it. */
+  /** Of batches from the object store, which were read when the log started at this offset. */
+  public static BatchLocation remote(long logStartOffset) {
+    return new BatchLocation(null, 0, logStartOffset);
+  }
+
+  /** False if the batches came from the object store, so that there is no file to open. */
+  public boolean isLocal() {
+    return segment != null;
+  }
+
+  /** The generation of a local segment; 0 unless compaction has rewritten it. */
   public long generation() {
-    return segment.generation();
+    return segment == null ? 0 : segment.generation();
   }
 
   /** Whether no swap or trim has removed an offset from {@code firstOffset} on since the read. */
   @SuppressWarnings("ReferenceEquality") // A swap installs another object.
-  boolean isIn(LogView view, long firstOffset) {
+  boolean isIn(PartitionLog log, long firstOffset) {
+    if (segment == null) {
+      return log.logStartOffset() <= Math.max(logStartOffset, firstOffset);
+    }
+    LogView view = log.view();
     return view.startOffset() <= Math.max(logStartOffset, firstOffset)
         && !view.segments().isEmpty()
         && view.segments().get(view.segmentOf(firstOffset)) == segment;
@@ -41,6 +57,7 @@ public final class BatchLocation {
    * @throws UncheckedIOException if the file cannot be opened
    */
   public FileChannel open() {
+    Segment segment = Objects.requireNonNull(this.segment, "the batches are not local");
     try {
       FileChannel file = FileChannel.open(segment.file());
       if (!segment.isClosed()) {

@@ -4,7 +4,6 @@ import dev.funes.log.PartitionLog.Fetch;
 import dev.funes.log.PartitionLog.TimestampHit;
 import dev.funes.record.Filler;
 import dev.funes.record.InvalidBatchException;
-import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -73,8 +72,13 @@ final class LogReader {
     return found;
   }
 
-  OptionalLong recordsBetween(long fromOffset, long toOffset) {
-    return new RecordCount(view, this).between(fromOffset, toOffset);
+  OptionalLong recordsBetween(long fromOffset, long toOffset, Tier tier) {
+    OptionalLong local = new RecordCount(view, this).between(fromOffset, toOffset);
+    return local.isEmpty() || tier.isEmpty()
+        ? local
+        : OptionalLong.of(
+            local.getAsLong()
+                + tier.recordsBetween(fromOffset, Math.min(toOffset, view.startOffset())));
   }
 
   /** See {@link PartitionLog#stored}. */
@@ -167,21 +171,7 @@ final class LogReader {
 
   @Nullable TimestampHit findMaxTimestamp() {
     long high = view.segments().stream().mapToLong(Segment::maxTimestampMillis).max().orElse(-1);
-    // The first probe succeeds unless that record was trimmed or is newer than this view.
-    TimestampHit best = null;
-    long low = 0;
-    for (long probe = high; low <= high; probe = low + (high - low) / 2) {
-      TimestampHit hit = find(probe);
-      if (hit == null) {
-        high = probe - 1;
-      } else if (hit.timestampMillis() >= high) {
-        return hit;
-      } else {
-        best = hit;
-        low = hit.timestampMillis() + 1;
-      }
-    }
-    return best;
+    return TimestampSearch.max(high, this::find);
   }
 
   private @Nullable TimestampHit find(int segment, long timestampMillis) {
@@ -194,13 +184,9 @@ final class LogReader {
       ByteBuffer bytes = view.segments().get(segment).bytes().slice(0, readable);
       while (position < readable) {
         RecordBatch batch = RecordBatch.at(bytes, position);
-        if (OffsetGaps.dataRecords(batch) > 0
-            && batch.maxTimestamp() >= timestampMillis
-            && batch.nextOffset() > view.startOffset()) {
-          TimestampHit hit = find(batch, timestampMillis);
-          if (hit != null) {
-            return hit;
-          }
+        TimestampHit hit = TimestampSearch.first(batch, timestampMillis, view.startOffset());
+        if (hit != null) {
+          return hit;
         }
         position += batch.sizeBytes();
       }
@@ -210,30 +196,6 @@ final class LogReader {
       unit = check.index().unitAtPosition(position);
     }
     return null;
-  }
-
-  private @Nullable TimestampHit find(RecordBatch batch, long timestampMillis) {
-    try {
-      LogRecord[] found = new LogRecord[1];
-      batch.forEachWhile(
-          RecordBatch.UNCOMPRESSED_BYTES_MAX,
-          record -> {
-            if (record.timestampMillis() < timestampMillis
-                || record.offset() < view.startOffset()) {
-              return true;
-            }
-            found[0] = record;
-            return false;
-          });
-      // Null when the record with the greatest timestamp is one that was trimmed.
-      return found[0] == null
-          ? null
-          : new TimestampHit(found[0].offset(), found[0].timestampMillis());
-    } catch (InvalidBatchException e) {
-      // The header says that it is in here; whoever reads on from the batch will not miss it.
-      return new TimestampHit(
-          Math.max(batch.baseOffset(), view.startOffset()), batch.maxTimestamp());
-    }
   }
 
   Digest digest() {

@@ -36,6 +36,7 @@ public final class PartitionLog implements AutoCloseable {
   private final long foundEndOffset;
 
   private volatile LogView view;
+  private volatile Tier tier = Tier.EMPTY;
   private volatile LogSettings settings;
   private volatile boolean closed;
   private volatile long firstOpenOffset = NO_OPEN_TRANSACTION;
@@ -68,7 +69,7 @@ public final class PartitionLog implements AutoCloseable {
     /** Nothing there yet: the offset is the next one to be written. */
     record AtEnd(long endOffset) implements Fetch {}
 
-    /** Retention took the offset away. */
+    /** The offset is below the local start offset: it was deleted, or is in the {@link Tier}. */
     record BelowStart(long startOffset) implements Fetch {}
 
     /** The offset is above the next one to be written. */
@@ -210,7 +211,7 @@ public final class PartitionLog implements AutoCloseable {
 
   /** False if a swap or a trim has since removed any offset that was read. Any thread. */
   public boolean stillHolds(Fetch.Batches read) {
-    return read.location().isIn(view, read.firstOffset());
+    return read.location().isIn(this, read.firstOffset());
   }
 
   /**
@@ -220,7 +221,7 @@ public final class PartitionLog implements AutoCloseable {
    * @return empty if a batch at either end is corrupt
    */
   public OptionalLong recordsBetween(long fromOffset, long toOffset) {
-    return read(reader -> reader.recordsBetween(fromOffset, toOffset));
+    return read(reader -> reader.recordsBetween(fromOffset, toOffset, tier));
   }
 
   /** The segments in offset order. The first may start below the log start. Any thread. */
@@ -315,9 +316,33 @@ public final class PartitionLog implements AutoCloseable {
     return files;
   }
 
-  /** First offset that may be read. */
+  /** First offset that may be read, from a local segment or from the object store. */
   public long logStartOffset() {
+    long local = view.startOffset(); // Read first: a segment joins the tier before it is deleted.
+    Tier remote = tier;
+    return remote.isEmpty() ? local : remote.startOffset();
+  }
+
+  /**
+   * The first offset that the local segments serve. Reads and searches of this class start there.
+   */
+  public long localStartOffset() {
     return view.startOffset();
+  }
+
+  /** The segments in the object store. Any thread. */
+  public Tier tier() {
+    return tier;
+  }
+
+  /** Sets the segments in the object store, before local ones are trimmed. Apply thread only. */
+  public void tier(Tier changed) {
+    tier = changed;
+  }
+
+  /** The bytes of the segments that are only in the object store. */
+  public long remoteBytes() {
+    return tier.before(view.startOffset()).stream().mapToLong(RemoteSegment::sizeBytes).sum();
   }
 
   /** The next offset to be written; everything below it is committed. */
@@ -346,7 +371,7 @@ public final class PartitionLog implements AutoCloseable {
     }
   }
 
-  /** Bytes of batches in the segments that may be read. */
+  /** Bytes of batches in the local segments. */
   public long sizeBytes() {
     return view.sizeBytes();
   }
@@ -362,11 +387,11 @@ public final class PartitionLog implements AutoCloseable {
    * retention size. Any thread.
    */
   public long retentionStart(long nowMillis) {
-    return Retention.startOffset(view, settings, nowMillis);
+    return Retention.startOffset(view, tier, settings, nowMillis);
   }
 
   /**
-   * Moves the log start to an offset, at most to the end; back it never goes. Apply thread only.
+   * Moves the local start to an offset, at most to the end; back it never goes. Apply thread only.
    * Segments wholly below it are out of sight at once; their files go when a checkpoint without
    * them is durable.
    */

@@ -1,6 +1,7 @@
 package dev.funes.log;
 
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +15,21 @@ final class Retention {
 
   private Retention() {}
 
-  static long startOffset(LogView view, LogSettings settings, long nowMillis) {
+  static long startOffset(LogView view, Tier tier, LogSettings settings, long nowMillis) {
+    List<RemoteSegment> remote = tier.before(view.startOffset());
+    long bytes = view.sizeBytes() + remote.stream().mapToLong(RemoteSegment::sizeBytes).sum();
+    for (RemoteSegment segment : remote) {
+      bytes -= segment.sizeBytes();
+      boolean isExcess =
+          settings.retentionBytes() != LogSettings.UNLIMITED && bytes >= settings.retentionBytes();
+      if (!isExcess && !isExpired(segment.lastAppendMillis(), settings, nowMillis)) {
+        return Math.max(tier.startOffset(), segment.baseOffset());
+      }
+    }
+    return localStartOffset(view, settings, nowMillis);
+  }
+
+  private static long localStartOffset(LogView view, LogSettings settings, long nowMillis) {
     long start = view.startOffset();
     long excessBytes =
         settings.retentionBytes() == LogSettings.UNLIMITED
@@ -23,7 +38,7 @@ final class Retention {
     for (int i = 0; i < view.segments().size(); i++) {
       Segment segment = view.segments().get(i);
       int bytes = view.endPosition(i);
-      if (excessBytes < bytes && !isExpired(segment, settings, nowMillis)) {
+      if (excessBytes < bytes && !isExpired(segment.lastAppendMillis(), settings, nowMillis)) {
         boolean oversized = bytes > Math.min(settings.segmentBytes(), settings.retentionBytes());
         return excessBytes > 0 && oversized
             ? Math.max(start, offsetWithin(segment, excessBytes))
@@ -35,9 +50,9 @@ final class Retention {
     return start;
   }
 
-  private static boolean isExpired(Segment segment, LogSettings settings, long nowMillis) {
+  private static boolean isExpired(long lastAppendMillis, LogSettings settings, long nowMillis) {
     return settings.retentionMillis() != LogSettings.UNLIMITED
-        && nowMillis - segment.lastAppendMillis() > settings.retentionMillis();
+        && nowMillis - lastAppendMillis > settings.retentionMillis();
   }
 
   /** The offset of the last indexed batch that starts at or before the position. */

@@ -19,6 +19,9 @@ public enum Table {
   ABORTED('a'),
   /** The progress of compaction in each partition. */
   COMPACTION('k'),
+  /** The segments that are in the object store. */
+  TIER('u'),
+
   /** The version of each owner of rows. */
   ROW_VERSIONS('v'),
   /** The rows of each owner, such as the leases of a queue. */

@@ -80,7 +80,7 @@ public record Topic(
 
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
-    LogSettings reported = reportedSettings();
+    LogSettings reported = localRetention().cap(reportedSettings());
     // Compaction leaves the last segment alone until it has reached its maximum age.
     long segmentMillis =
         isCompacted()
@@ -103,6 +103,12 @@ public record Topic(
   /** True if {@code cleanup.policy} contains {@code compact}. */
   public boolean isCompacted() {
     return TopicConfigs.hasPolicy(configs, "compact");
+  }
+
+  /** Tiered storage is off for a compacted topic, whatever its configs say. */
+  public LocalRetention localRetention() {
+    LocalRetention local = LocalRetention.of(configs);
+    return local.isOn() && !isCompacted() ? local : LocalRetention.OFF;
   }
 
   /** {@code delete.retention.ms}: how long compaction keeps a tombstone. */

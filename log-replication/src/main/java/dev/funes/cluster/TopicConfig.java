@@ -34,6 +34,16 @@ public enum TopicConfig {
       86_400_000,
       "log.cleaner.delete.retention.ms",
       "How long a compacted topic keeps a tombstone after the first compaction that reached it."),
+  LOCAL_RETENTION_BYTES(
+      longFrom(-2),
+      -2,
+      "log.local.retention.bytes",
+      "How many bytes of each partition stay on the nodes. Older segments are only in the object store. A negative value sets no limit."),
+  LOCAL_RETENTION_MS(
+      longFrom(-2),
+      -2,
+      "log.local.retention.ms",
+      "How long a segment stays on the nodes after its last append. It is then only in the object store. A negative value sets no limit."),
   MAX_COMPACTION_LAG_MS(
       longFrom(1),
       Long.MAX_VALUE,
@@ -103,8 +113,7 @@ public enum TopicConfig {
   FOLLOWER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
   INDEX_INTERVAL_BYTES(intFrom(0), 4_096),
   LEADER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
-  LOCAL_RETENTION_BYTES(longFrom(-2), -2),
-  LOCAL_RETENTION_MS(longFrom(-2), -2),
+
   MESSAGE_TIMESTAMP_AFTER_MAX_MS(longFrom(0), Long.MAX_VALUE),
   MESSAGE_TIMESTAMP_BEFORE_MAX_MS(longFrom(0), Long.MAX_VALUE),
   MIN_INSYNC_REPLICAS(intFrom(1), 1),

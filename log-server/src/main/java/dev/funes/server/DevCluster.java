@@ -9,6 +9,7 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.TierLimits;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
@@ -423,7 +424,8 @@ public final class DevCluster implements AutoCloseable {
             : security.node(
                 known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)),
         CompactionLimits.DEFAULTS,
-        objectStore);
+        objectStore,
+        TierLimits.DEFAULTS);
   }
 
   /** Rejects a directory that was created for a different set of nodes. */

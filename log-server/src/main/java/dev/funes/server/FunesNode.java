@@ -119,6 +119,9 @@ public final class FunesNode implements AutoCloseable {
                   .withBindHost(config.raftBindHost())
                   .withTls(tls),
               fatal);
+      if (config.objectStore() != null) {
+        replica.useObjectStore(config.objectStore().open(), config.tierLimits());
+      }
       if (!identity.started()) {
         identity.asStarted().write(config.data());
       }

@@ -10,6 +10,7 @@ import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
+import dev.funes.replication.TierLimits;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param security null if the file has no {@code security} section
  * @param compactionLimits the memory and rate of log compaction
  * @param objectStore null if the file has no {@code object-store} section
+ * @param tierLimits the settings of tiered storage
  */
 public record NodeConfig(
     NodeId self,
@@ -60,7 +62,8 @@ public record NodeConfig(
     long initialRebalanceDelayMillis,
     @Nullable SecurityConfig security,
     CompactionLimits compactionLimits,
-    @Nullable StoreSettings objectStore) {
+    @Nullable StoreSettings objectStore,
+    TierLimits tierLimits) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
@@ -113,7 +116,8 @@ public record NodeConfig(
         initialRebalanceDelayMillis,
         null,
         CompactionLimits.DEFAULTS,
-        null);
+        null,
+        TierLimits.DEFAULTS);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -248,6 +252,7 @@ public record NodeConfig(
     ApiLimits limits = apiLimits(limitSection);
     ReplicaLimits replicaLimits = replicaLimits(top, limitSection);
     CompactionLimits compactionLimits = compactionLimits(top);
+    TierLimits tierLimits = tierLimits(top);
     TopicAutoCreation autoCreation = autoCreation(top);
     long initialRebalanceDelayMillis =
         top.millis(
@@ -279,7 +284,8 @@ public record NodeConfig(
         initialRebalanceDelayMillis,
         security,
         compactionLimits,
-        objectStore);
+        objectStore,
+        tierLimits);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */
@@ -363,6 +369,13 @@ public record NodeConfig(
             defaults.keyMapBytes()),
         top.bytesPerSecond(
             "compaction-bytes-per-second", MIB, MIB << 14, defaults.bytesPerSecond()));
+  }
+
+  private static TierLimits tierLimits(ConfigSection top) {
+    TierLimits defaults = TierLimits.DEFAULTS;
+    return new TierLimits(
+        top.bytes("tier-cache-bytes", TierLimits.CACHE_BYTES_MIN, MIB << 16, defaults.cacheBytes()),
+        top.millis("tier-delete-delay-millis", 100, 30 * DAY_MILLIS, defaults.deleteDelayMillis()));
   }
 
   private static GroupLimits groupLimits(ConfigSection top, ConfigSection limits) {

@@ -22,6 +22,9 @@ import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.DownloadWatch;
+import dev.funes.replication.remote.NotCachedException;
+import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Function;
@@ -39,6 +42,7 @@ final class PartitionReader {
   private final FetchRange range;
   private final PartitionId id;
   private final Runnable wake;
+  private final DownloadWatch downloads;
   private long offset;
   private long until;
   private final Elsewhere elsewhere;
@@ -60,7 +64,7 @@ final class PartitionReader {
   record Rest(NodeId node, FetchRange partition) {}
 
   /**
-   * @param wake called on the apply thread when there may be more
+   * @param wake called on any thread when there may be more
    * @param elsewhere where to read on when the replica here is damaged or gone
    */
   PartitionReader(
@@ -77,6 +81,7 @@ final class PartitionReader {
     this.offset = range.offset();
     this.until = range.untilOffset();
     this.wake = wake;
+    this.downloads = new DownloadWatch(wake);
     this.elsewhere = elsewhere;
   }
 
@@ -153,6 +158,11 @@ final class PartitionReader {
     }
     try {
       return resultOf(open.fetch(offset, until, bytesMax), consumer);
+    } catch (NotCachedException e) {
+      downloads.watch(e);
+      return null;
+    } catch (RemoteReadException e) {
+      return continueElsewhere(Errors.unavailable(String.valueOf(e.getMessage())));
     } catch (IllegalStateException closed) {
       UnmappedRead.recover();
       if (replica.log(id) != null) {
@@ -293,7 +303,7 @@ final class PartitionReader {
       DataGroup group = replica.dataGroup(replica.placement().raftGroupOf(id));
       PartitionLog log = group == null ? null : group.log(id);
       if (group != null && log != null) {
-        isolated = IsolatedLog.of(group, id, log, isolation);
+        isolated = IsolatedLog.of(replica, group, id, log, isolation);
         log.addListener(wake);
       }
     }

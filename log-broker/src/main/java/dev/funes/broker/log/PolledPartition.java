@@ -142,7 +142,7 @@ final class PolledPartition {
   private static FetchResult.Content content(
       PartitionLog.Fetch.Batches batches, HiddenBatches hidden, PollSpec spec) {
     int size = batches.bytes().remaining();
-    if (!spec.fromFiles() || size < PollSpec.FILE_BYTES_MIN) {
+    if (!spec.fromFiles() || size < PollSpec.FILE_BYTES_MIN || !batches.location().isLocal()) {
       // The mapping may close before the listener has written the response.
       return new FetchResult.Batches(spec.buffers().apply(size).put(batches.bytes()).flip());
     }

@@ -5,6 +5,8 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.replication.compaction.CompactionStatus;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.TierStatus;
+import dev.funes.replication.remote.TieredStorage;
 import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.security.tls.NodeTls;
 import io.micrometer.core.instrument.Gauge;
@@ -22,6 +24,7 @@ public final class NodeMeters {
   private final MeterRows<ScrubStatus> scrub;
   private final MeterRows<CompactionStatus> compaction;
   private final MeterRows<Long> copies;
+  private final MeterRows<TierStatus> tier;
 
   NodeMeters(MeterRegistry registry, Replica replica) {
     this.replica = replica;
@@ -39,6 +42,7 @@ public final class NodeMeters {
     this.disk = diskColumns(new MeterRows<>(registry));
     this.scrub = scrubColumns(new MeterRows<>(registry));
     this.compaction = compactionColumns(new MeterRows<>(registry));
+    this.tier = tierColumns(new MeterRows<>(registry));
     this.copies =
         new MeterRows<Long>(registry)
             .counter("checkpoint.copies", "Checkpoints copied from other nodes", row -> row);
@@ -57,6 +61,10 @@ public final class NodeMeters {
     disk.update(replica.diskReserve());
     scrub.update(replica.scrubber().status());
     compaction.update(replica.compactor().status());
+    TieredStorage storage = replica.tieredStorage();
+    if (storage != null) {
+      tier.update(storage.status());
+    }
     var copied = replica.monitor().checkpointCopies();
     copies.update(
         Map.of(
@@ -110,6 +118,34 @@ public final class NodeMeters {
             "compaction.failing.partitions",
             "Partitions whose last pass failed",
             CompactionStatus::failingPartitions);
+  }
+
+  private static MeterRows<TierStatus> tierColumns(MeterRows<TierStatus> rows) {
+    return rows.gauge(
+            "tier.remote.bytes",
+            "Bytes of the led partitions that are only in the object store",
+            TierStatus::remoteBytes)
+        .gauge(
+            "tier.upload.backlog.bytes",
+            "Bytes of closed segments that wait for their upload",
+            TierStatus::backlogBytes)
+        .counter(
+            "tier.uploaded.bytes",
+            "Bytes of segments uploaded and verified",
+            TierStatus::uploadedBytes)
+        .counter("tier.upload.failures", "Failed uploads", TierStatus::uploadFailures)
+        .counter(
+            "tier.downloaded.bytes", "Bytes downloaded for readers", TierStatus::downloadedBytes)
+        .counter("tier.download.failures", "Failed downloads", TierStatus::downloadFailures)
+        .gauge("tier.cache.bytes", "Heap used by the cache of downloads", TierStatus::cacheBytes)
+        .counter(
+            "tier.deleted.objects",
+            "Objects deleted from the object store",
+            TierStatus::deletedObjects)
+        .counter(
+            "tier.sweep.failures",
+            "Failed attempts to delete unreferenced objects",
+            TierStatus::sweepFailures);
   }
 
   private static MeterRows<ScrubStatus> scrubColumns(MeterRows<ScrubStatus> rows) {

@@ -6,8 +6,13 @@ import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.Corruption;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.PartitionLog.Fetch;
+import dev.funes.log.PartitionLog.TimestampHit;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.NotCachedException;
+import dev.funes.replication.remote.RemoteReadException;
+import dev.funes.replication.remote.RemoteReader;
 import dev.funes.transaction.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A read takes the batches, then the stable offset, then the aborted transactions, and finally
  * checks that the batches are still in the log. The order matters: an abort is stored before the
  * stable offset passes it, and is deleted only after its batches.
+ *
+ * <p>A read of a segment in the object store may throw {@link NotCachedException} or {@link
+ * RemoteReadException}.
  */
 public final class IsolatedLog {
   private static final int SCAN_READ_BYTES = 64 << 10;
@@ -43,18 +51,21 @@ public final class IsolatedLog {
   }
 
   private final PartitionLog log;
+  private final RemoteReader reader;
   private final Transactions transactions;
   private final boolean committed;
 
-  IsolatedLog(PartitionLog log, Transactions transactions, Isolation isolation) {
+  IsolatedLog(
+      PartitionLog log, RemoteReader reader, Transactions transactions, Isolation isolation) {
+    this.reader = reader;
     this.log = log;
     this.transactions = transactions;
     this.committed = isolation == Isolation.READ_COMMITTED;
   }
 
   public static IsolatedLog of(
-      DataGroup group, PartitionId id, PartitionLog log, Isolation isolation) {
-    return new IsolatedLog(log, new OfGroup(group, id), isolation);
+      Replica replica, DataGroup group, PartitionId id, PartitionLog log, Isolation isolation) {
+    return new IsolatedLog(log, replica.remoteReader(), new OfGroup(group, id), isolation);
   }
 
   public PartitionLog log() {
@@ -76,6 +87,16 @@ public final class IsolatedLog {
     return RecordSearch.atOffset(this, offset).timestampMillis();
   }
 
+  /** Ignores the isolation. */
+  @Nullable TimestampHit findByTimestamp(long timestampMillis) {
+    return reader.findByTimestamp(log, timestampMillis);
+  }
+
+  /** Ignores the isolation. */
+  @Nullable TimestampHit findMaxTimestamp() {
+    return reader.findMaxTimestamp(log);
+  }
+
   /** True if the log may have records below {@link #end} that the reader must not get. */
   boolean mayHideRecords() {
     return committed && transactions.exist();
@@ -90,10 +111,10 @@ public final class IsolatedLog {
     if (offset >= end) {
       return new Fetch.AtEnd(end);
     }
-    Fetch found = log.fetch(offset, bytesMax);
+    Fetch found = reader.fetch(log, offset, bytesMax);
     long bound = Math.min(until, end()); // Read again, so that a plain partition needs no cut.
     if (found instanceof Fetch.Batches read && read.firstOffset() >= bound) {
-      found = log.stored(offset, bytesMax);
+      found = reader.stored(log, offset, bytesMax);
     }
     return found instanceof Fetch.Batches read && read.nextOffset() > bound
         ? before(read, bound)

@@ -12,21 +12,56 @@ import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.NotCachedException;
+import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Looks up offsets in this node's replicas. Thread-safe. */
 final class LocalOffsets {
-  private final Replica replica;
+  /** Shorter than the timeout of a forwarded request. */
+  private static final long STORE_WAIT_MILLIS = 4_000;
 
-  LocalOffsets(Replica replica) {
+  /** Lag is sampled for many partitions at once, and its count does not need the store. */
+  private static final long LAG_STORE_WAIT_MILLIS = 250;
+
+  private final Replica replica;
+  private final Executor executor;
+
+  LocalOffsets(Replica replica, Executor executor) {
+    this.executor = executor;
     this.replica = replica;
   }
 
-  /** Never throws: the other queries of a request still need their results. */
-  OffsetResult lookUp(OffsetQuery query) {
+  /** Never fails: the other queries of a request still need their results. */
+  CompletableFuture<OffsetResult> lookUp(OffsetQuery query) {
+    long millis =
+        query.position() instanceof OffsetQuery.Unread ? LAG_STORE_WAIT_MILLIS : STORE_WAIT_MILLIS;
+    return lookUp(query, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  /** Repeats the lookup whenever a download from the object store has ended. */
+  private CompletableFuture<OffsetResult> lookUp(OffsetQuery query, long deadlineNanos) {
+    long leftNanos = deadlineNanos - System.nanoTime();
     try {
-      return inPartition(query);
+      return CompletableFuture.completedFuture(attempt(query, leftNanos > 0));
+    } catch (NotCachedException e) {
+      return e.ready()
+          .thenApply(_ -> true)
+          .completeOnTimeout(false, leftNanos, TimeUnit.NANOSECONDS)
+          .thenComposeAsync(_ -> lookUp(query, deadlineNanos), executor)
+          .exceptionally(failure -> new Failed(Errors.from(failure)));
+    }
+  }
+
+  private OffsetResult attempt(OffsetQuery query, boolean mayWait) {
+    try {
+      return inPartition(query, mayWait);
+    } catch (NotCachedException e) {
+      throw e;
     } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
       UnmappedRead.recover();
       return new Failed(
@@ -36,7 +71,7 @@ final class LocalOffsets {
     }
   }
 
-  private OffsetResult inPartition(OffsetQuery query) {
+  private OffsetResult inPartition(OffsetQuery query, boolean mayWait) {
     Topic topic = replica.view().topic(query.topic());
     if (topic == null || !topic.hasPartition(query.partition())) {
       return new Failed(Errors.unknownTopic(query.topic()));
@@ -52,8 +87,19 @@ final class LocalOffsets {
           ? new Found(0, OptionalLong.empty(), OptionalLong.of(0))
           : new Found(0);
     }
+    IsolatedLog isolated = IsolatedLog.of(replica, group, id, log, query.isolation());
     try {
-      return find(IsolatedLog.of(group, id, log, query.isolation()), query.position());
+      return find(isolated, query.position());
+    } catch (NotCachedException | RemoteReadException e) {
+      if (mayWait && e instanceof NotCachedException) {
+        throw e;
+      }
+      if (query.position() instanceof OffsetQuery.Unread(long offset, long until)) {
+        long from = Math.max(offset, log.logStartOffset());
+        long records = RecordCounts.stored(log, from, Math.min(until, isolated.end()));
+        return new Found(from, OptionalLong.empty(), OptionalLong.of(records));
+      }
+      return new Failed(Errors.unavailable(String.valueOf(e.getMessage())));
     } catch (CorruptSegmentException e) {
       // A retry succeeds once this replica is repaired or another one leads.
       replica.scrubber().suspect(id, log, e.corruption().offset());

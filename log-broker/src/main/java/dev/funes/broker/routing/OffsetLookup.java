@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * Looks up offsets on the partition leaders. A leader has applied everything that was acknowledged;
@@ -29,12 +30,13 @@ public final class OffsetLookup {
   private final Barriers barriers;
   private final LocalOffsets local;
 
-  OffsetLookup(Replica replica, Topics topics, Leaders leaders, Barriers barriers) {
+  OffsetLookup(
+      Replica replica, Topics topics, Leaders leaders, Barriers barriers, Executor executor) {
     this.replica = replica;
     this.topics = topics;
     this.leaders = leaders;
     this.barriers = barriers;
-    this.local = new LocalOffsets(replica);
+    this.local = new LocalOffsets(replica, executor);
   }
 
   /** Returns one result per query, in order. Never fails. */
@@ -92,14 +94,19 @@ public final class OffsetLookup {
       RaftGroupId group, List<OffsetQuery> queries, List<Integer> indexes, OffsetResult[] found) {
     return barriers
         .read(group)
-        .handle(
-            (_, failure) -> {
-              for (int index : indexes) {
-                found[index] =
-                    failure != null
-                        ? new Failed(Errors.from(failure))
-                        : local.lookUp(queries.get(index));
-              }
+        .thenCompose(
+            _ ->
+                allOf(
+                    indexes.stream()
+                        .map(
+                            index ->
+                                local
+                                    .lookUp(queries.get(index))
+                                    .thenAccept(result -> found[index] = result))
+                        .toList()))
+        .exceptionally(
+            failure -> {
+              indexes.forEach(index -> found[index] = new Failed(Errors.from(failure)));
               return null;
             });
   }

@@ -9,7 +9,8 @@ import java.util.function.LongPredicate;
 /**
  * Converts between distances in offsets and in the records that a reader would get. The log counts
  * its stored records cheaply, but aborted ones have to be read. Those beyond a limit on the bytes
- * read count as records. One thread uses an instance, for one lookup.
+ * read, and those in the object store, count as records. One thread uses an instance, for one
+ * lookup.
  */
 public final class RecordCounts {
   /** Lag is counted for many partitions every few seconds. */
@@ -111,7 +112,7 @@ public final class RecordCounts {
     if (log.mayHideRecords()) {
       var _ =
           log.scan(
-              from,
+              Math.max(from, log.log().localStartOffset()),
               to,
               bytesLeft,
               (batch, hidden) -> {

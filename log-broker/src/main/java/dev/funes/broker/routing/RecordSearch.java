@@ -25,7 +25,7 @@ final class RecordSearch {
   /** After too many aborted records, returns the first of them. Reading from there is correct. */
   static Found atTime(IsolatedLog log, long timestampMillis) {
     long end = log.end(); // First, so that no record that the search missed lies before it.
-    Found stored = found(log.log().findByTimestamp(timestampMillis), end);
+    Found stored = found(log.findByTimestamp(timestampMillis), end);
     if (stored.timestampMillis().isEmpty() || !log.mayHideRecords()) {
       return stored;
     }
@@ -35,7 +35,7 @@ final class RecordSearch {
 
   /** May return an aborted record, as Kafka does. */
   static Found withMaxTimestamp(IsolatedLog log) {
-    return found(log.log().findMaxTimestamp(), log.end());
+    return found(log.findMaxTimestamp(), log.end());
   }
 
   private static Found found(@Nullable TimestampHit hit, long end) {

@@ -24,7 +24,7 @@ public record Routing(
         topics,
         leaders,
         new GroupRouting(replica, leaders, features),
-        new OffsetLookup(replica, topics, leaders, barriers),
+        new OffsetLookup(replica, topics, leaders, barriers, executor),
         features);
   }
 }

@@ -31,6 +31,7 @@ final class ConfigRequests {
     Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
     configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
     configs.putAll(SchemaMapping.toConfigs(request.getSchema()));
+    configs.putAll(TierMapping.toConfigs(request.getLocalRetention()));
     request
         .getConfigsMap()
         .forEach(
@@ -48,6 +49,7 @@ final class ConfigRequests {
     Map<String, String> configs = TopicSettingsMapping.toConfigs(request.getSettings());
     configs.putAll(CleanupMapping.toConfigs(request.getCleanup()));
     configs.putAll(SchemaMapping.toConfigs(request.getSchema()));
+    configs.putAll(TierMapping.toConfigs(request.getLocalRetention()));
     requireOrderedLags(topic.configs(), new Changes(configs, List.of()));
     return configs;
   }

@@ -79,7 +79,11 @@ final class TopicDescriptions {
             here.toBuilder()
                 .setLogStartOffset(there.getLogStartOffset())
                 .setEndOffset(there.getEndOffset())
-                .setSizeBytes(there.getSizeBytes());
+                .setSizeBytes(there.getSizeBytes())
+                .setRemoteBytes(there.getRemoteBytes());
+        if (there.hasLocalStartOffset()) {
+          filled.setLocalStartOffset(there.getLocalStartOffset());
+        }
         if (there.hasRecordCount()) {
           filled.setRecordCount(there.getRecordCount());
         }
@@ -107,6 +111,10 @@ final class TopicDescriptions {
       long start = log.logStartOffset();
       long end = log.endOffset();
       partition.setLogStartOffset(start).setEndOffset(end).setSizeBytes(log.sizeBytes());
+      long localStart = log.localStartOffset();
+      if (localStart > start && !log.tier().isEmpty()) {
+        partition.setLocalStartOffset(localStart).setRemoteBytes(log.remoteBytes());
+      }
       long records = RecordCounts.stored(log, start, end);
       if (records < end - start) {
         partition.setRecordCount(records);

@@ -14,6 +14,7 @@ import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.LocalRetention;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.Replica;
 import java.util.List;
@@ -56,6 +57,11 @@ final class TopicProposals {
                     ? completedFuture(null)
                     : features.require(FeatureLevel.KAFKA, "the topic config " + other))
         .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
+        .thenCompose(_ -> requireTiering(request.getLocalRetention()))
+        .thenRun(
+            () ->
+                TierMapping.requireNoCompaction(
+                    replica, null, new ConfigRequests.Changes(configs, List.of())))
         .thenCompose(
             _ ->
                 dryRun || SchemaMapping.isIn(configs)
@@ -88,6 +94,7 @@ final class TopicProposals {
   CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
     return requireCompaction(request.hasCleanup())
         .thenCompose(_ -> requireSchemas(request.hasSchema()))
+        .thenCompose(_ -> requireTiering(request.getLocalRetention()))
         .thenCompose(_ -> inTurn(request.getName(), topic -> alter(topic, request)));
   }
 
@@ -136,12 +143,22 @@ final class TopicProposals {
   private CompletableFuture<TopicOutcome> configure(
       Topic topic, ConfigRequests.Changes given, boolean dryRun) {
     ConfigRequests.Changes changes = complete(given, topic.configs());
+    TierMapping.requireNoCompaction(replica, topic, changes);
     return replica.metadata().configureTopic(topic, changes.set(), changes.remove(), dryRun);
   }
 
   private ConfigRequests.Changes complete(
       ConfigRequests.Changes changes, Map<String, String> current) {
     return SchemaMapping.complete(changes, current, replica.metadata().catalog());
+  }
+
+  /** The same values are accepted as configs, which take effect once these conditions hold. */
+  private CompletableFuture<Void> requireTiering(LocalRetention given) {
+    return TierMapping.setsLimit(given)
+        ? features
+            .require(FeatureLevel.GROWTH, "local retention")
+            .thenRun(() -> TierMapping.requireStore(replica))
+        : completedFuture(null);
   }
 
   private CompletableFuture<Void> requireSchemas(boolean hasSchema) {

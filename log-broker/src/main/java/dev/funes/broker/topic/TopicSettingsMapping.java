@@ -73,6 +73,7 @@ final class TopicSettingsMapping {
         .setPartitionCount(topic.partitionCount())
         .setSettings(toProto(topic.reportedSettings()))
         .setCleanup(CleanupMapping.toProto(topic))
+        .setLocalRetention(TierMapping.toProto(topic))
         .putAllConfigs(topic.explicitConfigs())
         .build();
   }

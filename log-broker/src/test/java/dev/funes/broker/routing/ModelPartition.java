@@ -10,6 +10,7 @@ import dev.funes.record.Filler;
 import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
+import dev.funes.replication.remote.RemoteReader;
 import dev.funes.transaction.AbortedTransaction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ final class ModelPartition implements IsolatedLog.Transactions, AutoCloseable {
   }
 
   IsolatedLog reading(Isolation isolation) {
-    return new IsolatedLog(log, this, isolation);
+    return new IsolatedLog(log, RemoteReader.NONE, this, isolation);
   }
 
   List<Long> expected(Isolation isolation) {

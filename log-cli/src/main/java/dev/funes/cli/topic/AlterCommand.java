@@ -9,6 +9,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.FunesException;
+import dev.funes.client.LocalRetention;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
@@ -45,6 +46,7 @@ final class AlterCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
   @Mixin private CleanupOptions compaction;
+  @Mixin private LocalRetentionOptions localRetention;
 
   @Option(
       names = "--no-compact",
@@ -87,14 +89,15 @@ final class AlterCommand implements Callable<Integer> {
     boolean hasSettings =
         noCompact
             || !changes.equals(TopicSettings.DEFAULTS)
-            || !cleanup.equals(CleanupSettings.DEFAULTS);
+            || !cleanup.equals(CleanupSettings.DEFAULTS)
+            || !localRetention.given().equals(LocalRetention.DEFAULTS);
     long kinds =
         Stream.of(hasSettings, partitions != null, hasConfigs()).filter(given -> given).count();
     if (kinds == 0) {
       throw new ParameterException(
           spec.commandLine(),
           "nothing to change: specify --retention, --retention-bytes, --segment-bytes,"
-              + " --segment-age, --compact, --no-compact, a compaction setting, --partitions, --config or --delete-config");
+              + " --segment-age, --compact, --no-compact, a compaction setting, --local-retention, --partitions, --config or --delete-config");
     }
     if (kinds > 1) { // Each kind is a request of its own, so one could fail after another is done.
       throw new ParameterException(
@@ -154,11 +157,12 @@ final class AlterCommand implements Callable<Integer> {
         return admin.alterTopic(
             name,
             hadRetention ? changes : SettingOptions.withoutOtherLimits(changes),
-            cleanup.withPolicy(CleanupPolicy.DELETE));
+            cleanup.withPolicy(CleanupPolicy.DELETE),
+            localRetention.given());
       }
       return hasConfigs()
           ? admin.alterTopicConfigs(name, configs, deletedConfigs)
-          : admin.alterTopic(name, compaction.settings(changes), cleanup);
+          : admin.alterTopic(name, compaction.settings(changes), cleanup, localRetention.given());
     } catch (FunesException e) {
       throw Topics.explain(admin, name, e);
     }

@@ -9,6 +9,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.client.LocalRetention;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
       "  funes topic create orders --partitions 6",
       "  funes topic create audit --retention forever --if-not-exists",
       "  funes topic create prices --compact",
+      "  funes topic create events --retention 365d --local-retention 6h",
       "  funes topic create clicks -p 12 --retention 2d --retention-bytes 10GiB"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -37,6 +39,7 @@ final class CreateCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
   @Mixin private CleanupOptions compaction;
+  @Mixin private LocalRetentionOptions localRetention;
 
   @Parameters(
       paramLabel = "TOPIC",
@@ -69,11 +72,12 @@ final class CreateCommand implements Callable<Integer> {
     }
     TopicSettings given = settings.settings();
     CleanupSettings cleanup = compaction.cleanup(given);
+    LocalRetention local = localRetention.given();
     try (Admin admin = connection.admin()) {
       TopicDetails topic;
       String done = "created";
       try {
-        topic = admin.createTopic(name, partitions, compaction.settings(given), cleanup);
+        topic = admin.createTopic(name, partitions, compaction.settings(given), cleanup, local);
       } catch (FunesException e) {
         if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
           throw e;

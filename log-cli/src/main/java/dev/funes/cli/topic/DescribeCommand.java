@@ -13,8 +13,11 @@ import dev.funes.client.DescribedTopic;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.PartitionDescription;
+import dev.funes.client.RemoteRecords;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,23 +75,51 @@ final class DescribeCommand implements Callable<Integer> {
                 topic.topic().info().name(),
                 topic.topic().info().topicId(),
                 TopicSummary.of(topic.topic())));
-    Table table =
-        new Table("PARTITION", "LEADER", "REPLICAS", "RAFT GROUP", "START", "END", "SIZE");
+    boolean isTiered =
+        topic.topic().localRetention().hasLimit() || !topic.remoteRecords().isEmpty();
+    List<String> headings =
+        new ArrayList<>(
+            List.of("PARTITION", "LEADER", "REPLICAS", "RAFT GROUP", "START", "END", "SIZE"));
+    if (isTiered) {
+      headings.addAll(List.of("LOCAL START", "REMOTE SIZE"));
+    }
+    Table table = new Table(headings.toArray(String[]::new));
     for (PartitionDescription partition : topic.description().partitions()) {
       NodeAddress leader = partition.leader();
       Long size = partition.sizeBytes();
-      table.row(
-          partition.partition(),
-          leader == null ? "-" : leader.nodeId(),
-          partition.replicas().stream()
-              .map(node -> Integer.toString(node.nodeId()))
-              .collect(Collectors.joining(" ")),
-          partition.raftGroup(),
-          orDash(partition.logStartOffset()),
-          orDash(partition.endOffset()),
-          size == null ? "-" : Sizes.print(size));
+      List<Object> cells =
+          new ArrayList<>(
+              List.of(
+                  partition.partition(),
+                  leader == null ? "-" : leader.nodeId(),
+                  partition.replicas().stream()
+                      .map(node -> Integer.toString(node.nodeId()))
+                      .collect(Collectors.joining(" ")),
+                  partition.raftGroup(),
+                  orDash(partition.logStartOffset()),
+                  orDash(partition.endOffset()),
+                  size == null ? "-" : Sizes.print(size)));
+      if (isTiered) {
+        Long remoteBytes = remoteBytes(topic, partition);
+        cells.add(orDash(localStart(topic, partition)));
+        cells.add(remoteBytes == null ? "-" : Sizes.print(remoteBytes));
+      }
+      table.row(cells.toArray());
     }
     table.print(out);
+  }
+
+  private static @Nullable Long localStart(DescribedTopic topic, PartitionDescription partition) {
+    RemoteRecords remote = topic.remoteRecords().get(partition.partition());
+    return remote == null ? partition.logStartOffset() : Long.valueOf(remote.localStartOffset());
+  }
+
+  private static @Nullable Long remoteBytes(DescribedTopic topic, PartitionDescription partition) {
+    RemoteRecords remote = topic.remoteRecords().get(partition.partition());
+    if (partition.sizeBytes() == null) {
+      return null;
+    }
+    return remote == null ? 0 : remote.sizeBytes();
   }
 
   private static Object orDash(@Nullable Long value) {
@@ -116,6 +147,8 @@ final class DescribeCommand implements Callable<Integer> {
       JsonOut.number("startOffset", partition.logStartOffset(), json);
       JsonOut.number("endOffset", partition.endOffset(), json);
       JsonOut.number("sizeBytes", partition.sizeBytes(), json);
+      JsonOut.number("localStartOffset", localStart(topic, partition), json);
+      JsonOut.number("remoteBytes", remoteBytes(topic, partition), json);
       json.writeEndObject();
     }
     json.writeEndArray();

@@ -55,10 +55,7 @@ final class SettingOptions {
         retention == null ? null : Long.valueOf(millisOrForever("--retention", retention)),
         retentionBytes == null
             ? null
-            : Long.valueOf(
-                retentionBytes.equals(UNBOUNDED)
-                    ? NO_BOUND
-                    : OptionValues.parse("--retention-bytes", retentionBytes, Sizes::parse)),
+            : Long.valueOf(bytesOrUnbounded("--retention-bytes", retentionBytes)),
         segmentBytes,
         segmentAge == null ? null : millis("--segment-age", segmentAge));
   }
@@ -74,6 +71,10 @@ final class SettingOptions {
     return settings
         .withRetentionMillis(requireNonNullElse(settings.retentionMillis(), NO_BOUND))
         .withRetentionBytes(requireNonNullElse(settings.retentionBytes(), NO_BOUND));
+  }
+
+  static long bytesOrUnbounded(String option, String text) {
+    return text.equals(UNBOUNDED) ? NO_BOUND : OptionValues.parse(option, text, Sizes::parse);
   }
 
   static long millisOrForever(String option, String text) {
@@ -98,7 +99,7 @@ final class SettingOptions {
     return millis == null ? "-" : millis < 0 ? FOREVER : Times.printDuration(millis);
   }
 
-  private static String size(@Nullable Long bytes) {
+  static String size(@Nullable Long bytes) {
     return bytes == null ? "-" : bytes < 0 ? UNBOUNDED : Sizes.print(bytes);
   }
 }

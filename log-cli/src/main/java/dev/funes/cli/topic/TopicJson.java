@@ -23,6 +23,8 @@ final class TopicJson {
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
     write(details.cleanup(), json);
+    JsonOut.number("localRetentionMillis", details.localRetention().millis(), json);
+    JsonOut.number("localRetentionBytes", details.localRetention().bytes(), json);
     json.writeObjectFieldStart("configs");
     for (var config : details.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());

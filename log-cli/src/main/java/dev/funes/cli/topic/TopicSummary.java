@@ -2,6 +2,7 @@ package dev.funes.cli.topic;
 
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
+import dev.funes.client.LocalRetention;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
 import java.util.Map;
@@ -20,6 +21,9 @@ final class TopicSummary {
           "max.compaction.lag.ms",
           "min.cleanable.dirty.ratio");
 
+  private static final Set<String> SHOWN_IF_TIERED =
+      Set.of("local.retention.ms", "local.retention.bytes");
+
   private TopicSummary() {}
 
   /** Shows the retention that applies, which is none if the cleanup policy turns it off. */
@@ -33,6 +37,16 @@ final class TopicSummary {
                 : settings.withRetentionMillis(-1).withRetentionBytes(-1)));
     Map<String, String> others = new TreeMap<>(topic.configs());
     others.keySet().removeAll(SHOWN_AS_SETTINGS);
+    LocalRetention local = topic.localRetention();
+    if (local.hasLimit()) {
+      line.append(
+          ", local-retention %s, local-retention-bytes %s"
+              .formatted(
+                  SettingOptions.duration(local.millis()), SettingOptions.size(local.bytes())));
+    }
+    if (!isCompacted(topic)) {
+      others.keySet().removeAll(SHOWN_IF_TIERED);
+    }
     if (isCompacted(topic)) {
       line.append(compaction(topic.cleanup()));
       others.keySet().removeAll(SHOWN_IF_COMPACTED);

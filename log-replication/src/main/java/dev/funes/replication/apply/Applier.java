@@ -30,6 +30,7 @@ import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
 import dev.funes.replication.command.Reply;
 import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.command.TransactionCommand;
 import dev.funes.replication.disk.Partitions;
 import dev.funes.state.KeyedState;
@@ -51,6 +52,7 @@ final class Applier implements AutoCloseable {
   private final GroupApplier groups;
   private final SlotApplier slots;
   private final CompactionApplier compaction;
+  private final TierApplier tiers;
   private final TransactionApplier transactions;
 
   private int leaderEpoch;
@@ -64,6 +66,7 @@ final class Applier implements AutoCloseable {
     this.slots = new SlotApplier(partitions, keyed, changes);
     this.groups = new GroupApplier(keyed, changes);
     this.compaction = new CompactionApplier(partitions, changes);
+    this.tiers = new TierApplier(partitions, keyed, changes);
     this.transactions = new TransactionApplier(keyed, changes);
   }
 
@@ -110,6 +113,7 @@ final class Applier implements AutoCloseable {
       case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
+      case TierCommand tier -> tiers.apply(tier, leaderEpoch);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
   }
@@ -232,6 +236,7 @@ final class Applier implements AutoCloseable {
   }
 
   private Applied drop(PartitionId id) throws IOException {
+    tiers.drop(id);
     if (!partitions.drop(id, index)) {
       return new UnknownPartition();
     }
@@ -248,6 +253,7 @@ final class Applier implements AutoCloseable {
     }
     if (startOffset > log.logStartOffset() && startOffset <= log.endOffset()) {
       long formerStartOffset = log.logStartOffset();
+      tiers.trim(id, log, startOffset);
       partitions.trim(log, startOffset);
       slots.trimmed(id, formerStartOffset, startOffset);
     }

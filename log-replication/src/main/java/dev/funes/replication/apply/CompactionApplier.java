@@ -120,6 +120,9 @@ final class CompactionApplier implements AutoCloseable {
     if (!rewrite.staged.isComplete(swap.toOffset()) || (int) rewrite.crc.getValue() != swap.crc()) {
       return new Invalid("the rewrite is incomplete or corrupt");
     }
+    if (!log.tier().isEmpty()) {
+      return new Invalid("the partition has segments in the object store");
+    }
     CompactionProgress progress = CompactionProgress.read(rows(), id);
     if (progress.swaps() != swap.expected().swaps() || index <= log.lastGeneration()) {
       return new Invalid("the partition was rewritten after the leader read it");

@@ -14,11 +14,21 @@ public sealed interface Command
         Command.OfSlots,
         GroupCommand,
         CompactionCommand,
+        TierCommand,
         TransactionCommand,
         RowCommand {
 
   /** Concerns one partition. */
-  sealed interface OfPartition extends Command {
+  sealed interface OfPartition extends Command
+      permits AppendInTerm,
+          Append,
+          DirectAppend,
+          PutPartition,
+          DropPartition,
+          TrimBefore,
+          CloseSlot,
+          TierCommand.AddRemoteSegment,
+          TierCommand.Offload {
     PartitionId partition();
   }
 

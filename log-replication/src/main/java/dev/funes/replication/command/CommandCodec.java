@@ -56,6 +56,7 @@ public final class CommandCodec {
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
           case ExpireProducers _ -> Long.BYTES;
+          case TierCommand tier -> TierCommandCodec.sizeBytes(tier);
           case RowCommand rows -> RowCommandCodec.sizeBytes(rows);
           case OfSlots slots -> SlotCommandCodec.sizeBytes(slots);
         };
@@ -110,6 +111,7 @@ public final class CommandCodec {
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
           case OfSlots slots -> SlotCommandCodec.encode(slots, out);
           case RowCommand rows -> RowCommandCodec.encode(rows, out);
+          case TierCommand tier -> TierCommandCodec.encode(tier, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);
   }
@@ -158,6 +160,9 @@ public final class CommandCodec {
   private static Command decodeOther(byte type, ByteBuffer body) {
     if (RowCommandCodec.hasType(type)) {
       return RowCommandCodec.decode(type, body);
+    }
+    if (TierCommandCodec.hasType(type)) {
+      return TierCommandCodec.decode(type, body);
     }
     if (SlotCommandCodec.hasType(type)) {
       return SlotCommandCodec.decode(type, body);

@@ -111,7 +111,10 @@ public final class Compactor implements AutoCloseable {
   private @Nullable Planned plan(DataGroup group, PartitionId id) {
     Partition partition = group.groupState().partitions().partition(id);
     Topic topic = node.metadata().view().topic(id.topicId());
-    if (partition == null || topic == null || !topic.isCompacted()) {
+    if (partition == null
+        || topic == null
+        || !topic.isCompacted()
+        || !partition.log().tier().isEmpty()) {
       return null;
     }
     try {

@@ -13,6 +13,7 @@ import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
+import dev.funes.replication.TierLimits;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.CheckpointReader;
 import dev.funes.replication.checkpoint.CopyProgress;
@@ -35,8 +36,11 @@ import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
+import dev.funes.replication.remote.RemoteReader;
+import dev.funes.replication.remote.TieredStorage;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.stall.Stalls;
+import dev.funes.store.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -59,6 +63,7 @@ public final class Replica implements AutoCloseable {
   private final ReplicaParts parts;
   private final Scrubber scrubber;
   private final Compactor compactor;
+  private volatile @Nullable TieredStorage tieredStorage;
   private final ReplicaMonitor monitor;
 
   private Replica(ReplicaConfig config, ReplicaParts parts, FatalHandler fatal) {
@@ -380,6 +385,29 @@ public final class Replica implements AutoCloseable {
     return scrubber;
   }
 
+  /**
+   * Starts tiered storage. Call it at most once, before the first read. The replica closes the
+   * store.
+   */
+  public void useObjectStore(ObjectStore store, TierLimits limits) {
+    TieredStorage started =
+        new TieredStorage(
+            store, limits, parts::dataGroups, parts.metadata(), scrubber, config.clock());
+    tieredStorage = started;
+    started.start();
+  }
+
+  /** Returns null if the node has no object store. */
+  public @Nullable TieredStorage tieredStorage() {
+    return tieredStorage;
+  }
+
+  /** Reads partitions, including their segments in the object store. */
+  public RemoteReader remoteReader() {
+    TieredStorage storage = tieredStorage;
+    return storage == null ? RemoteReader.NONE : storage.reader();
+  }
+
   /** Compacts the partitions that this node leads, and reports their progress. */
   public Compactor compactor() {
     return compactor;
@@ -417,6 +445,10 @@ public final class Replica implements AutoCloseable {
   /** Leaves the raft groups, and takes last checkpoints. */
   @Override
   public void close() {
+    TieredStorage storage = tieredStorage;
+    if (storage != null) {
+      storage.close();
+    }
     compactor.close();
     scrubber.close();
     parts.close();

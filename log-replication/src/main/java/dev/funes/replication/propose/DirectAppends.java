@@ -16,6 +16,7 @@ import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import dev.funes.replication.command.Entry;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Reply;
+import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.disk.Partitions.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -223,6 +224,12 @@ public final class DirectAppends implements Proposals {
 
   /** Whether this is a trim below the end, which does not change where the next batch goes. */
   private boolean keepsLastSegment(OfPartition command) {
+    if (command instanceof TierCommand.Offload(PartitionId id, long offset)) {
+      return keepsLastSegment(new TrimBefore(id, offset));
+    }
+    if (command instanceof TierCommand.AddRemoteSegment add) {
+      return keepsLastSegment(new TrimBefore(add.partition(), add.segment().nextOffset()));
+    }
     if (!(command instanceof TrimBefore(PartitionId id, long startOffset))) {
       return false;
     }

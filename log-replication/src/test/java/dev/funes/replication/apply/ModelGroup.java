@@ -17,6 +17,7 @@ import dev.funes.replication.command.Outcome.OutOfOrder;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.Outcome.UnknownProducer;
 import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.command.TransactionCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,6 +50,7 @@ final class ModelGroup {
 
   Applied apply(Command command, long timeMillis) {
     return switch (command) {
+      case TierCommand _ -> throw new IllegalArgumentException("the model has no object store");
       case Command.Append append -> append(append, timeMillis);
       case Command.DirectAppend direct ->
           throw new IllegalArgumentException("expected no " + direct);

@@ -144,7 +144,9 @@ final class TopicJson {
       @Nullable Long startOffset,
       @Nullable Long endOffset,
       @Nullable Long recordCount,
-      @Nullable Long sizeBytes) {
+      @Nullable Long sizeBytes,
+      @Nullable Long localStartOffset,
+      @Nullable Long remoteBytes) {
     static PartitionRow of(Partition partition) {
       boolean isKnown = partition.hasEndOffset();
       return new PartitionRow(
@@ -159,7 +161,10 @@ final class TopicJson {
               partition.hasRecordCount()
                   ? partition.getRecordCount()
                   : partition.getEndOffset() - partition.getLogStartOffset()),
-          Values.when(isKnown, partition.getSizeBytes()));
+          Values.when(isKnown, partition.getSizeBytes()),
+          Values.when(
+              isKnown, Math.max(partition.getLocalStartOffset(), partition.getLogStartOffset())),
+          Values.when(isKnown, partition.getRemoteBytes()));
     }
   }
 }

@@ -167,7 +167,7 @@ components:
         partitions: {type: array, items: {$ref: "#/components/schemas/Partition"}}
     Partition:
       type: object
-      required: [partition, raftGroup, leader, replicas, startOffset, endOffset, recordCount, sizeBytes]
+      required: [partition, raftGroup, leader, replicas, startOffset, endOffset, recordCount, sizeBytes, localStartOffset, remoteBytes]
       properties:
         partition: {type: integer}
         raftGroup: {type: integer}
@@ -177,3 +177,5 @@ components:
         endOffset: {type: [integer, "null"], format: int64}
         recordCount: {type: [integer, "null"], format: int64}
         sizeBytes: {type: [integer, "null"], format: int64}
+        localStartOffset: {type: [integer, "null"], format: int64, description: The first offset on the nodes. Earlier records are only in the object store.}
+        remoteBytes: {type: [integer, "null"], format: int64, description: The size of the segments that are only in the object store. sizeBytes does not include it.}

@@ -57,7 +57,15 @@ final class DeadLettersCall extends Call<ListDeadLettersResponse> {
               .setDetail(dead.detail())
               .setDeliveryCount(dead.deliveries())
               .setDeadMillis(dead.millis());
-      LogRecord record = part.log().recordAt(dead.offset(), PartLog.Cursor.BEHIND);
+      LogRecord record;
+      try {
+        record = part.log().recordAt(dead.offset(), PartLog.Cursor.BEHIND);
+      } catch (PartLog.UnreadableException e) {
+        if (e.isLoading() && response.getDeadLettersCount() > 0) {
+          return response.setNext(position).build();
+        }
+        throw e;
+      }
       if (record != null) {
         letter.setRecord(PlainRecords.of(record));
       }

@@ -5,12 +5,15 @@ import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.RemoteSegment;
 import dev.funes.log.SegmentInfo;
 import dev.funes.log.UnmappedRead;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.remote.NotCachedException;
+import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -56,7 +59,8 @@ final class FigureReader {
     PartitionId id = new PartitionId(topicId, part.partition());
     PartitionLog log = group.log(id);
     if (log != null) {
-      IsolatedLog isolated = IsolatedLog.of(group, id, log, Isolation.READ_COMMITTED);
+      IsolatedLog isolated =
+          IsolatedLog.of(context.replica(), group, id, log, Isolation.READ_COMMITTED);
       long start = log.logStartOffset();
       long unread = ReplicaLog.count(isolated, Math.max(start, head.next()), isolated.end());
       // A trim causes no step. The next one will count the same loss.
@@ -90,6 +94,8 @@ final class FigureReader {
         known = new Oldest(offset, timestamp.getAsLong());
         oldest.put(partition, known);
       } catch (CorruptSegmentException
+          | NotCachedException
+          | RemoteReadException
           | IllegalStateException
           | UncheckedIOException
           | InvalidBatchException e) {
@@ -105,13 +111,17 @@ final class FigureReader {
   /** Within the first segment, the size is estimated from the offset. */
   private static long bytesFrom(PartitionLog log, long offset) {
     long bytes = 0;
-    for (SegmentInfo segment : log.segments()) {
-      long offsets = segment.nextOffset() - segment.baseOffset();
-      if (offsets > 0) {
-        bytes +=
-            segment.sizeBytes() * Math.clamp(segment.nextOffset() - offset, 0, offsets) / offsets;
-      }
+    for (RemoteSegment each : log.tier().before(log.localStartOffset())) {
+      bytes += bytesFrom(offset, each.baseOffset(), each.nextOffset(), each.sizeBytes());
+    }
+    for (SegmentInfo each : log.segments()) {
+      bytes += bytesFrom(offset, each.baseOffset(), each.nextOffset(), each.sizeBytes());
     }
     return bytes;
+  }
+
+  private static long bytesFrom(long offset, long baseOffset, long nextOffset, int sizeBytes) {
+    long offsets = nextOffset - baseOffset;
+    return offsets > 0 ? sizeBytes * Math.clamp(nextOffset - offset, 0, offsets) / offsets : 0;
   }
 }

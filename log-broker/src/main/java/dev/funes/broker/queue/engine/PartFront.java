@@ -92,11 +92,17 @@ final class PartFront {
       return false;
     }
     if (problem == null || step.elapsedMillis() >= retryMillis) {
+      String previous = problem;
       try {
         problem = null;
         return work.getAsBoolean();
       } catch (PartLog.UnreadableException e) {
-        problem = e.getMessage();
+        if (e.isLoading() && previous == null) {
+          step.postpone(UNREADABLE_RETRY_MILLIS);
+          return false;
+        }
+        // During an outage of the store, the last failure says more than the next attempt.
+        problem = e.isLoading() ? previous : e.getMessage();
         retryMillis = step.elapsedMillis() + UNREADABLE_RETRY_MILLIS;
       }
     }

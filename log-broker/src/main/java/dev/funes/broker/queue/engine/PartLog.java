@@ -26,8 +26,20 @@ interface PartLog {
   final class UnreadableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean loading;
+
     UnreadableException(String message) {
+      this(message, false);
+    }
+
+    UnreadableException(String message, boolean loading) {
       super(message, null, false, false);
+      this.loading = loading;
+    }
+
+    /** True if the record is on its way from the object store. Its arrival causes a step. */
+    boolean isLoading() {
+      return loading;
     }
   }
 

@@ -14,6 +14,9 @@ import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.DownloadWatch;
+import dev.funes.replication.remote.NotCachedException;
+import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,15 +37,17 @@ final class ReplicaLog implements PartLog {
   private final ChunkCache cache;
   private final Map<Cursor, ChunkCache.Slot> slots = new EnumMap<>(Cursor.class);
   private final Runnable onAppend;
+  private final DownloadWatch downloads;
   private volatile boolean follows = true;
   private @Nullable IsolatedLog isolated;
 
-  /** The action runs on the apply thread. */
+  /** The action runs on the apply thread, or after a download. */
   ReplicaLog(Replica replica, DataGroup group, PartitionId id, ChunkCache cache, Runnable wake) {
     this.replica = replica;
     this.group = group;
     this.id = id;
     this.cache = cache;
+    this.downloads = new DownloadWatch(wake);
     this.onAppend =
         () -> {
           if (follows) {
@@ -57,7 +62,7 @@ final class ReplicaLog implements PartLog {
       close();
       PartitionLog log = group.log(id);
       if (log != null) {
-        isolated = IsolatedLog.of(group, id, log, Isolation.READ_COMMITTED);
+        isolated = IsolatedLog.of(replica, group, id, log, Isolation.READ_COMMITTED);
         log.addListener(onAppend);
       }
     }
@@ -95,6 +100,8 @@ final class ReplicaLog implements PartLog {
     try {
       return RecordCounts.between(log, from, to);
     } catch (CorruptSegmentException
+        | NotCachedException
+        | RemoteReadException
         | IllegalStateException
         | UncheckedIOException
         | InvalidBatchException e) {
@@ -148,6 +155,11 @@ final class ReplicaLog implements PartLog {
         case PartitionLog.Fetch.AtEnd _, PartitionLog.Fetch.BeyondEnd _ ->
             throw unreadable("it ends before offset " + offset);
       };
+    } catch (NotCachedException e) {
+      downloads.watch(e);
+      throw new UnreadableException(String.valueOf(e.getMessage()), true);
+    } catch (RemoteReadException e) {
+      throw new UnreadableException(String.valueOf(e.getMessage()));
     } catch (IllegalStateException e) {
       UnmappedRead.recover();
       throw unreadable("a segment was removed during the read");

@@ -160,7 +160,8 @@ final class Step {
     answered.add(call);
   }
 
-  private void postpone(long millis) {
+  /** Leaves work for a later step. */
+  void postpone(long millis) {
     unfinished = true;
     wakeIn(millis);
   }

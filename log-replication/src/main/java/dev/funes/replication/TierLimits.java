@@ -1,0 +1,17 @@
+package dev.funes.replication;
+
+/**
+ * The settings of tiered storage on a node.
+ *
+ * @param cacheBytes the heap that chunks from the object store may take
+ * @param deleteDelayMillis how long an object stays after its segment was dropped, at least
+ */
+public record TierLimits(long cacheBytes, long deleteDelayMillis) {
+  /** Room for the chunks that one lookup can scan. */
+  public static final long CACHE_BYTES_MIN = 32 << 20;
+
+  /** The limits of a node whose configuration file sets none. */
+  public static final TierLimits DEFAULTS =
+      new TierLimits(
+          Math.clamp(Runtime.getRuntime().maxMemory() / 16, CACHE_BYTES_MIN, 256 << 20), 600_000);
+}

@@ -1,0 +1,205 @@
+package dev.funes.replication.remote;
+
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a node has downloaded from the object store, up to a size. No call waits. Thread-safe.
+ *
+ * <p>Downloads count against the size from their start. An entry is not evicted before its first
+ * use, unless its reader seems to have left. With too many readers, some therefore wait for room,
+ * and all make progress.
+ */
+final class RemoteCache {
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteCache.class);
+
+  static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+  /** How long readers get a failure before the download is tried again. */
+  static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long ROOM_RETRY_MILLIS = 20;
+  private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /**
+   * Something to download.
+   *
+   * @param key equal keys have equal values
+   */
+  record Item<T>(Object key, Class<T> type, int sizeBytes, Download<T> download) {}
+
+  @FunctionalInterface
+  interface Download<T> {
+    T run() throws IOException;
+  }
+
+  /** The size now, and totals since the start. */
+  record Figures(long sizeBytes, long downloadedBytes, long failures) {}
+
+  private static final class Entry {
+    private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
+    private final int sizeBytes;
+    private @Nullable Object value;
+    private @Nullable String failure;
+    private long doneNanos;
+    private boolean used;
+
+    Entry(int sizeBytes) {
+      this.sizeBytes = sizeBytes;
+    }
+  }
+
+  private final long bytesMax;
+  private final Executor downloads;
+  private final LongSupplier nanos;
+
+  // Guarded by this. The least recently used entry comes first.
+  private final Map<Object, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+  private long bytes;
+  private long unusedBytes;
+  private long downloadedBytes;
+  private long failures;
+  private long warnedNanos;
+
+  RemoteCache(long bytesMax, Executor downloads, LongSupplier nanos) {
+    this.bytesMax = bytesMax;
+    this.downloads = downloads;
+    this.nanos = nanos;
+    this.warnedNanos = nanos.getAsLong() - WARNING_NANOS;
+  }
+
+  /**
+   * Returns the value, or starts its download.
+   *
+   * @throws NotCachedException if the caller has to wait
+   * @throws RemoteReadException if the download has just failed
+   */
+  synchronized <T> T get(Item<T> item) {
+    Entry entry = entries.get(item.key());
+    if (entry != null && entry.failure != null) {
+      if (nanos.getAsLong() - entry.doneNanos < FAILURE_NANOS) {
+        throw new RemoteReadException(entry.failure);
+      }
+      entries.remove(item.key());
+      release(entry);
+      entry = null;
+    }
+    if (entry == null) {
+      if (!makeRoom(item.sizeBytes())) {
+        throw new NotCachedException(
+            new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, ROOM_RETRY_MILLIS, TimeUnit.MILLISECONDS));
+      }
+      entry = start(item);
+    }
+    if (entry.value == null) {
+      throw new NotCachedException(entry.ready);
+    }
+    markUsed(entry);
+    return item.type().cast(entry.value);
+  }
+
+  /** Starts a download if there is room to spare. Returns the value if it is already there. */
+  synchronized <T> @Nullable T prefetch(Item<T> item) {
+    Entry entry = entries.get(item.key());
+    if (entry == null && unusedBytes + item.sizeBytes() > bytesMax / 2) {
+      expireUnused();
+    }
+    if (entry == null
+        && unusedBytes + item.sizeBytes() <= bytesMax / 2
+        && makeRoom(item.sizeBytes())) {
+      entry = start(item);
+    }
+    return entry == null ? null : item.type().cast(entry.value);
+  }
+
+  synchronized Figures figures() {
+    return new Figures(bytes, downloadedBytes, failures);
+  }
+
+  private void expireUnused() {
+    entries.values().stream().filter(this::isEvictable).forEach(this::markUsed);
+  }
+
+  private boolean isEvictable(Entry entry) {
+    return entry.used
+        || (entry.ready.isDone() && nanos.getAsLong() - entry.doneNanos >= UNUSED_NANOS_MAX);
+  }
+
+  private boolean makeRoom(int needed) {
+    for (Iterator<Entry> each = entries.values().iterator();
+        bytes + needed > bytesMax && each.hasNext(); ) {
+      Entry entry = each.next();
+      if (isEvictable(entry)) {
+        each.remove();
+        release(entry);
+      }
+    }
+    return bytes + needed <= bytesMax || entries.isEmpty();
+  }
+
+  private void release(Entry entry) {
+    markUsed(entry);
+    bytes -= entry.sizeBytes;
+  }
+
+  private void markUsed(Entry entry) {
+    if (!entry.used) {
+      entry.used = true;
+      unusedBytes -= entry.sizeBytes;
+    }
+  }
+
+  private Entry start(Item<?> item) {
+    Entry entry = new Entry(item.sizeBytes());
+    try {
+      downloads.execute(() -> download(item, entry));
+    } catch (RejectedExecutionException e) {
+      throw new RemoteReadException("the node is shutting down");
+    }
+    entries.put(item.key(), entry);
+    bytes += entry.sizeBytes;
+    unusedBytes += entry.sizeBytes;
+    return entry;
+  }
+
+  private void download(Item<?> item, Entry entry) {
+    Object value = null;
+    String failure = "the download was aborted";
+    try {
+      value = item.download().run();
+    } catch (IOException | RuntimeException e) {
+      failure = String.valueOf(e.getMessage());
+    } finally {
+      if (finish(entry, value, failure)) {
+        LOG.warn("cannot read from the object store: {}", failure);
+      }
+      entry.ready.complete(true);
+    }
+  }
+
+  /** Returns true if a warning is due. */
+  private synchronized boolean finish(Entry entry, @Nullable Object value, String failure) {
+    entry.doneNanos = nanos.getAsLong();
+    entry.value = value;
+    if (value != null) {
+      downloadedBytes += entry.sizeBytes;
+      return false;
+    }
+    entry.failure = failure;
+    failures++;
+    boolean warn = entry.doneNanos - warnedNanos >= WARNING_NANOS;
+    warnedNanos = warn ? entry.doneNanos : warnedNanos;
+    return warn;
+  }
+}

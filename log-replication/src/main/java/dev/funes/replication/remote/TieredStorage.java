@@ -1,0 +1,265 @@
+package dev.funes.replication.remote;
+
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
+import dev.funes.log.SegmentInfo;
+import dev.funes.log.Tier;
+import dev.funes.replication.TierLimits;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.command.TierCommand;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.data.MaintenanceScheduler;
+import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.metadata.MetadataGroup;
+import dev.funes.replication.scrub.Scrubber;
+import dev.funes.replication.tier.TierKeys;
+import dev.funes.replication.tier.TierRows;
+import dev.funes.state.StateClosedException;
+import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreException;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tiered storage on a node that has an object store. For the Raft groups that the node leads, it
+ * uploads closed segments, offloads local ones and deletes unreferenced objects. All calls of the
+ * store run on its own threads. Thread-safe.
+ */
+public final class TieredStorage implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TieredStorage.class);
+
+  private static final long ROUND_MILLIS = 500;
+  private static final int UPLOAD_THREADS = 4;
+  private static final int DOWNLOAD_THREADS = 32;
+
+  /** A new leader reads the deduplication ids of the last six minutes from local segments. */
+  private static final long QUEUE_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
+
+  private final ObjectStore store;
+  private final TierLimits limits;
+  private final Supplier<Collection<DataGroup>> groups;
+  private final MetadataGroup metadata;
+  private final InstantSource clock;
+  private final Uploads uploads;
+  private final RemoteCache cache;
+  private final RemoteReader reader;
+  private final ScheduledExecutorService rounds = MaintenanceScheduler.start("tier");
+  private final ScheduledExecutorService sweeper = MaintenanceScheduler.start("tier-sweep");
+  private final ExecutorService uploaders = pool("funes-tier-upload-", UPLOAD_THREADS);
+  private final ExecutorService downloaders = pool("funes-tier-download-", DOWNLOAD_THREADS);
+  private final Set<PartitionId> uploading = ConcurrentHashMap.newKeySet();
+  private final Map<RaftGroupId, Sweep> sweeps = new HashMap<>(); // Only the sweeper uses it.
+  private final LongAdder deletedObjects = new LongAdder();
+  private final LongAdder sweepFailures = new LongAdder();
+  private volatile long backlogBytes;
+
+  /** Closes the store when it is closed. */
+  public TieredStorage(
+      ObjectStore store,
+      TierLimits limits,
+      Supplier<Collection<DataGroup>> groups,
+      MetadataGroup metadata,
+      Scrubber scrubber,
+      InstantSource clock) {
+    this.store = store;
+    this.limits = limits;
+    this.groups = groups;
+    this.metadata = metadata;
+    this.clock = clock;
+    this.uploads = new Uploads(store, scrubber);
+    this.cache = new RemoteCache(limits.cacheBytes(), downloaders, System::nanoTime);
+    this.reader = new RemoteReader(store, cache);
+  }
+
+  public void start() {
+    var _ = MaintenanceScheduler.every(rounds, ROUND_MILLIS, this::round);
+    var _ = MaintenanceScheduler.every(sweeper, ROUND_MILLIS, this::sweep);
+  }
+
+  public RemoteReader reader() {
+    return reader;
+  }
+
+  public TierStatus status() {
+    long remoteBytes =
+        groups.get().stream()
+            .filter(DataGroup::leads)
+            .flatMap(group -> partitions(group).stream())
+            .mapToLong(partition -> partition.log().remoteBytes())
+            .sum();
+    RemoteCache.Figures cached = cache.figures();
+    return new TierStatus(
+        remoteBytes,
+        backlogBytes,
+        uploads.uploadedBytes(),
+        uploads.failures(),
+        cached.downloadedBytes(),
+        cached.failures(),
+        cached.sizeBytes(),
+        deletedObjects.sum(),
+        sweepFailures.sum());
+  }
+
+  private void round() {
+    long backlog = 0;
+    for (DataGroup group : groups.get()) {
+      if (group.leads() && metadata.view().featureLevel() >= FeatureLevel.GROWTH) {
+        for (Partition partition : partitions(group)) {
+          TierPlan plan = plan(partition);
+          if (plan != null) {
+            backlog += plan.backlogBytes();
+            carryOut(group, partition, plan);
+          }
+        }
+      }
+    }
+    backlogBytes = backlog;
+  }
+
+  /** Returns null unless the partition's topic is tiered. */
+  private @Nullable TierPlan plan(Partition partition) {
+    Topic topic = metadata.view().topic(partition.id().topicId());
+    if (topic == null || !topic.localRetention().isOn()) {
+      return null;
+    }
+    boolean isOfQueue =
+        metadata.catalog().ofTopic(topic.topicId()).stream().anyMatch(CatalogEntry::ownsTopic);
+    return TierPlan.of(
+        partition.log(),
+        topic.localRetention(),
+        isOfQueue ? QUEUE_AGE_MILLIS_MIN : 0,
+        clock.millis());
+  }
+
+  private void carryOut(DataGroup group, Partition partition, TierPlan plan) {
+    if (plan.offloadOffset() > 0) {
+      var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
+    }
+    if (plan.upload() != null && !uploads.isPaused() && uploading.add(partition.id())) {
+      enqueue(group, partition);
+    }
+  }
+
+  /** Partitions take turns, with one segment each. */
+  private void enqueue(DataGroup group, Partition partition) {
+    try {
+      uploaders.execute(
+          () -> {
+            boolean more = false;
+            try {
+              more = uploadNext(group, partition);
+            } catch (StateClosedException e) {
+              LOG.debug("the replica is being replaced or the node is shutting down", e);
+            } catch (RuntimeException e) {
+              LOG.error("the upload of a segment of partition {} failed", partition.id(), e);
+            }
+            if (more) {
+              enqueue(group, partition);
+            } else {
+              uploading.remove(partition.id());
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      LOG.debug("the node is shutting down", e);
+    }
+  }
+
+  /** Returns true if it made progress. */
+  private boolean uploadNext(DataGroup group, Partition partition) {
+    long term = group.readyTerm();
+    TierPlan plan = plan(partition);
+    SegmentInfo segment = plan == null ? null : plan.upload();
+    if (term < 0 || segment == null || uploads.isPaused()) {
+      return false;
+    }
+    String namespace = TierRows.namespace(group.state().rows());
+    if (namespace == null) {
+      String chosen = TierKeys.newNamespace(metadata.view().placement().clusterId(), group.id());
+      return group.propose(new TierCommand.SetNamespace(chosen)).join() instanceof Outcome.Done;
+    }
+    return uploads.upload(
+        new Uploads.Job(group, term, namespace, partition.id(), partition.log(), segment));
+  }
+
+  private void sweep() {
+    for (DataGroup group : groups.get()) {
+      long term = group.readyTerm();
+      String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
+      if (namespace == null) {
+        sweeps.remove(group.id());
+        continue;
+      }
+      Sweep sweep = sweeps.get(group.id());
+      if (sweep == null || sweep.term() != term) {
+        sweep = new Sweep(store, namespace, term, limits.deleteDelayMillis(), clock);
+        sweeps.put(group.id(), sweep);
+      }
+      try {
+        deletedObjects.add(sweep.runIfDue(version(group), uploads::inFlight, () -> tiers(group)));
+      } catch (StoreException e) {
+        sweepFailures.increment();
+        LOG.warn("cannot delete old segments from the object store: {}", e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Reads the rows, which fail once the replica is closed, whereas its partitions would be empty.
+   */
+  private static Collection<Tier> tiers(DataGroup group) {
+    return TierRows.read(group.state().rows()).values();
+  }
+
+  /** Changes when the first segment of a tier changes, and with each upload. */
+  private long version(DataGroup group) {
+    long version = uploads.failures() + uploads.uploadedBytes();
+    for (Partition partition : partitions(group)) {
+      Tier tier = partition.log().tier();
+      version += tier.isEmpty() ? 0 : tier.segments().getFirst().name().hashCode();
+    }
+    return version;
+  }
+
+  private static Collection<Partition> partitions(DataGroup group) {
+    return group.groupState().partitions().all();
+  }
+
+  private static ExecutorService pool(String name, int threads) {
+    var pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name(name, 1).factory());
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /** Interrupts the calls in flight. They use no file channel that the partitions share. */
+  @Override
+  public void close() {
+    List.of(rounds, sweeper, uploaders, downloaders).forEach(ExecutorService::shutdownNow);
+    store.close();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.funes.replication.tier;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.RemoteSegment;
+import dev.funes.log.Tier;
+import dev.funes.replication.command.TierCommandCodec;
+import dev.funes.state.RowChanges;
+import dev.funes.state.Rows;
+import dev.funes.state.Table;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tiers of a Raft group in its keyed state. The empty key holds the namespace, {@code
+ * [topic:i64][partition:i32]} a partition's log start offset, and that followed by {@code
+ * [baseOffset:i64]} one of its segments.
+ */
+public final class TierRows {
+  private static final byte[] NAMESPACE = {};
+  private static final int PARTITION_BYTES = Long.BYTES + Integer.BYTES;
+
+  private TierRows() {}
+
+  /** Returns null until the first upload is due. */
+  public static @Nullable String namespace(Rows rows) {
+    return text(rows.get(Table.TIER, NAMESPACE));
+  }
+
+  public static @Nullable String namespace(RowChanges rows) {
+    return text(rows.get(Table.TIER, NAMESPACE));
+  }
+
+  public static void setNamespace(RowChanges rows, String namespace) {
+    rows.put(Table.TIER, NAMESPACE, namespace.getBytes(UTF_8));
+  }
+
+  /** Returns the tiers that have segments. */
+  public static Map<PartitionId, Tier> read(Rows rows) {
+    Map<PartitionId, Tier> tiers = new TreeMap<>();
+    String namespace = namespace(rows);
+    if (namespace == null) {
+      return tiers;
+    }
+    Map<PartitionId, Long> starts = new HashMap<>();
+    Map<PartitionId, List<RemoteSegment>> segments = new HashMap<>();
+    rows.scan(
+        Table.TIER,
+        NAMESPACE,
+        (key, value) -> {
+          if (key.length >= PARTITION_BYTES) {
+            ByteBuffer in = ByteBuffer.wrap(key);
+            PartitionId id = new PartitionId(in.getLong(), in.getInt());
+            if (in.hasRemaining()) {
+              segments
+                  .computeIfAbsent(id, _ -> new ArrayList<>())
+                  .add(TierCommandCodec.readSegment(ByteBuffer.wrap(value)));
+            } else {
+              starts.put(id, ByteBuffer.wrap(value).getLong());
+            }
+          }
+          return true;
+        });
+    segments.forEach(
+        (id, list) ->
+            tiers.put(
+                id,
+                new Tier(TierKeys.partition(namespace, id), requireNonNull(starts.get(id)), list)));
+    return tiers;
+  }
+
+  /** Stores the last segment of a tier. */
+  public static void addLast(RowChanges rows, PartitionId id, Tier tier) {
+    RemoteSegment segment = tier.segments().getLast();
+    ByteBuffer value = ByteBuffer.allocate(TierCommandCodec.sizeBytes(segment));
+    TierCommandCodec.putSegment(value, segment);
+    rows.put(Table.TIER, key(id, segment.baseOffset()), value.array());
+    putStart(rows, id, tier);
+  }
+
+  /** Deletes what precedes a tier, or everything if it is empty. */
+  public static void keepOnly(RowChanges rows, PartitionId id, Tier tier) {
+    if (tier.isEmpty()) {
+      rows.deletePrefix(Table.TIER, key(id));
+    } else {
+      rows.deleteRange(Table.TIER, key(id), key(id, tier.segments().getFirst().baseOffset()));
+      putStart(rows, id, tier);
+    }
+  }
+
+  private static void putStart(RowChanges rows, PartitionId id, Tier tier) {
+    rows.put(
+        Table.TIER, key(id), ByteBuffer.allocate(Long.BYTES).putLong(tier.startOffset()).array());
+  }
+
+  private static byte[] key(PartitionId id) {
+    return ByteBuffer.allocate(PARTITION_BYTES)
+        .putLong(id.topicId())
+        .putInt(id.partition())
+        .array();
+  }
+
+  private static byte[] key(PartitionId id, long baseOffset) {
+    return ByteBuffer.allocate(PARTITION_BYTES + Long.BYTES)
+        .put(key(id))
+        .putLong(baseOffset)
+        .array();
+  }
+
+  private static @Nullable String text(byte @Nullable [] value) {
+    return value == null ? null : new String(value, UTF_8);
+  }
+}
