@@ -26,6 +26,7 @@ import dev.funes.cli.queue.QueueCommand;
 import dev.funes.cli.replay.ReplayCommand;
 import dev.funes.cli.request.ReplyCommand;
 import dev.funes.cli.request.RequestCommand;
+import dev.funes.cli.schema.SchemaCommand;
 import dev.funes.cli.security.SecurityCommand;
 import dev.funes.cli.top.TopCommand;
 import dev.funes.cli.topic.TopicCommand;
@@ -138,6 +139,7 @@ public final class FunesCommandLine {
     commands.put("offsets", () -> OffsetsCommand.create(streams));
     commands.put("queue", () -> QueueCommand.create(streams));
     commands.put("exchange", ExchangeCommand::new);
+    commands.put("schema", SchemaCommand::new);
     commands.put("transaction", TransactionCommand::new);
     commands.put("cluster", ClusterCommand::new);
     commands.put("top", TopCommand::new);
@@ -162,7 +164,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
     codes.put(
         Integer.toString(ExitCode.NOT_FOUND),
-        "topic, partition, group, queue, exchange, offset, bookmark, transactional id, user, profile or file not found");
+        "topic, partition, group, queue, exchange, schema, offset, bookmark, transactional id, user, profile or file not found");
     codes.put(
         Integer.toString(ExitCode.CONFLICT),
         "conflict: already exists, or in use by another client or operation");

@@ -27,7 +27,9 @@ public record AccessRule(
     GROUP,
     /** The name under which a producer runs transactions. */
     TRANSACTIONAL_ID,
-    UNKNOWN
+    UNKNOWN,
+    /** A subject of the schema registry. */
+    SUBJECT
   }
 
   /** How the resource name matches. */

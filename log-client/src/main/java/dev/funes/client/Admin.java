@@ -31,6 +31,7 @@ public final class Admin implements AutoCloseable {
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
+  private final SchemaAdmin schemas;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -47,6 +48,7 @@ public final class Admin implements AutoCloseable {
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
     this.exchanges = new ExchangeAdmin(calls);
+    this.schemas = new SchemaAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
 
@@ -91,7 +93,22 @@ public final class Admin implements AutoCloseable {
    */
   public TopicDetails createTopic(
       String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
-    return topics.create(name, partitionCount, settings, cleanup);
+    return createTopic(name, partitionCount, settings, cleanup, TopicSchema.NONE);
+  }
+
+  /**
+   * Creates a topic that accepts only values that match a subject.
+   *
+   * @throws FunesException as the other overloads do; also if the subject does not exist, or if the
+   *     cluster is below feature level 4
+   */
+  public TopicDetails createTopic(
+      String name,
+      int partitionCount,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema) {
+    return topics.create(name, partitionCount, settings, cleanup, schema);
   }
 
   /** Returns all topics, sorted by name. */
@@ -155,7 +172,13 @@ public final class Admin implements AutoCloseable {
    *     cleanup} has a value and the cluster is below feature level 3
    */
   public TopicDetails alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
-    return topics.alter(name, settings, cleanup);
+    return alterTopic(name, settings, cleanup, TopicSchema.UNCHANGED);
+  }
+
+  /** Also sets, changes or removes the topic's schema. Stored records are not checked. */
+  public TopicDetails alterTopic(
+      String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema) {
+    return topics.alter(name, settings, cleanup, schema);
   }
 
   /**
@@ -591,6 +614,11 @@ public final class Admin implements AutoCloseable {
   /** Lists and describes the exchanges of AMQP clients. */
   public ExchangeAdmin exchanges() {
     return exchanges;
+  }
+
+  /** Returns the operations of the schema registry. */
+  public SchemaAdmin schemas() {
+    return schemas;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

@@ -107,7 +107,11 @@ public enum ErrorCode {
   QUEUE_IN_USE,
   /** The exchange does not exist. */
   UNKNOWN_EXCHANGE,
-  /** A record does not match the schema of its topic. Nothing of its batch was written. */
+  /**
+   * A record does not match the schema of its topic. Nothing of its batch was written. From {@link
+   * Producer#send}, the field is {@code value} for the invalid record, and {@code records[I]} for
+   * the other records of the batch.
+   */
   INVALID_RECORD,
   /** The subject does not exist. */
   UNKNOWN_SUBJECT,

@@ -40,7 +40,8 @@ final class FromProto {
             topic.getTopicId(),
             topic.getPartitionCount(),
             settings(topic.getSettings()));
-    return new TopicDetails(info, topic.getConfigsMap(), CleanupMessages.of(topic));
+    return new TopicDetails(
+        info, topic.getConfigsMap(), CleanupMessages.of(topic), SchemaMessages.of(topic));
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {

@@ -139,10 +139,18 @@ final class ProducerBatch {
   }
 
   void fail(FunesException failure) {
-    for (SendCallback callback : callbacks) {
-      invoke(callback, null, failure);
+    boolean namesRecord = failure.code() == ErrorCode.INVALID_RECORD;
+    for (int i = 0; i < callbacks.size(); i++) {
+      boolean invalid = namesRecord && failure.field().equals("records[" + i + "]");
+      invoke(callbacks.get(i), null, invalid ? ofInvalidValue(failure) : failure);
     }
     settled.complete(null);
+  }
+
+  /** The caller does not know the batch, so an index alone would not identify its record. */
+  private static FunesException ofInvalidValue(FunesException failure) {
+    return new FunesException(
+        failure.code(), String.valueOf(failure.getMessage()), "value", 0, null);
   }
 
   private void invoke(

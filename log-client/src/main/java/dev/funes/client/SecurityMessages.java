@@ -72,7 +72,7 @@ final class SecurityMessages {
     return credential.getMechanism().name().replace("CREDENTIAL_MECHANISM_", "").replace('_', '-');
   }
 
-  private static String knownName(Enum<?> constant) {
+  static String knownName(Enum<?> constant) {
     if (constant.name().equals("UNKNOWN")) {
       throw new IllegalArgumentException(
           constant.getDeclaringClass().getSimpleName() + ".UNKNOWN is not valid in a request");
@@ -80,7 +80,7 @@ final class SecurityMessages {
     return constant.name();
   }
 
-  private static <E extends Enum<E>> E constant(String prefix, Enum<?> received, E unknown) {
+  static <E extends Enum<E>> E constant(String prefix, Enum<?> received, E unknown) {
     return Arrays.stream(unknown.getDeclaringClass().getEnumConstants())
         .filter(each -> received.name().equals(prefix + each.name()))
         .findAny()

@@ -24,6 +24,7 @@ import java.util.Map;
 /** What is asked about topics. Thread-safe; the caller blocks. */
 final class TopicCalls {
   private static final int COMPACTION_FEATURE_LEVEL = 3;
+  private static final int SCHEMAS_FEATURE_LEVEL = 4;
 
   private final UnaryCalls calls;
 
@@ -32,25 +33,35 @@ final class TopicCalls {
   }
 
   TopicDetails create(
-      String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
+      String name,
+      int partitionCount,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema) {
     CreateTopicRequest.Builder request =
         CreateTopicRequest.newBuilder()
             .setName(name)
             .setPartitionCount(partitionCount)
             .setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      requireCompaction();
+      require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    if (!schema.equals(TopicSchema.NONE) && !schema.equals(TopicSchema.UNCHANGED)) {
+      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      request.setSchema(SchemaMessages.toProto(schema));
     }
     UnaryCalls.Result<CreateTopicResponse> result =
         calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
-      return changed(result.value().getTopic(), request.hasCleanup());
+      return changed(
+          result.value().getTopic(), request.hasCleanup(), request.getSchema().getSubject());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
       TopicDetails existing = find(name).topic();
       if (existing.info().partitionCount() == partitionCount
+          && request.getSchema().getSubject().equals(existing.schema().subject())
           && (cleanup.policy() == null || cleanup.policy() == existing.cleanup().policy())) {
         return existing;
       }
@@ -83,33 +94,45 @@ final class TopicCalls {
             DescribeTopicRequest.newBuilder().setName(name).setLocal(local).build()));
   }
 
-  TopicDetails alter(String name, TopicSettings settings, CleanupSettings cleanup) {
+  TopicDetails alter(
+      String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema) {
     AlterTopicRequest.Builder request =
         AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      requireCompaction();
+      require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    if (!schema.equals(TopicSchema.UNCHANGED)) {
+      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      request.setSchema(SchemaMessages.toProto(schema));
     }
     return changed(
         calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic(),
-        request.hasCleanup());
+        request.hasCleanup(),
+        request.getSchema().getSubject());
   }
 
-  /** An older node would ignore the cleanup settings and apply the rest of the request. */
-  private void requireCompaction() {
+  /** An older node would ignore the settings of the feature and apply the rest of the request. */
+  private void require(int level, String feature) {
     DescribeClusterResponse cluster =
         calls.call(
             ClusterServiceGrpc.getDescribeClusterMethod(),
             DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
     if (cluster.getNodesList().stream()
         .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
-        .anyMatch(node -> node.getSupportedFeatureLevel() < COMPACTION_FEATURE_LEVEL)) {
-      throw unsupported("node " + cluster.getNodeId() + " runs a release without compaction");
+        .anyMatch(node -> node.getSupportedFeatureLevel() < level)) {
+      throw unsupported("node " + cluster.getNodeId() + " runs a release without " + feature);
     }
   }
 
-  /** The request may have reached another node than the one that requireCompaction asked. */
-  private static TopicDetails changed(Topic topic, boolean sentCleanup) {
+  /** The request may have reached another node than the one that {@link #require} asked. */
+  private static TopicDetails changed(Topic topic, boolean sentCleanup, String sentSubject) {
+    if (!sentSubject.isEmpty() && !topic.hasSchema()) {
+      throw unsupported(
+          "a node that runs a release without schemas applied the request for topic "
+              + topic.getName()
+              + ", except for the schema");
+    }
     if (sentCleanup && !topic.hasCleanup()) {
       throw unsupported(
           "a node that runs a release without compaction applied the request for topic "

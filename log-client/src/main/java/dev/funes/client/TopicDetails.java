@@ -9,8 +9,11 @@ public final class TopicDetails {
   private final TopicInfo info;
   private final Map<String, String> configs;
   private final CleanupSettings cleanup;
+  private final TopicSchema schema;
 
-  TopicDetails(TopicInfo info, Map<String, String> configs, CleanupSettings cleanup) {
+  TopicDetails(
+      TopicInfo info, Map<String, String> configs, CleanupSettings cleanup, TopicSchema schema) {
+    this.schema = schema;
     this.cleanup = cleanup;
     this.info = info;
     this.configs = Collections.unmodifiableMap(new TreeMap<>(configs));
@@ -28,6 +31,11 @@ public final class TopicDetails {
    */
   public CleanupSettings cleanup() {
     return cleanup;
+  }
+
+  /** Returns the topic's subject and mode, or {@link TopicSchema#NONE}. */
+  public TopicSchema schema() {
+    return schema;
   }
 
   /** Returns the configs that were set explicitly, by Kafka's names and ordered by name. */

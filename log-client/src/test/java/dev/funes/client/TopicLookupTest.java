@@ -23,7 +23,10 @@ class TopicLookupTest {
   private static DescribedTopic topic(String name) {
     return new DescribedTopic(
         new TopicDetails(
-            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS), Map.of(), CleanupSettings.DEFAULTS),
+            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS),
+            Map.of(),
+            CleanupSettings.DEFAULTS,
+            TopicSchema.NONE),
         List.of());
   }
 

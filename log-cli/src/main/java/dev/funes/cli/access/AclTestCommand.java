@@ -72,6 +72,9 @@ final class AclTestCommand implements Callable<Integer> {
       description = "Test access to a transactional id.")
   private @Nullable String transactionalId;
 
+  @Option(names = "--subject", paramLabel = "SUBJECT", description = "Test access to a subject.")
+  private @Nullable String subject;
+
   @Option(names = "--cluster", description = "Test access to the cluster.")
   private boolean cluster;
 
@@ -87,10 +90,12 @@ final class AclTestCommand implements Callable<Integer> {
     given.compute(ResourceType.TOPIC, (_, _) -> topic);
     given.compute(ResourceType.GROUP, (_, _) -> group);
     given.compute(ResourceType.TRANSACTIONAL_ID, (_, _) -> transactionalId);
+    given.compute(ResourceType.SUBJECT, (_, _) -> subject);
     given.compute(ResourceType.CLUSTER, (_, _) -> cluster ? "" : null);
     if (given.size() != 1) {
       throw new CommandFailure(
-          ExitCode.USAGE, "use exactly one of --topic, --group, --transactional-id and --cluster");
+          ExitCode.USAGE,
+          "use exactly one of --topic, --group, --transactional-id, --subject and --cluster");
     }
     Map.Entry<ResourceType, String> resource = given.entrySet().iterator().next();
     AccessDecision decision;

@@ -55,6 +55,18 @@ final class ResourceOptions {
       description = "The transactional ids that start with this. Repeatable.")
   private List<String> transactionalIdPrefixes = new ArrayList<>();
 
+  @Option(
+      names = "--subject",
+      paramLabel = "SUBJECT",
+      description = "A subject of the schema registry, or '*' for all. Repeatable.")
+  private List<String> subjects = new ArrayList<>();
+
+  @Option(
+      names = "--subject-prefix",
+      paramLabel = "PREFIX",
+      description = "The subjects whose names start with this. Repeatable.")
+  private List<String> subjectPrefixes = new ArrayList<>();
+
   @Option(names = "--cluster", description = "The cluster: its nodes, users, rules and quotas.")
   private boolean cluster;
 
@@ -79,6 +91,9 @@ final class ResourceOptions {
         name -> all.add(new Resource(ResourceType.TRANSACTIONAL_ID, name, Pattern.LITERAL)));
     transactionalIdPrefixes.forEach(
         name -> all.add(new Resource(ResourceType.TRANSACTIONAL_ID, name, Pattern.PREFIX)));
+    subjects.forEach(name -> all.add(new Resource(ResourceType.SUBJECT, name, Pattern.LITERAL)));
+    subjectPrefixes.forEach(
+        name -> all.add(new Resource(ResourceType.SUBJECT, name, Pattern.PREFIX)));
     if (cluster) {
       all.add(new Resource(ResourceType.CLUSTER, AccessRule.ANY, Pattern.LITERAL));
     }

@@ -40,6 +40,14 @@ final class RuleOptions {
               Operation.ALTER_CONFIGS),
           ResourceType.TRANSACTIONAL_ID,
           Set.of(Operation.ALL, Operation.WRITE, Operation.DESCRIBE),
+          ResourceType.SUBJECT,
+          Set.of(
+              Operation.ALL,
+              Operation.READ,
+              Operation.WRITE,
+              Operation.DELETE,
+              Operation.DESCRIBE,
+              Operation.ALTER_CONFIGS),
           ResourceType.CLUSTER,
           Set.of(
               Operation.ALL,
@@ -53,12 +61,14 @@ final class RuleOptions {
 
   @Option(
       names = "--producer",
-      description = "The role of a producer: write on the topics and transactional ids.")
+      description =
+          "The role of a producer: write on the topics and transactional ids, and describe on the subjects.")
   private boolean producer;
 
   @Option(
       names = "--consumer",
-      description = "The role of a consumer: read on the topics and groups.")
+      description =
+          "The role of a consumer: read on the topics and groups, and describe on the subjects.")
   private boolean consumer;
 
   @Option(
@@ -90,7 +100,7 @@ final class RuleOptions {
     }
     if (resources.isEmpty()) {
       throw usage(
-          "missing --topic, --topic-prefix, --group, --group-prefix, --queue, --transactional-id, --transactional-id-prefix or --cluster");
+          "missing --topic, --topic-prefix, --group, --group-prefix, --queue, --transactional-id, --transactional-id-prefix, --subject, --subject-prefix or --cluster");
     }
     if (producer && resources.stream().noneMatch(each -> each.type() == ResourceType.TOPIC)) {
       throw usage("--producer requires --topic or --topic-prefix");
@@ -143,6 +153,9 @@ final class RuleOptions {
     }
     if (producer && (type == ResourceType.TOPIC || type == ResourceType.TRANSACTIONAL_ID)) {
       found.add(Operation.WRITE);
+    }
+    if ((producer || consumer) && type == ResourceType.SUBJECT) {
+      found.add(Operation.DESCRIBE);
     }
     if (found.isEmpty()) {
       throw usage("this role has no operation on a %s; use --operation".formatted(Words.of(type)));

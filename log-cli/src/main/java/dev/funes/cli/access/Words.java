@@ -1,10 +1,10 @@
 package dev.funes.cli.access;
 
+import dev.funes.cli.console.Choices;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.client.AccessRule.Operation;
 import java.util.Arrays;
-import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -32,7 +32,7 @@ final class Words {
   }
 
   static String of(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return Choices.word(constant);
   }
 
   /** Rejects Kafka's notation, with which a rule or quota would silently apply to nobody. */

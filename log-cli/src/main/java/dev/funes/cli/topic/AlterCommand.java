@@ -10,6 +10,7 @@ import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
       "  funes topic alter orders --retention 30d",
       "  funes topic alter prices --compact --tombstone-retention 1h",
       "  funes topic alter orders --partitions 12",
+      "  funes topic alter orders --schema order",
       "  funes topic alter orders --config max.message.bytes=65536",
       "  funes topic alter audit --retention forever --retention-bytes unbounded"
     })
@@ -45,6 +47,10 @@ final class AlterCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
   @Mixin private CleanupOptions compaction;
+  @Mixin private SchemaOptions schemaOptions;
+
+  @Option(names = "--no-schema", description = "Remove the schema, and accept any value.")
+  private boolean noSchema;
 
   @Option(
       names = "--no-compact",
@@ -86,6 +92,7 @@ final class AlterCommand implements Callable<Integer> {
     CleanupSettings cleanup = compaction.cleanup(changes);
     boolean hasSettings =
         noCompact
+            || !schema().equals(TopicSchema.UNCHANGED)
             || !changes.equals(TopicSettings.DEFAULTS)
             || !cleanup.equals(CleanupSettings.DEFAULTS);
     long kinds =
@@ -94,7 +101,7 @@ final class AlterCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(),
           "nothing to change: specify --retention, --retention-bytes, --segment-bytes,"
-              + " --segment-age, --compact, --no-compact, a compaction setting, --partitions, --config or --delete-config");
+              + " --segment-age, --compact, --no-compact, a compaction setting, --schema, --schema-mode, --no-schema, --partitions, --config or --delete-config");
     }
     if (kinds > 1) { // Each kind is a request of its own, so one could fail after another is done.
       throw new ParameterException(
@@ -133,6 +140,15 @@ final class AlterCommand implements Callable<Integer> {
     err.flush();
   }
 
+  private TopicSchema schema() {
+    TopicSchema given = schemaOptions.schema();
+    if (noSchema && !given.equals(TopicSchema.UNCHANGED)) {
+      throw new ParameterException(
+          spec.commandLine(), "--no-schema cannot be combined with --schema or --schema-mode");
+    }
+    return noSchema ? TopicSchema.NONE : given;
+  }
+
   private boolean hasConfigs() {
     return !configs.isEmpty() || !deletedConfigs.isEmpty();
   }
@@ -154,11 +170,12 @@ final class AlterCommand implements Callable<Integer> {
         return admin.alterTopic(
             name,
             hadRetention ? changes : SettingOptions.withoutOtherLimits(changes),
-            cleanup.withPolicy(CleanupPolicy.DELETE));
+            cleanup.withPolicy(CleanupPolicy.DELETE),
+            schema());
       }
       return hasConfigs()
           ? admin.alterTopicConfigs(name, configs, deletedConfigs)
-          : admin.alterTopic(name, compaction.settings(changes), cleanup);
+          : admin.alterTopic(name, compaction.settings(changes), cleanup, schema());
     } catch (FunesException e) {
       throw Topics.explain(admin, name, e);
     }

@@ -10,6 +10,7 @@ import dev.funes.client.CleanupSettings;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
       "  funes topic create orders --partitions 6",
       "  funes topic create audit --retention forever --if-not-exists",
       "  funes topic create prices --compact",
+      "  funes topic create payments --schema payment",
       "  funes topic create clicks -p 12 --retention 2d --retention-bytes 10GiB"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -37,6 +39,7 @@ final class CreateCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private SettingOptions settings;
   @Mixin private CleanupOptions compaction;
+  @Mixin private SchemaOptions schemaOptions;
 
   @Parameters(
       paramLabel = "TOPIC",
@@ -67,13 +70,17 @@ final class CreateCommand implements Callable<Integer> {
           "--tombstone-retention, --min-compaction-lag, --max-compaction-lag and --min-dirty-ratio"
               + " require --compact");
     }
+    TopicSchema schema = schemaOptions.schema();
+    if (schema.subject() == null && schema.mode() != null) {
+      throw new ParameterException(spec.commandLine(), "--schema-mode requires --schema");
+    }
     TopicSettings given = settings.settings();
     CleanupSettings cleanup = compaction.cleanup(given);
     try (Admin admin = connection.admin()) {
       TopicDetails topic;
       String done = "created";
       try {
-        topic = admin.createTopic(name, partitions, compaction.settings(given), cleanup);
+        topic = admin.createTopic(name, partitions, compaction.settings(given), cleanup, schema);
       } catch (FunesException e) {
         if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
           throw e;
@@ -82,6 +89,14 @@ final class CreateCommand implements Callable<Integer> {
         done = "found existing";
       }
       print(topic, done);
+      if (schema.subject() != null && !schema.subject().equals(topic.schema().subject())) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "note: the existing topic does not have this schema; set it with 'funes topic alter %s --schema SUBJECT'"
+                    .formatted(name));
+        spec.commandLine().getErr().flush();
+      }
       if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(
@@ -99,16 +114,20 @@ final class CreateCommand implements Callable<Integer> {
       case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
       case TABLE ->
           out.println(
-              "%s %stopic %s with %d partition%s"
+              "%s %stopic %s with %d partition%s%s"
                   .formatted(
                       done,
                       TopicSummary.isCompacted(topic) ? "compacted " : "",
                       topic.info().name(),
                       topic.info().partitionCount(),
-                      topic.info().partitionCount() == 1 ? "" : "s"));
+                      topic.info().partitionCount() == 1 ? "" : "s",
+                      TopicSummary.schema(topic)));
     }
     out.flush();
-    String produce = "echo hello | funes produce " + name;
+    String produce =
+        topic.schema().equals(TopicSchema.NONE)
+            ? "echo hello | funes produce " + name
+            : "funes produce " + name + " --file FILE";
     Hints.say(
         spec,
         produce

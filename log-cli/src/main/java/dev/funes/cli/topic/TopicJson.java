@@ -1,8 +1,10 @@
 package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.Choices;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.CleanupSettings;
+import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
@@ -23,6 +25,13 @@ final class TopicJson {
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
     write(details.cleanup(), json);
+    SchemaMode mode = details.schema().mode();
+    if (mode != null) {
+      json.writeObjectFieldStart("schema");
+      json.writeStringField("subject", details.schema().subject());
+      json.writeStringField("mode", Choices.word(mode));
+      json.writeEndObject();
+    }
     json.writeObjectFieldStart("configs");
     for (var config : details.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());

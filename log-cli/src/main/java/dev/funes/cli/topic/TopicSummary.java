@@ -1,7 +1,10 @@
 package dev.funes.cli.topic;
 
+import dev.funes.cli.console.Choices;
+import dev.funes.cli.console.Terminal;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
+import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicSettings;
 import java.util.Map;
@@ -11,7 +14,13 @@ import java.util.TreeMap;
 /** A topic's settings and configs as one line of text. */
 final class TopicSummary {
   private static final Set<String> SHOWN_AS_SETTINGS =
-      Set.of("retention.ms", "retention.bytes", "segment.bytes", "segment.ms");
+      Set.of(
+          "retention.ms",
+          "retention.bytes",
+          "segment.bytes",
+          "segment.ms",
+          "schema.subject",
+          "schema.mode");
   private static final Set<String> SHOWN_IF_COMPACTED =
       Set.of(
           "cleanup.policy",
@@ -37,8 +46,18 @@ final class TopicSummary {
       line.append(compaction(topic.cleanup()));
       others.keySet().removeAll(SHOWN_IF_COMPACTED);
     }
+    line.append(schema(topic));
     others.forEach((key, value) -> line.append(", ").append(key).append('=').append(value));
     return line.toString();
+  }
+
+  /** Returns a clause that starts with a comma, or nothing for a topic without a schema. */
+  static String schema(TopicDetails topic) {
+    SchemaMode mode = topic.schema().mode();
+    return mode == null
+        ? ""
+        : Terminal.printable(
+            ", schema %s (%s)".formatted(topic.schema().subject(), Choices.word(mode)));
   }
 
   static boolean isCompacted(TopicDetails topic) {

@@ -1,0 +1,135 @@
+package dev.funes.cli.schema;
+
+import dev.funes.cli.console.Choices;
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.InputFiles;
+import dev.funes.cli.console.Invocation;
+import dev.funes.cli.console.Terminal;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaAdmin;
+import dev.funes.client.SchemaReference;
+import dev.funes.client.SchemaType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The arguments of register and check: a subject, and a schema file with its type and references.
+ */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
+final class SchemaFile {
+  /** The largest schema text of a node, in UTF-32 with a byte order mark. */
+  private static final int FILE_BYTES_MAX = 4 * 256 * 1024 + 4;
+
+  private static final Map<String, SchemaType> EXTENSIONS =
+      Map.of(
+          "avsc",
+          SchemaType.AVRO,
+          "proto",
+          SchemaType.PROTOBUF,
+          "json",
+          SchemaType.JSON,
+          "xsd",
+          SchemaType.XSD);
+
+  @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
+  private String subject;
+
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "The schema. Use - for standard input.")
+  private Path file;
+
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description =
+          "avro, protobuf, json or xsd. Default: by the file's extension, which is .avsc, .proto, .json or .xsd.")
+  private @Nullable String type;
+
+  @Option(
+      names = {"-r", "--reference"},
+      paramLabel = "NAME=SUBJECT[@N]",
+      description =
+          "A registered schema that this one uses. NAME is the type name, import, $ref or schemaLocation in the file, and N is a version. Default for N: latest. Repeatable.")
+  private List<String> references = new ArrayList<>();
+
+  String subject() {
+    return subject;
+  }
+
+  Schema read(CommandSpec spec) throws IOException {
+    SchemaType chosen =
+        type == null ? typeByExtension() : Choices.parse("--type", type, SchemaType.class);
+    List<SchemaReference> parsed = references.stream().map(SchemaFile::reference).toList();
+    byte[] content;
+    try (InputStream in =
+        file.toString().equals("-") ? Invocation.of(spec).standardInput() : InputFiles.open(file)) {
+      content = in.readNBytes(FILE_BYTES_MAX + 1);
+    }
+    if (content.length > FILE_BYTES_MAX) {
+      throw new CommandFailure(ExitCode.USAGE, "the schema exceeds the limit of 256 KiB");
+    }
+    Schema schema = Schema.ofFile(chosen, content);
+    for (SchemaReference reference : parsed) {
+      schema = schema.withReference(reference);
+    }
+    return schema;
+  }
+
+  /** Adds the likely cause if an Avro schema in a .json file was read as JSON Schema. */
+  RuntimeException explain(FunesException failure, Schema schema) {
+    return failure.code() == ErrorCode.INVALID_SCHEMA
+            && type == null
+            && schema.type() == SchemaType.JSON
+        ? new CommandFailure(
+            ExitCode.FAILED,
+            failure.getMessage() + " (read as JSON Schema; for Avro, add --type avro)",
+            null,
+            failure)
+        : failure;
+  }
+
+  private SchemaType typeByExtension() {
+    String name = file.toString();
+    SchemaType found =
+        EXTENSIONS.get(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
+    if (found == null) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "'%s' does not end in .avsc, .proto, .json or .xsd; add --type avro, protobuf, json or xsd"
+              .formatted(Terminal.printable(name)));
+    }
+    return found;
+  }
+
+  private static SchemaReference reference(String text) {
+    int equals = text.indexOf('=');
+    if (equals < 1 || equals == text.length() - 1) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--reference: '%s' is not NAME=SUBJECT or NAME=SUBJECT@VERSION"
+              .formatted(Terminal.printable(text)));
+    }
+    String name = text.substring(0, equals);
+    int at = text.lastIndexOf('@');
+    return at < equals
+        ? new SchemaReference(name, text.substring(equals + 1), SchemaAdmin.LATEST)
+        : new SchemaReference(
+            name,
+            text.substring(equals + 1, at),
+            SchemaCommand.version("--reference", text.substring(at + 1)));
+  }
+}

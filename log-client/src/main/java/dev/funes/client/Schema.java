@@ -1,0 +1,63 @@
+package dev.funes.client;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+
+/** The text of a schema, with its type and references. Immutable. */
+public final class Schema {
+  private final dev.funes.proto.v1.Schema message;
+
+  Schema(dev.funes.proto.v1.Schema message) {
+    this.message = message;
+  }
+
+  /** Returns a schema without references. The node parses it when it is sent. */
+  public static Schema of(SchemaType type, String text) {
+    return new Schema(builder(type).setText(text).build());
+  }
+
+  /** Like {@link #of}, for the bytes of a file. The node detects their encoding. */
+  public static Schema ofFile(SchemaType type, byte[] content) {
+    return new Schema(builder(type).setFile(ByteString.copyFrom(content)).build());
+  }
+
+  private static dev.funes.proto.v1.Schema.Builder builder(SchemaType type) {
+    return dev.funes.proto.v1.Schema.newBuilder().setType(SchemaMessages.toProto(type));
+  }
+
+  /** Returns a copy with one more reference. */
+  public Schema withReference(SchemaReference reference) {
+    dev.funes.proto.v1.Schema.Builder copy = message.toBuilder();
+    copy.addReferencesBuilder()
+        .setName(reference.name())
+        .setSubject(reference.subject())
+        .setVersion(reference.version());
+    return new Schema(copy.build());
+  }
+
+  /** Returns the type. */
+  public SchemaType type() {
+    return SchemaMessages.of(message.getType());
+  }
+
+  /** Returns the text. It is empty for a schema from {@link #ofFile}. */
+  public String text() {
+    return message.getText();
+  }
+
+  /** Returns the direct references. */
+  public List<SchemaReference> references() {
+    return message.getReferencesList().stream()
+        .map(each -> new SchemaReference(each.getName(), each.getSubject(), each.getVersion()))
+        .toList();
+  }
+
+  dev.funes.proto.v1.Schema message() {
+    return message;
+  }
+
+  @Override
+  public String toString() {
+    return "Schema[type=%s, references=%s]".formatted(type(), references());
+  }
+}

@@ -1,0 +1,272 @@
+package dev.funes.client;
+
+import com.google.protobuf.ByteString;
+import dev.funes.proto.v1.CheckSchemaRequest;
+import dev.funes.proto.v1.DecodeValuesRequest;
+import dev.funes.proto.v1.DeleteSchemasRequest;
+import dev.funes.proto.v1.DeleteSchemasResponse;
+import dev.funes.proto.v1.DescribeSubjectRequest;
+import dev.funes.proto.v1.EncodeValuesRequest;
+import dev.funes.proto.v1.GetCompatibilityRequest;
+import dev.funes.proto.v1.GetSchemaRequest;
+import dev.funes.proto.v1.GetSubjectVersionRequest;
+import dev.funes.proto.v1.GetSubjectVersionResponse;
+import dev.funes.proto.v1.ListSubjectsRequest;
+import dev.funes.proto.v1.ListSubjectsResponse;
+import dev.funes.proto.v1.RegisterSchemaRequest;
+import dev.funes.proto.v1.RegisterSchemaResponse;
+import dev.funes.proto.v1.SchemaServiceGrpc;
+import dev.funes.proto.v1.SetCompatibilityRequest;
+import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the schema registry, and converts record values to and from JSON. Obtain it from {@link
+ * Admin#schemas}. Thread-safe. Changes require feature level 4.
+ */
+public final class SchemaAdmin {
+  /** The version number that stands for a subject's latest version. */
+  public static final int LATEST = 0;
+
+  private static final int REQUEST_VALUES_MAX = 1_000;
+  private static final int REQUEST_BYTES_MAX = 1024 * 1024;
+
+  private final UnaryCalls calls;
+
+  SchemaAdmin(UnaryCalls calls) {
+    this.calls = calls;
+  }
+
+  /**
+   * Adds a version to a subject, or returns the version that already has this schema.
+   *
+   * @throws FunesException INVALID_SCHEMA; INCOMPATIBLE_SCHEMA, with the breaking changes
+   */
+  public RegisteredSchema register(String subject, Schema schema) {
+    RegisterSchemaResponse response =
+        call(
+            SchemaServiceGrpc.getRegisterSchemaMethod(),
+            RegisterSchemaRequest.newBuilder()
+                .setSubject(subject)
+                .setSchema(schema.message())
+                .build());
+    return new RegisteredSchema(response.getVersion(), response.getSchema(), response.getCreated());
+  }
+
+  /**
+   * Checks compatibility as {@link #register} does, and changes nothing.
+   *
+   * @throws FunesException INVALID_SCHEMA
+   */
+  public SchemaCheck check(String subject, Schema schema) {
+    return check(CheckSchemaRequest.newBuilder(), subject, schema);
+  }
+
+  /**
+   * Checks compatibility with one version.
+   *
+   * @throws FunesException INVALID_SCHEMA, UNKNOWN_SUBJECT or UNKNOWN_SCHEMA_VERSION
+   */
+  public SchemaCheck check(String subject, int version, Schema schema) {
+    return check(CheckSchemaRequest.newBuilder().setVersion(version), subject, schema);
+  }
+
+  private SchemaCheck check(CheckSchemaRequest.Builder request, String subject, Schema schema) {
+    return new SchemaCheck(
+        call(
+            SchemaServiceGrpc.getCheckSchemaMethod(),
+            request.setSubject(subject).setSchema(schema.message()).build()));
+  }
+
+  /**
+   * Returns a version of a subject.
+   *
+   * @throws FunesException UNKNOWN_SUBJECT or UNKNOWN_SCHEMA_VERSION
+   */
+  public RegisteredSchema get(String subject, int version) {
+    GetSubjectVersionResponse response =
+        call(
+            SchemaServiceGrpc.getGetSubjectVersionMethod(),
+            GetSubjectVersionRequest.newBuilder().setSubject(subject).setVersion(version).build());
+    return new RegisteredSchema(response.getVersion(), response.getSchema(), false);
+  }
+
+  /**
+   * Returns a schema by its id, also if its versions are soft-deleted.
+   *
+   * @throws FunesException UNKNOWN_SCHEMA
+   */
+  public Schema get(int id) {
+    return new Schema(
+        call(
+                SchemaServiceGrpc.getGetSchemaMethod(),
+                GetSchemaRequest.newBuilder().setId(id).build())
+            .getSchema());
+  }
+
+  /** Returns the subjects that the principal may describe, sorted by name. */
+  public List<SubjectInfo> list(boolean includeDeleted) {
+    List<SubjectInfo> all = new ArrayList<>();
+    ListSubjectsRequest.Builder request =
+        ListSubjectsRequest.newBuilder().setIncludeDeleted(includeDeleted);
+    while (true) {
+      ListSubjectsResponse page = call(SchemaServiceGrpc.getListSubjectsMethod(), request.build());
+      page.getSubjectsList().forEach(each -> all.add(new SubjectInfo(each)));
+      if (!page.getMore() || page.getSubjectsCount() == 0) {
+        return List.copyOf(all);
+      }
+      request.setAfter(all.getLast().name());
+    }
+  }
+
+  /**
+   * Returns a subject with all of its versions.
+   *
+   * @throws FunesException UNKNOWN_SUBJECT
+   */
+  public SubjectInfo describe(String subject, boolean includeDeleted) {
+    return new SubjectInfo(
+        call(
+                SchemaServiceGrpc.getDescribeSubjectMethod(),
+                DescribeSubjectRequest.newBuilder()
+                    .setSubject(subject)
+                    .setIncludeDeleted(includeDeleted)
+                    .build())
+            .getSubject());
+  }
+
+  /**
+   * Deletes all versions of a subject, and returns their numbers. A soft delete hides versions, but
+   * their ids still decode records. The request is not repeated after a lost response.
+   *
+   * @param permanent if true, removes versions that are already soft-deleted
+   * @throws FunesException UNKNOWN_SUBJECT, SCHEMA_IN_USE, SCHEMA_SOFT_DELETED or
+   *     SCHEMA_NOT_SOFT_DELETED
+   */
+  public List<Integer> delete(String subject, boolean permanent) {
+    return delete(DeleteSchemasRequest.newBuilder(), subject, permanent);
+  }
+
+  /** Like {@link #delete(String, boolean)}, for one version. */
+  public List<Integer> delete(String subject, int version, boolean permanent) {
+    return delete(DeleteSchemasRequest.newBuilder().setVersion(version), subject, permanent);
+  }
+
+  private List<Integer> delete(
+      DeleteSchemasRequest.Builder request, String subject, boolean permanent) {
+    UnaryCalls.Result<DeleteSchemasResponse> result =
+        calls.askOnce(
+            SchemaServiceGrpc.getDeleteSchemasMethod(),
+            request.setSubject(subject).setPermanent(permanent).build());
+    if (result.value() == null) {
+      throw UnaryCalls.explainUnimplemented(result.exception(), "schemas");
+    }
+    return List.copyOf(result.value().getVersionsList());
+  }
+
+  /** Returns the mode that applies to a subject, or the default if the subject is empty. */
+  public Compatibility compatibility(String subject) {
+    return SchemaMessages.of(
+        call(
+                SchemaServiceGrpc.getGetCompatibilityMethod(),
+                GetCompatibilityRequest.newBuilder().setSubject(subject).build())
+            .getCompatibility());
+  }
+
+  /**
+   * Sets the mode of a subject, which need not exist, and returns the mode that now applies.
+   *
+   * @param subject empty for the default
+   * @param mode null removes the subject's own mode, or returns the default to BACKWARD
+   */
+  public Compatibility setCompatibility(String subject, @Nullable Compatibility mode) {
+    SetCompatibilityRequest.Builder request =
+        SetCompatibilityRequest.newBuilder().setSubject(subject);
+    if (mode != null) {
+      request.setCompatibility(SchemaMessages.toProto(mode));
+    }
+    return SchemaMessages.of(
+        call(SchemaServiceGrpc.getSetCompatibilityMethod(), request.build()).getCompatibility());
+  }
+
+  /**
+   * Converts JSON documents, or XML documents for an XSD subject, to values that a topic accepts.
+   * Returns one result for each document, in order.
+   *
+   * @param message the full name of a Protobuf message; empty means the first one of the schema
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the topic has no schema
+   */
+  public List<ConvertedValue> encode(String topic, String message, List<byte[]> documents) {
+    return convert(
+        documents,
+        part ->
+            call(
+                    SchemaServiceGrpc.getEncodeValuesMethod(),
+                    EncodeValuesRequest.newBuilder()
+                        .setTopic(topic)
+                        .setMessage(message)
+                        .addAllValues(part)
+                        .build())
+                .getValuesList()
+                .stream()
+                .map(
+                    each ->
+                        new ConvertedValue(
+                            each.getValue(), each.hasProblem() ? each.getProblem() : null))
+                .toList());
+  }
+
+  /**
+   * Converts record values to JSON, and returns one result for each, in order. If the topic has no
+   * schema, framed values are decoded by their schema ids.
+   *
+   * @throws FunesException UNKNOWN_TOPIC
+   */
+  public List<ConvertedValue> decode(String topic, List<byte[]> values) {
+    return convert(
+        values,
+        part ->
+            call(
+                    SchemaServiceGrpc.getDecodeValuesMethod(),
+                    DecodeValuesRequest.newBuilder().setTopic(topic).addAllValues(part).build())
+                .getValuesList()
+                .stream()
+                .map(
+                    each ->
+                        new ConvertedValue(
+                            each.getJsonBytes(), each.hasProblem() ? each.getProblem() : null))
+                .toList());
+  }
+
+  /** A response may cover only the first values of its request. */
+  private static List<ConvertedValue> convert(
+      List<byte[]> values, Function<List<ByteString>, List<ConvertedValue>> request) {
+    List<ConvertedValue> all = new ArrayList<>();
+    while (all.size() < values.size()) {
+      List<ByteString> part = new ArrayList<>();
+      long bytes = 0;
+      for (byte[] value : values.subList(all.size(), values.size())) {
+        bytes += value.length;
+        if (part.size() == REQUEST_VALUES_MAX || (bytes > REQUEST_BYTES_MAX && !part.isEmpty())) {
+          break;
+        }
+        part.add(ByteString.copyFrom(value));
+      }
+      if (!all.addAll(request.apply(part))) {
+        throw new FunesException(ErrorCode.INTERNAL, "the node converted none of the values");
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    try {
+      return calls.callSlow(method, request);
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "schemas");
+    }
+  }
+}
