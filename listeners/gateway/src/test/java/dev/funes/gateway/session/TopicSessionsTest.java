@@ -203,16 +203,7 @@ class TopicSessionsTest {
   void aConnectionThatMissedItsTakeoverCannotStoreAnything() {
     TestSession fenced = persistent(1, "fenced").subscribe("fenced", 1);
     var rows = new SessionRows(broker(2).rows());
-    eventually(
-        () -> {
-          StoredSession head = rows.read("fenced").join().orElseThrow().head();
-          return rows.change(
-                  "fenced",
-                  head,
-                  head.toBuilder().setHolder("new").setNodeId(99).build(),
-                  List.of())
-              .join();
-        });
+    fence(rows, "fenced");
 
     assertThat(
             fenced
@@ -235,13 +226,15 @@ class TopicSessionsTest {
     int other = killed % 3 + 1;
     TestSession watcher = unnamed(other).acknowledging().subscribe("will.crash", 1);
     TestSession lost = persistent(killed, "crash").subscribe("crash", 2);
-    open(killed, spec("dead", true, Duration.ZERO, will("will.crash", "died", Duration.ZERO)));
     lost.api.publishOnce(7, message("crash", "received", 2, false)).join();
     lost.api.publishOnce(8, message("crash", "sent", 2, false)).join();
     lost.until("sent");
     int received = lost.deliveries.getFirst().id();
     lost.api.received(received);
     eventually(() -> lost.released.contains(received));
+    // A node that is killed in this process still closes its sessions, unlike after kill -9.
+    var rows = new SessionRows(broker(other).rows());
+    fence(rows, "crash");
     TestSession publisher = unnamed(other);
     opened.retainAll(List.of(watcher, publisher));
     List<String> values = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
@@ -266,6 +259,9 @@ class TopicSessionsTest {
     assertThat(resumed.deliveries.getFirst().id()).isEqualTo(lost.deliveries.get(1).id());
     assertThat(resumed.released).containsExactly(received);
 
+    var dead = StoredSession.newBuilder().setHolder("dead").setNodeId(killed).setWillDelayMillis(0);
+    var will = Wills.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
+    rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
     List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
     eventually(
         () -> {
@@ -276,6 +272,16 @@ class TopicSessionsTest {
         });
     watcher.publish("will.crash", "end");
     assertThat(watcher.until("end")).containsExactly("died", "end");
+  }
+
+  /** Changes a session's head without telling its connection. */
+  private static void fence(SessionRows rows, String name) {
+    eventually(
+        () -> {
+          StoredSession head = rows.read(name).join().orElseThrow().head();
+          return rows.change(name, head, head.toBuilder().setSequence(-1).build(), List.of())
+              .join();
+        });
   }
 
   /** A sweeper for which a node is gone as soon as it does not respond. */
