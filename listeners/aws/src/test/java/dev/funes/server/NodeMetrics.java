@@ -1,6 +1,7 @@
 package dev.funes.server;
 
 import io.micrometer.core.instrument.MeterRegistry;
+
 /** Reads the metrics of a node in a test. */
 public final class NodeMetrics {
   private NodeMetrics() {}

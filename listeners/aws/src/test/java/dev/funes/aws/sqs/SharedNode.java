@@ -1,15 +1,17 @@
 package dev.funes.aws.sqs;
 
+import dev.funes.server.NodeMetrics;
+import dev.funes.server.testing.FunesCluster;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import dev.funes.server.testing.FunesCluster;
-import dev.funes.server.NodeMetrics;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+
 /** One node and one client that test classes share. */
 final class SharedNode implements BeforeAllCallback {
   private Running running;
 
-  private record Running(FunesCluster cluster, Sqs sqs, ExtensionContext context) implements AutoCloseable {
+  private record Running(FunesCluster cluster, Sqs sqs, ExtensionContext context)
+      implements AutoCloseable {
     @Override
     public void close() {
       sqs.close();
@@ -24,7 +26,12 @@ final class SharedNode implements BeforeAllCallback {
     if (store.get(Running.class) == null) {
       FunesCluster node = FunesCluster.ofNodes(1).withListener("aws");
       node.beforeAll(root);
-      Sqs sqs = Sqs.open("http://" + node.address("aws", 1), "test", "test", UrlConnectionHttpClient.builder());
+      Sqs sqs =
+          Sqs.open(
+              "http://" + node.address("aws", 1),
+              "test",
+              "test",
+              UrlConnectionHttpClient.builder());
       store.put(Running.class, new Running(node, sqs, root));
     }
     running = store.get(Running.class, Running.class);

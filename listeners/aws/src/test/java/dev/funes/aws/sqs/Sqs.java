@@ -1,40 +1,50 @@
 package dev.funes.aws.sqs;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
+
 import dev.funes.aws.api.Arns;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
 import java.util.Map;
-import java.net.URI;
-import static org.assertj.core.api.Assertions.assertThat;
-import static dev.funes.gateway.forward.Calls.await;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.awaitility.core.ConditionFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.awaitility.core.ConditionFactory;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 /** The real SDK, which verifies every MD5, with shorthands for tests. */
 record Sqs(SqsClient client) implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final AtomicInteger NAMES = new AtomicInteger();
 
-  static Sqs open(String endpoint, String keyId, String secret, UrlConnectionHttpClient.Builder http) {
-    return new Sqs(SqsClient.builder()
-        .endpointOverride(URI.create(endpoint))
-        .region(Region.US_EAST_1)
-        .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, secret)))
-        .httpClientBuilder(http.socketTimeout(PATIENCE).proxyConfiguration(
-            proxy -> proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false)))
-        .build());
+  static Sqs open(
+      String endpoint, String keyId, String secret, UrlConnectionHttpClient.Builder http) {
+    return new Sqs(
+        SqsClient.builder()
+            .endpointOverride(URI.create(endpoint))
+            .region(Region.US_EAST_1)
+            .credentialsProvider(
+                StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, secret)))
+            .httpClientBuilder(
+                http.socketTimeout(PATIENCE)
+                    .proxyConfiguration(
+                        proxy ->
+                            proxy
+                                .useSystemPropertyValues(false)
+                                .useEnvironmentVariablesValues(false)))
+            .build());
   }
 
   static ConditionFactory eventually() {
@@ -65,12 +75,18 @@ record Sqs(SqsClient client) implements AutoCloseable {
   static String error(ThrowingCallable call) {
     SqsException error = catchThrowableOfType(SqsException.class, call);
     assertThat(error).as("the error").isNotNull();
-    return "%s %s: %s".formatted(error.getClass().getSimpleName(), error.awsErrorDetails().errorCode(), error.awsErrorDetails().errorMessage());
+    return "%s %s: %s"
+        .formatted(
+            error.getClass().getSimpleName(),
+            error.awsErrorDetails().errorCode(),
+            error.awsErrorDetails().errorMessage());
   }
 
   /** Creates a queue, which is FIFO if the attributes say so. Its leases outlast a slow test. */
   String queue(String... attributes) {
-    return named("q" + NAMES.incrementAndGet() + (List.of(attributes).contains("FifoQueue") ? ".fifo" : ""), attributes);
+    return named(
+        "q" + NAMES.incrementAndGet() + (List.of(attributes).contains("FifoQueue") ? ".fifo" : ""),
+        attributes);
   }
 
   String named(String name, String... attributes) {
@@ -84,7 +100,9 @@ record Sqs(SqsClient client) implements AutoCloseable {
   }
 
   Map<String, String> attributes(String url) {
-    return client.getQueueAttributes(r -> r.queueUrl(url).attributeNamesWithStrings("All")).attributesAsStrings();
+    return client
+        .getQueueAttributes(r -> r.queueUrl(url).attributeNamesWithStrings("All"))
+        .attributesAsStrings();
   }
 
   /** Returns the numbers of visible, leased and delayed messages. */
@@ -101,22 +119,35 @@ record Sqs(SqsClient client) implements AutoCloseable {
   /** Sends to a FIFO queue. The first letter of a body is its group. */
   void sendInGroups(String url, String... bodies) {
     for (String body : bodies) {
-      client.sendMessage(r -> r.queueUrl(url).messageBody(body).messageGroupId(body.substring(0, 1)).messageDeduplicationId(body));
+      client.sendMessage(
+          r ->
+              r.queueUrl(url)
+                  .messageBody(body)
+                  .messageGroupId(body.substring(0, 1))
+                  .messageDeduplicationId(body));
     }
   }
 
   /** Receives what is visible now. */
   List<Message> poll(String url, int max) {
-    return client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(max).messageAttributeNames("All")
-        .messageSystemAttributeNamesWithStrings("All")).messages();
+    return client
+        .receiveMessage(
+            r ->
+                r.queueUrl(url)
+                    .maxNumberOfMessages(max)
+                    .messageAttributeNames("All")
+                    .messageSystemAttributeNamesWithStrings("All"))
+        .messages();
   }
 
   List<Message> receive(String url, int count) {
     List<Message> messages = new ArrayList<>();
-    eventually().until(() -> {
-      messages.addAll(poll(url, Math.min(10, count - messages.size())));
-      return messages.size() == count;
-    });
+    eventually()
+        .until(
+            () -> {
+              messages.addAll(poll(url, Math.min(10, count - messages.size())));
+              return messages.size() == count;
+            });
     return messages;
   }
 
@@ -129,7 +160,8 @@ record Sqs(SqsClient client) implements AutoCloseable {
   }
 
   void hide(String url, Message message, int seconds) {
-    client.changeMessageVisibility(r -> r.queueUrl(url).receiptHandle(message.receiptHandle()).visibilityTimeout(seconds));
+    client.changeMessageVisibility(
+        r -> r.queueUrl(url).receiptHandle(message.receiptHandle()).visibilityTimeout(seconds));
   }
 
   ListMessageMoveTasksResultEntry task(String url) {

@@ -1,17 +1,19 @@
 package dev.funes.aws.sqs;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.funes.proto.v1.ListQueuesResponse;
-import java.util.Map;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.funes.aws.sqs.Sqs.arn;
 import static dev.funes.aws.sqs.Sqs.error;
 import static dev.funes.aws.sqs.Sqs.redriveTo;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.ListQueuesResponse;
+
 /** The definitions of queues, as the AWS SDK for Java sees them. */
 class SqsQueuesTest {
   @RegisterExtension static final SharedNode node = new SharedNode();
@@ -24,13 +26,17 @@ class SqsQueuesTest {
     String url = sqs.named("again", "DelaySeconds", "5");
     assertThat(url).isEqualTo("http://" + node.address() + "/000000000000/again");
     assertThat(sqs.named("again")).isEqualTo(url);
-    assertThat(sqs.named("again", "DelaySeconds", "05", "MessageRetentionPeriod", "345600")).isEqualTo(url);
+    assertThat(sqs.named("again", "DelaySeconds", "05", "MessageRetentionPeriod", "345600"))
+        .isEqualTo(url);
     assertThat(error(() -> sqs.named("again", "DelaySeconds", "6")))
-        .isEqualTo("QueueNameExistsException QueueAlreadyExists: queue again already exists with another value of DelaySeconds");
+        .isEqualTo(
+            "QueueNameExistsException QueueAlreadyExists: queue again already exists with another value of DelaySeconds");
 
     client.deleteQueue(r -> r.queueUrl(url));
-    assertThat(error(() -> sqs.send(url, "a"))).startsWith("QueueDoesNotExistException AWS.SimpleQueueService.NonExistentQueue");
-    assertThat(error(() -> client.getQueueUrl(r -> r.queueName("no such queue")))).startsWith("QueueDoesNotExistException");
+    assertThat(error(() -> sqs.send(url, "a")))
+        .startsWith("QueueDoesNotExistException AWS.SimpleQueueService.NonExistentQueue");
+    assertThat(error(() -> client.getQueueUrl(r -> r.queueName("no such queue"))))
+        .startsWith("QueueDoesNotExistException");
   }
 
   @Test
@@ -38,12 +44,36 @@ class SqsQueuesTest {
     String dead = sqs.queue();
     String url = sqs.queue();
     String saved = (char) 0xFEFF + redriveTo(dead, 3).replace(":3", ":\"3\"") + "\r\n";
-    sqs.set(url, "RedrivePolicy", saved, "VisibilityTimeout", "0", "MessageRetentionPeriod", "60", "Policy", "{\"Statement\": []}");
-    assertThat(sqs.attributes(url)).containsAllEntriesOf(Sqs.pairs(
-        "RedrivePolicy", redriveTo(dead, 3), "VisibilityTimeout", "0", "MessageRetentionPeriod", "60", "Policy", "{\"Statement\":[]}"));
+    sqs.set(
+        url,
+        "RedrivePolicy",
+        saved,
+        "VisibilityTimeout",
+        "0",
+        "MessageRetentionPeriod",
+        "60",
+        "Policy",
+        "{\"Statement\": []}");
+    assertThat(sqs.attributes(url))
+        .containsAllEntriesOf(
+            Sqs.pairs(
+                "RedrivePolicy",
+                redriveTo(dead, 3),
+                "VisibilityTimeout",
+                "0",
+                "MessageRetentionPeriod",
+                "60",
+                "Policy",
+                "{\"Statement\":[]}"));
 
     sqs.set(url, "RedrivePolicy", "", "Policy", "");
-    assertThat(client.getQueueAttributes(r -> r.queueUrl(url).attributeNamesWithStrings("QueueArn", "RedrivePolicy", "Policy")).attributesAsStrings())
+    assertThat(
+            client
+                .getQueueAttributes(
+                    r ->
+                        r.queueUrl(url)
+                            .attributeNamesWithStrings("QueueArn", "RedrivePolicy", "Policy"))
+                .attributesAsStrings())
         .isEqualTo(Map.of("QueueArn", arn(url)));
   }
 
@@ -53,29 +83,45 @@ class SqsQueuesTest {
     assertThat(error(() -> sqs.named("bad name"))).contains("InvalidParameterValue", "QueueName");
     assertThat(error(() -> sqs.named("bad.fifo"))).contains("FifoQueue");
     assertThat(rejection("Colour", "red")).startsWith("InvalidAttributeNameException");
-    assertThat(rejection("DelaySeconds", "901")).startsWith("InvalidAttributeValueException").contains("0 to 900");
+    assertThat(rejection("DelaySeconds", "901"))
+        .startsWith("InvalidAttributeValueException")
+        .contains("0 to 900");
     assertThat(rejection("ContentBasedDeduplication", "true")).contains("FIFO queues only");
     assertThat(rejection("KmsMasterKeyId", "k")).startsWith("UnsupportedOperationException");
-    assertThat(rejection("Policy", "{\"Statement\":[{\"Effect\":\"Deny\"}]}")).startsWith("UnsupportedOperationException");
+    assertThat(rejection("Policy", "{\"Statement\":[{\"Effect\":\"Deny\"}]}"))
+        .startsWith("UnsupportedOperationException");
     assertThat(rejection("RedrivePolicy", "{")).contains("RedrivePolicy is not valid JSON");
-    assertThat(rejection("RedrivePolicy", redriveTo("absent", 1))).contains("'absent' does not exist");
+    assertThat(rejection("RedrivePolicy", redriveTo("absent", 1)))
+        .contains("'absent' does not exist");
     assertThat(rejection("RedrivePolicy", redriveTo(closed, 1))).contains("RedriveAllowPolicy");
-    assertThat(error(() -> sqs.named("bad.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(closed, 1)))).contains("must be a FIFO queue");
-    assertThat(error(() -> client.addPermission(r -> r.queueUrl(closed)))).startsWith("UnsupportedOperationException");
+    assertThat(
+            error(
+                () ->
+                    sqs.named(
+                        "bad.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(closed, 1))))
+        .contains("must be a FIFO queue");
+    assertThat(error(() -> client.addPermission(r -> r.queueUrl(closed))))
+        .startsWith("UnsupportedOperationException");
     assertThat(client.listQueues(r -> r.queueNamePrefix("bad")).queueUrls()).isEmpty();
   }
 
   @Test
   void queuesAreTaggedAndListedInPages() {
-    String url = client.createQueue(r -> r.queueName("page1").tags(Map.of("a", "1", "b", "2"))).queueUrl();
+    String url =
+        client.createQueue(r -> r.queueName("page1").tags(Map.of("a", "1", "b", "2"))).queueUrl();
     client.tagQueue(r -> r.queueUrl(url).tags(Map.of("b", "", "c", "é")));
     client.untagQueue(r -> r.queueUrl(url).tagKeys("a"));
-    Map<String, String> many = IntStream.range(0, 49).boxed().collect(Collectors.toMap(i -> "t" + i, _ -> "v"));
-    assertThat(error(() -> client.tagQueue(r -> r.queueUrl(url).tags(many)))).contains("at most 50 tags");
-    assertThat(client.listQueueTags(r -> r.queueUrl(url)).tags()).isEqualTo(Map.of("b", "", "c", "é"));
+    Map<String, String> many =
+        IntStream.range(0, 49).boxed().collect(Collectors.toMap(i -> "t" + i, _ -> "v"));
+    assertThat(error(() -> client.tagQueue(r -> r.queueUrl(url).tags(many))))
+        .contains("at most 50 tags");
+    assertThat(client.listQueueTags(r -> r.queueUrl(url)).tags())
+        .isEqualTo(Map.of("b", "", "c", "é"));
 
     String second = sqs.named("page2");
-    assertThat(client.listQueuesPaginator(r -> r.queueNamePrefix("page").maxResults(1)).stream().map(ListQueuesResponse::queueUrls))
+    assertThat(
+            client.listQueuesPaginator(r -> r.queueNamePrefix("page").maxResults(1)).stream()
+                .map(ListQueuesResponse::queueUrls))
         .containsExactly(List.of(url), List.of(second));
   }
 

@@ -1,33 +1,35 @@
 package dev.funes.aws.sqs;
 
-import dev.funes.client.Admin;
-import dev.funes.client.ClientConfig;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
-import dev.funes.client.ProducerRecord;
-import dev.funes.client.QueueConsumer;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
-import software.amazon.awssdk.services.sqs.model.SendMessageResponse;
-import org.junit.jupiter.api.Test;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.funes.aws.sqs.Sqs.arn;
 import static dev.funes.aws.sqs.Sqs.bodies;
 import static dev.funes.aws.sqs.Sqs.error;
 import static dev.funes.aws.sqs.Sqs.eventually;
 import static dev.funes.aws.sqs.Sqs.redriveTo;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.QueueConsumer;
+import dev.funes.client.QueueSettings;
+import dev.funes.record.Header;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.BatchResultErrorEntry;
-import dev.funes.record.Header;
-import dev.funes.client.QueueSettings;
-import dev.funes.client.Producer;
+import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.MessageAttributeValue;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
+import software.amazon.awssdk.services.sqs.model.SendMessageResponse;
+
 /** Messages, as the AWS SDK for Java sees them. */
 class SqsTest {
   @RegisterExtension static final SharedNode node = new SharedNode();
@@ -38,12 +40,20 @@ class SqsTest {
   @Test
   void attributesKeepTheirTypesAndOnlyThoseAskedForAreReturned() {
     String url = sqs.queue();
-    Map<String, MessageAttributeValue> attributes = Map.of(
-        "order.id", value("Number.int", "42"),
-        "order.note", value("String.é", "<a>\r\n😀"),
-        "funes-deliver-at", value("String", "99999999999999"),
-        "raw", MessageAttributeValue.builder().dataType("Binary.gif").binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1})).build());
-    String id = client.sendMessage(r -> r.queueUrl(url).messageBody("é\r\n😀").messageAttributes(attributes)).messageId();
+    Map<String, MessageAttributeValue> attributes =
+        Map.of(
+            "order.id", value("Number.int", "42"),
+            "order.note", value("String.é", "<a>\r\n😀"),
+            "funes-deliver-at", value("String", "99999999999999"),
+            "raw",
+                MessageAttributeValue.builder()
+                    .dataType("Binary.gif")
+                    .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1}))
+                    .build());
+    String id =
+        client
+            .sendMessage(r -> r.queueUrl(url).messageBody("é\r\n😀").messageAttributes(attributes))
+            .messageId();
 
     Message bare = peek(url);
     assertThat(List.of(bare.messageId(), bare.body())).containsExactly(id, "é\r\n😀");
@@ -53,7 +63,9 @@ class SqsTest {
     assertThat(peek(url, "raw", "absent").messageAttributes()).containsOnlyKeys("raw");
     Message full = sqs.receive(url);
     assertThat(full.messageAttributes()).isEqualTo(attributes);
-    assertThat(full.attributesAsStrings()).containsEntry("ApproximateReceiveCount", "4").containsKey("SentTimestamp");
+    assertThat(full.attributesAsStrings())
+        .containsEntry("ApproximateReceiveCount", "4")
+        .containsKey("SentTimestamp");
   }
 
   @Test
@@ -69,7 +81,8 @@ class SqsTest {
     sqs.delete(url, first);
     assertThat(sqs.counts(url)).containsExactly(0, 1, 0);
     assertThat(error(() -> sqs.hide(url, first, 5))).startsWith("MessageNotInflightException");
-    assertThat(error(() -> sqs.delete(sqs.queue(), second))).startsWith("ReceiptHandleIsInvalidException");
+    assertThat(error(() -> sqs.delete(sqs.queue(), second)))
+        .startsWith("ReceiptHandleIsInvalidException");
     sqs.hide(url, second, 0);
     sqs.delete(url, second);
     assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
@@ -78,7 +91,8 @@ class SqsTest {
   @Test
   void aLongPollGetsAMessageThatArrivesLater() {
     String url = sqs.queue("ReceiveMessageWaitTimeSeconds", "20");
-    CompletableFuture<List<Message>> poll = CompletableFuture.supplyAsync(() -> sqs.poll(url, 10), Thread::startVirtualThread);
+    CompletableFuture<List<Message>> poll =
+        CompletableFuture.supplyAsync(() -> sqs.poll(url, 10), Thread::startVirtualThread);
     eventually().until(() -> node.polls() == 1);
     sqs.send(url, "a");
     assertThat(bodies(poll.join())).containsExactly("a");
@@ -98,22 +112,48 @@ class SqsTest {
   }
 
   @Test
+  @SuppressWarnings("unchecked") // the SDK takes builders as generic varargs
   void theEntriesOfABatchSucceedOrFailSeparately() {
     String url = sqs.queue("MaximumMessageSize", "1024");
-    var sent = client.sendMessageBatch(r -> r.queueUrl(url).entries(
-        entry("a", "a"), entry("nul", "\0"), entry("large", "x".repeat(1025)), entry("b", "b")));
-    assertThat(sent.failed()).extracting(each -> each.id() + " " + each.code() + " " + each.senderFault())
+    var sent =
+        client.sendMessageBatch(
+            r ->
+                r.queueUrl(url)
+                    .entries(
+                        entry("a", "a"),
+                        entry("nul", "\0"),
+                        entry("large", "x".repeat(1025)),
+                        entry("b", "b")));
+    assertThat(sent.failed())
+        .extracting(each -> each.id() + " " + each.code() + " " + each.senderFault())
         .containsExactly("nul InvalidMessageContents true", "large InvalidParameterValue true");
     List<Message> messages = sqs.receive(url, 2);
     assertThat(bodies(messages)).containsExactly("a", "b");
 
-    var changed = client.changeMessageVisibilityBatch(r -> r.queueUrl(url).entries(
-        e -> e.id("long").receiptHandle(messages.getFirst().receiptHandle()).visibilityTimeout(43_201),
-        e -> e.id("b").receiptHandle(messages.getLast().receiptHandle()).visibilityTimeout(0)));
+    var changed =
+        client.changeMessageVisibilityBatch(
+            r ->
+                r.queueUrl(url)
+                    .entries(
+                        e ->
+                            e.id("long")
+                                .receiptHandle(messages.getFirst().receiptHandle())
+                                .visibilityTimeout(43_201),
+                        e ->
+                            e.id("b")
+                                .receiptHandle(messages.getLast().receiptHandle())
+                                .visibilityTimeout(0)));
     assertThat(changed.failed()).extracting(BatchResultErrorEntry::id).containsExactly("long");
-    var deleted = client.deleteMessageBatch(r -> r.queueUrl(url).entries(
-        e -> e.id("bad").receiptHandle("x"), e -> e.id("a").receiptHandle(messages.getFirst().receiptHandle())));
-    assertThat(deleted.failed()).extracting(BatchResultErrorEntry::code).containsExactly("ReceiptHandleIsInvalid");
+    var deleted =
+        client.deleteMessageBatch(
+            r ->
+                r.queueUrl(url)
+                    .entries(
+                        e -> e.id("bad").receiptHandle("x"),
+                        e -> e.id("a").receiptHandle(messages.getFirst().receiptHandle())));
+    assertThat(deleted.failed())
+        .extracting(BatchResultErrorEntry::code)
+        .containsExactly("ReceiptHandleIsInvalid");
     assertThat(sqs.counts(url)).containsExactly(1, 0, 0);
   }
 
@@ -122,16 +162,28 @@ class SqsTest {
     String url = sqs.queue();
     String large = "x".repeat(600_000);
     var eleven = IntStream.range(0, 11).mapToObj(i -> entry("e" + i, "x")).toList();
-    assertThat(batchError(url, List.of())).startsWith("EmptyBatchRequestException AWS.SimpleQueueService.EmptyBatchRequest");
+    assertThat(batchError(url, List.of()))
+        .startsWith("EmptyBatchRequestException AWS.SimpleQueueService.EmptyBatchRequest");
     assertThat(batchError(url, eleven)).startsWith("TooManyEntriesInBatchRequestException");
-    assertThat(batchError(url, List.of(entry("a", "x"), entry("a", "x")))).startsWith("BatchEntryIdsNotDistinctException");
-    assertThat(batchError(url, List.of(entry("a b", "x")))).startsWith("InvalidBatchEntryIdException");
-    assertThat(batchError(url, List.of(entry("a", large), entry("b", large)))).startsWith("BatchRequestTooLongException");
+    assertThat(batchError(url, List.of(entry("a", "x"), entry("a", "x"))))
+        .startsWith("BatchEntryIdsNotDistinctException");
+    assertThat(batchError(url, List.of(entry("a b", "x"))))
+        .startsWith("InvalidBatchEntryIdException");
+    assertThat(batchError(url, List.of(entry("a", large), entry("b", large))))
+        .startsWith("BatchRequestTooLongException");
     assertThat(error(() -> sqs.send(url, ""))).contains("MissingParameter", "MessageBody");
     assertThat(error(() -> sqs.sendInGroups(url, "a"))).contains("only for FIFO");
-    assertThat(error(() -> client.sendMessage(r -> r.queueUrl(url).messageBody("x").messageAttributes(Map.of("n", value("Number", "1e999999999"))))))
+    assertThat(
+            error(
+                () ->
+                    client.sendMessage(
+                        r ->
+                            r.queueUrl(url)
+                                .messageBody("x")
+                                .messageAttributes(Map.of("n", value("Number", "1e999999999"))))))
         .contains("InvalidParameterValue", "'n' must be a number");
-    assertThat(error(() -> client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(11)))).contains("MaxNumberOfMessages", "1 to 10");
+    assertThat(error(() -> client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(11))))
+        .contains("MaxNumberOfMessages", "1 to 10");
     assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
   }
 
@@ -141,7 +193,9 @@ class SqsTest {
     sqs.sendInGroups(url, "a1", "a2", "b1", "a3");
     List<Message> first = sqs.poll(url, 2);
     assertThat(bodies(first)).containsExactly("a1", "a2");
-    assertThat(first.getFirst().attributesAsStrings()).containsEntry("MessageGroupId", "a").containsEntry("MessageDeduplicationId", "a1");
+    assertThat(first.getFirst().attributesAsStrings())
+        .containsEntry("MessageGroupId", "a")
+        .containsEntry("MessageDeduplicationId", "a1");
     assertThat(bodies(sqs.poll(url, 10))).containsExactly("b1");
 
     sqs.hide(url, first.getFirst(), 0);
@@ -153,25 +207,35 @@ class SqsTest {
   @Test
   void aFifoQueueDropsDuplicatesAndRepeatsAReceiveAttempt() {
     String url = sqs.queue("FifoQueue", "true", "ContentBasedDeduplication", "true");
-    Function<String, SendMessageResponse> send = group -> client.sendMessage(r -> r.queueUrl(url).messageBody("same").messageGroupId(group));
+    Function<String, SendMessageResponse> send =
+        group -> client.sendMessage(r -> r.queueUrl(url).messageBody("same").messageGroupId(group));
     SendMessageResponse first = send.apply("a");
     SendMessageResponse again = send.apply("b");
-    assertThat(List.of(again.messageId(), again.sequenceNumber())).containsExactly(first.messageId(), first.sequenceNumber());
+    assertThat(List.of(again.messageId(), again.sequenceNumber()))
+        .containsExactly(first.messageId(), first.sequenceNumber());
     assertThat(error(() -> sqs.send(url, "x"))).contains("MissingParameter", "MessageGroupId");
 
-    Function<String, List<Message>> receive = attempt -> client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(10).receiveRequestAttemptId(attempt)).messages();
+    Function<String, List<Message>> receive =
+        attempt ->
+            client
+                .receiveMessage(
+                    r -> r.queueUrl(url).maxNumberOfMessages(10).receiveRequestAttemptId(attempt))
+                .messages();
     assertThat(receive.apply("1")).hasSize(1).isEqualTo(receive.apply("1"));
     assertThat(receive.apply("2")).isEmpty();
 
     sqs.set(url, "DeduplicationScope", "messageGroup");
-    assertThat(send.apply("d").sequenceNumber()).isNotEqualTo(send.apply("c").sequenceNumber()).isGreaterThan(first.sequenceNumber());
+    assertThat(send.apply("d").sequenceNumber())
+        .isNotEqualTo(send.apply("c").sequenceNumber())
+        .isGreaterThan(first.sequenceNumber());
   }
 
   @Test
   void deadLettersMoveBackInOrderAndCanDieAgain() {
     String dead = sqs.queue("FifoQueue", "true");
     String url = sqs.queue("FifoQueue", "true", "RedrivePolicy", redriveTo(dead, 1));
-    assertThat(client.listDeadLetterSourceQueues(r -> r.queueUrl(dead)).queueUrls()).containsExactly(url);
+    assertThat(client.listDeadLetterSourceQueues(r -> r.queueUrl(dead)).queueUrls())
+        .containsExactly(url);
     sqs.sendInGroups(url, "a1", "a2");
     sqs.receive(url, 2).forEach(message -> sqs.hide(url, message, 0));
     eventually().until(() -> sqs.counts(dead).getFirst() == 2);
@@ -183,49 +247,72 @@ class SqsTest {
     assertThat(bodies(moved)).containsExactly("a1", "a2");
 
     sqs.hide(url, moved.getFirst(), 0);
-    assertThat(sqs.receive(dead).attributesAsStrings()).containsEntry("DeadLetterQueueSourceArn", arn(url));
+    assertThat(sqs.receive(dead).attributesAsStrings())
+        .containsEntry("DeadLetterQueueSourceArn", arn(url));
   }
 
   @Test
   void aMoveTaskFailsWithoutADestinationAndCanBeCancelled() {
     String dead = sqs.queue();
     String url = sqs.queue("RedrivePolicy", redriveTo(dead, 1));
-    assertThat(error(() -> client.startMessageMoveTask(r -> r.sourceArn(arn(url))))).contains("must be the dead-letter queue");
+    assertThat(error(() -> client.startMessageMoveTask(r -> r.sourceArn(arn(url)))))
+        .contains("must be the dead-letter queue");
     var ten = IntStream.range(0, 10).mapToObj(i -> entry("e" + i, "x")).toList();
     IntStream.range(0, 6).forEach(_ -> client.sendMessageBatch(r -> r.queueUrl(dead).entries(ten)));
     client.startMessageMoveTask(r -> r.sourceArn(arn(dead)));
-    eventually().until(() -> "CouldNotDetermineMessageSource".equals(sqs.task(dead).failureReason()));
+    eventually()
+        .until(() -> "CouldNotDetermineMessageSource".equals(sqs.task(dead).failureReason()));
 
-    String handle = client.startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn(url)).maxNumberOfMessagesPerSecond(1)).taskHandle();
-    assertThat(error(() -> client.startMessageMoveTask(r -> r.sourceArn(arn(dead))))).contains("already has a running move task");
+    String handle =
+        client
+            .startMessageMoveTask(
+                r ->
+                    r.sourceArn(arn(dead)).destinationArn(arn(url)).maxNumberOfMessagesPerSecond(1))
+            .taskHandle();
+    assertThat(error(() -> client.startMessageMoveTask(r -> r.sourceArn(arn(dead)))))
+        .contains("already has a running move task");
     client.cancelMessageMoveTask(r -> r.taskHandle(handle));
     eventually().until(() -> sqs.task(dead).status().equals("CANCELLED"));
     assertThat(sqs.counts(dead).getFirst() + sqs.counts(url).getFirst()).isEqualTo(60);
-    assertThat(error(() -> client.cancelMessageMoveTask(r -> r.taskHandle(handle)))).startsWith("ResourceNotFoundException");
+    assertThat(error(() -> client.cancelMessageMoveTask(r -> r.taskHandle(handle))))
+        .startsWith("ResourceNotFoundException");
   }
 
   @Test
   void nativeClientsShareAQueueWithSqsClients() {
-    ClientConfig config = ClientConfig.builder().servers(node.cluster().addresses()).requestTimeout(Sqs.PATIENCE).build();
-    try (Admin admin = Admin.open(config); Producer producer = Producer.open(config)) {
+    ClientConfig config =
+        ClientConfig.builder()
+            .servers(node.cluster().addresses())
+            .requestTimeout(Sqs.PATIENCE)
+            .build();
+    try (Admin admin = Admin.open(config);
+        Producer producer = Producer.open(config)) {
       admin.queues().create("native.jobs", QueueSettings.DEFAULTS);
-      producer.send(ProducerRecord.of("native.jobs", "k".getBytes(UTF_8), new byte[] {0, -1})).join();
+      producer
+          .send(ProducerRecord.of("native.jobs", "k".getBytes(UTF_8), new byte[] {0, -1}))
+          .join();
     }
     String url = client.getQueueUrl(r -> r.queueName("native.jobs")).queueUrl();
     Message binary = sqs.receive(url);
     assertThat(binary.body()).isEqualTo("AP8=");
-    assertThat(binary.messageAttributes()).isEqualTo(Map.of("funes-encoding", value("String", "base64")));
+    assertThat(binary.messageAttributes())
+        .isEqualTo(Map.of("funes-encoding", value("String", "base64")));
     assertThat(binary.attributesAsStrings()).containsEntry("MessageGroupId", "k");
     sqs.delete(url, binary);
 
-    client.sendMessage(r -> r.queueUrl(url).messageBody("b").messageAttributes(Map.of("n", value("Number", "7"))));
+    client.sendMessage(
+        r -> r.queueUrl(url).messageBody("b").messageAttributes(Map.of("n", value("Number", "7"))));
     try (QueueConsumer consumer = QueueConsumer.open(config, "native.jobs")) {
-      assertThat(consumer.receive(Sqs.PATIENCE).orElseThrow().record().headers()).contains(new Header("n", "7".getBytes(UTF_8)));
+      assertThat(consumer.receive(Sqs.PATIENCE).orElseThrow().record().headers())
+          .contains(new Header("n", "7".getBytes(UTF_8)));
     }
   }
 
   private Message peek(String url, String... attributes) {
-    return client.receiveMessage(r -> r.queueUrl(url).visibilityTimeout(0).messageAttributeNames(attributes)).messages().getFirst();
+    return client
+        .receiveMessage(r -> r.queueUrl(url).visibilityTimeout(0).messageAttributeNames(attributes))
+        .messages()
+        .getFirst();
   }
 
   private String batchError(String url, List<SendMessageBatchRequestEntry> entries) {

@@ -1,13 +1,15 @@
 package dev.funes.broker.queue.engine;
 
-import dev.funes.proto.v1.LeaseRecordsRequest;
-import java.util.List;
-import dev.funes.record.MessageHeaders;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.funes.proto.v1.Delivery;
-import dev.funes.proto.v1.Settlement;
+
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.LeaseRecordsRequest;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.record.MessageHeaders;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 /** Batches of one key, the default delay, and discarding expired records. */
 class ShardOptionsTest {
   @Test
@@ -36,8 +38,14 @@ class ShardOptionsTest {
 
   @Test
   void recordsWaitForTheQueuesDelayAndExpireWithoutBecomingDeadLetters() {
-    var policy = DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.KEEP).setDiscardExpired(true);
-    TestShard test = new TestShard(1, settings -> settings.setDelayMillis(1_000).setTtlMillis(60_000).setDeadLetters(policy));
+    var policy =
+        DeadLetterPolicy.newBuilder()
+            .setAction(DeadLetterPolicy.Action.KEEP)
+            .setDiscardExpired(true);
+    TestShard test =
+        new TestShard(
+            1,
+            settings -> settings.setDelayMillis(1_000).setTtlMillis(60_000).setDeadLetters(policy));
     test.append(2, null);
     test.pass(999);
     assertThat(batch(test, 1)).isEmpty();
@@ -50,7 +58,10 @@ class ShardOptionsTest {
   }
 
   private static List<Delivery> batch(TestShard test, int records) {
-    return test.call(new LeaseCall(LeaseRecordsRequest.newBuilder().setRecordsMax(records).setBatchKeys(true).build())).getDeliveriesList();
+    return test.call(
+            new LeaseCall(
+                LeaseRecordsRequest.newBuilder().setRecordsMax(records).setBatchKeys(true).build()))
+        .getDeliveriesList();
   }
 
   private static List<Long> offsets(List<Delivery> deliveries) {
