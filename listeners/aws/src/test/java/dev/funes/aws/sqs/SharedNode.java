@@ -50,6 +50,6 @@ final class SharedNode implements BeforeAllCallback {
   }
 
   int polls() {
-    return (int) NodeMetrics.of(cluster().node(1)).get("sqs.polls").gauge().value();
+    return (int) NodeMetrics.of(cluster().node(1)).get("funes.sqs.polls").gauge().value();
   }
 }

@@ -128,7 +128,9 @@ class SqsClusterTest {
 
     // The task cannot end while a message is in flight.
     doomed.client().startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn(url)));
-    eventually().until(() -> doomed.task(dead).approximateNumberOfMessagesMoved() == 2);
+    eventually()
+        .atMost(java.time.Duration.ofSeconds(8))
+        .until(() -> doomed.task(dead), task -> task.approximateNumberOfMessagesMoved() == 2);
     cluster.kill(leader);
 
     eventually().ignoreExceptions().untilAsserted(() -> survivor.sendInGroups(dead, "h1", "a2"));

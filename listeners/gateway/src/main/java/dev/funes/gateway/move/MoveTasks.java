@@ -75,12 +75,7 @@ public final class MoveTasks {
   /** Asks a task to stop, and returns it. Empty if it has ended or does not exist. */
   public CompletableFuture<Optional<Task>> cancel(Queue source, String id) {
     return update(source, id, task -> task.setStatus(Status.CANCELLING))
-        .thenApply(
-            task ->
-                task.filter(
-                    each ->
-                        each.getStatus() == Status.CANCELLING
-                            || each.getStatus() == Status.CANCELLED));
+        .thenApply(task -> task.filter(each -> each.getStatus() == Status.CANCELLING));
   }
 
   /** Changes a task if it is active, and returns it. */

@@ -118,7 +118,7 @@ final class PartFront {
       return true;
     }
     if (!mayLeaseFromLog(step)) {
-      return false;
+      return leaseSuccessor(step, grant); // The search may have passed one.
     }
     LogRecord record = part.log().recordAt(part.next(), PartLog.Cursor.HEAD);
     if (record == null) {

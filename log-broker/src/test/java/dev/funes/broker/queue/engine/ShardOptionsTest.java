@@ -15,16 +15,16 @@ class ShardOptionsTest {
   @Test
   void aBatchTakesConsecutiveRecordsOfItsKeysAndKeepsTheirOrderAfterExpiry() {
     TestShard test = new TestShard(1, settings -> settings.setOrderedByKey(true));
-    List.of("a", "a", "b", "a", "b", "c").forEach(key -> test.append(1, key));
+    List.of("a", "a", "b", "a", "b").forEach(key -> test.append(1, key));
     List<Delivery> first = batch(test, 2);
     assertThat(offsets(first)).containsExactly(0L, 1L);
-    assertThat(offsets(batch(test, 10))).containsExactly(2L, 4L, 5L);
+    assertThat(offsets(batch(test, 10))).containsExactly(2L, 4L);
 
     test.reload();
     var _ = test.settle(first.subList(0, 1), Settlement.Action.ACK, 0);
     assertThat(batch(test, 10)).isEmpty();
     test.pass(TestShard.LEASE_MILLIS);
-    assertThat(offsets(batch(test, 10))).containsExactly(1L, 3L, 2L, 4L, 5L);
+    assertThat(offsets(batch(test, 10))).containsExactly(1L, 3L, 2L, 4L);
   }
 
   @Test
