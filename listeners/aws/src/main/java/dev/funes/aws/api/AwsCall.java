@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param caller the principal, in the default virtual host
  * @param gateway belongs to the connection and the principal. The transport waits for its capacity
- *     between requests, and closes it.
+ *     before a Send or Publish action, and closes it.
  * @param endpoint the scheme and authority that the client used, such as {@code http://host:9324}
  * @param path the path of the request's URL
  * @param abandoned completes if the connection ends or the node stops before the response

@@ -99,6 +99,8 @@ final class Exchange {
     operation.requests().increment();
     boolean isLink =
         service.allowsUnsigned(operation.name()) && !request.headers().contains("Authorization");
+    boolean publishes =
+        operation.name().startsWith("Send") || operation.name().startsWith("Publish");
     String endpoint = endpoint();
     if (!isLink) {
       requireOwnSite(operation.name());
@@ -110,7 +112,7 @@ final class Exchange {
     return origin
         .thenCompose(
             context ->
-                (isLink ? session.connect(context) : session.open(context))
+                (isLink ? session.connect(context) : session.open(context, publishes))
                     .thenCompose(
                         gateway -> {
                           Caller caller =

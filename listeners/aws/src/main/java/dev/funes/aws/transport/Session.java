@@ -29,13 +29,20 @@ final class Session {
     this.client = client;
   }
 
-  /** Admits the connection. The result completes when the principal may publish. */
-  CompletableFuture<GatewayClient> open(RequestContext context) {
+  /**
+   * Admits the connection.
+   *
+   * @param publishes true to wait until the principal may publish
+   */
+  CompletableFuture<GatewayClient> open(RequestContext context, boolean publishes) {
     BrokerError limit = client.admit(context.principal());
     if (limit != null) {
       throw new AwsException(503, "RequestThrottled", limit.message());
     }
-    return connect(context).thenCompose(opened -> opened.capacity().thenApply(_ -> opened));
+    return connect(context)
+        .thenCompose(
+            opened ->
+                publishes ? opened.capacity().thenApply(_ -> opened) : completedFuture(opened));
   }
 
   /** Completes when pending messages have a result. */

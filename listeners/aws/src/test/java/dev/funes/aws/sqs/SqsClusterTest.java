@@ -14,12 +14,14 @@ import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.CreatedAccessKey;
+import dev.funes.client.QuotaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.nio.file.Files;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -111,6 +113,23 @@ class SqsClusterTest {
 
   @Test
   @Order(2)
+  void aProduceQuotaDelaysSendsButNotReceives() throws Exception {
+    Sqs olga = open(owner, 1);
+    String url = olga.queue();
+    admin.security().alterQuota("olga", QuotaLimits.NONE.withProduceBytesPerSecond(1024));
+    olga.send(url, "x".repeat(500_000));
+    CompletableFuture<Void> delayed =
+        CompletableFuture.runAsync(() -> olga.send(url, "later"), Thread::startVirtualThread);
+    olga.delete(url, olga.receive(url));
+    assertThat(olga.poll(url, 1)).isEmpty();
+
+    admin.security().alterQuota("olga", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
+    delayed.join();
+    assertThat(olga.receive(url).body()).isEqualTo("later");
+  }
+
+  @Test
+  @Order(3)
   void receiptsDeduplicationAndMoveTasksSurviveTheLeader() throws Exception {
     Sqs first = open(owner, 1);
     String dead = first.queue("FifoQueue", "true");
@@ -129,13 +148,20 @@ class SqsClusterTest {
     // The task cannot end while a message is in flight.
     doomed.client().startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn(url)));
     eventually()
-        .atMost(java.time.Duration.ofSeconds(8))
         .until(() -> doomed.task(dead), task -> task.approximateNumberOfMessagesMoved() == 2);
     cluster.kill(leader);
 
     eventually().ignoreExceptions().untilAsserted(() -> survivor.sendInGroups(dead, "h1", "a2"));
-    eventually().ignoreExceptions().untilAsserted(() -> survivor.hide(dead, held, 0));
-    eventually().ignoreExceptions().until(() -> survivor.task(dead).status().equals("COMPLETED"));
+    eventually()
+        .ignoreExceptions()
+        .until(
+            () -> {
+              if (survivor.task(dead).status().equals("COMPLETED")) {
+                return true;
+              }
+              survivor.hide(dead, held, 0);
+              return false;
+            });
     assertThat(bodies(survivor.receive(url, 3))).containsExactly("a1", "a2", "h1");
     assertThat(survivor.counts(dead)).containsExactly(0, 0, 0);
   }

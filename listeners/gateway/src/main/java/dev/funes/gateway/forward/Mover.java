@@ -96,14 +96,14 @@ final class Mover implements Workers.Task {
   }
 
   private @Nullable Task save(Task task, Status outcome) throws InterruptedException {
-    long more = unsaved;
+    long moved = task.getMoved() + unsaved; // Not an increment, because the update may be repeated.
     unsaved = 0;
     return Calls.await(
             tasks.update(
                 source,
                 task.getId(),
                 stored -> {
-                  stored.setMoved(stored.getMoved() + more);
+                  stored.setMoved(Math.max(stored.getMoved(), moved));
                   return outcome == Status.RUNNING
                       ? stored
                       : stored.setStatus(outcome).setFailure(failure);

@@ -55,8 +55,8 @@ final class Movers implements Workers.Task {
     }
   }
 
-  private static boolean leads(Topology topology, Queue source) {
-    Topic topic = topology.view().topic(source.getTopicId());
+  private boolean leads(Topology topology, Queue source) {
+    Topic topic = node.broker().view().topic(source.getTopicId());
     return topic != null
         && topology.self().equals(topology.replicasOf(topic.partition(0)).leader());
   }
