@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /** One node and one client that test classes share. */
-final class SharedNode implements BeforeAllCallback {
+public final class SharedNode implements BeforeAllCallback {
   private Running running;
 
   private record Running(FunesCluster cluster, Sqs sqs, ExtensionContext context)
@@ -37,7 +37,7 @@ final class SharedNode implements BeforeAllCallback {
     running = store.get(Running.class, Running.class);
   }
 
-  FunesCluster cluster() {
+  public FunesCluster cluster() {
     return running.cluster();
   }
 
