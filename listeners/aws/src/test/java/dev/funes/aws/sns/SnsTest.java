@@ -10,11 +10,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.message.AwsHeaders;
+import dev.funes.aws.sqs.SharedNode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
-import dev.funes.server.testing.FunesCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +33,7 @@ import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Topics and their queues, with the AWS SDK. */
 class SnsTest {
-  @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(1).withListener("aws");
+  @RegisterExtension static final SharedNode node = new SharedNode();
 
   private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
   private static Clients aws;
@@ -44,7 +43,7 @@ class SnsTest {
   static void connect() {
     aws =
         Clients.of(
-            "http://" + cluster.address("aws", 1),
+            "http://" + node.cluster().address("aws", 1),
             UrlConnectionHttpClient.create(),
             "key",
             "secret");
@@ -354,7 +353,7 @@ class SnsTest {
     fails(
         invalid,
         "nested object",
-        () -> aws.subscribe(topic, "bad", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
+        () -> aws.subscribe(topic, "unused", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
     fails(invalid, "262144 bytes", () -> aws.publish(topic, "x".repeat(262_145)));
     fails(invalid, "TopicArn must be an ARN", () -> aws.publish("bad", "x"));
     fails(
@@ -374,7 +373,7 @@ class SnsTest {
     fails(
         "AuthorizationError",
         "aws-allowed-urls",
-        () -> aws.subscribe(topic, "http://" + cluster.address("aws", 1) + "/", Map.of()));
+        () -> aws.subscribe(topic, "http://" + node.cluster().address("aws", 1) + "/", Map.of()));
     assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
   }
 
@@ -409,7 +408,7 @@ class SnsTest {
 
   private static ClientConfig config() {
     return ClientConfig.builder()
-        .servers(cluster.addresses())
+        .servers(node.cluster().addresses())
         .requestTimeout(Clients.PATIENCE)
         .build();
   }
