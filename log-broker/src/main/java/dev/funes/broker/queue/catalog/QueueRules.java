@@ -47,6 +47,7 @@ public final class QueueRules {
           .setLengthMax(NO_LIMIT)
           .setDeadLetters(DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.KEEP))
           .setSingleActiveConsumer(false)
+          .setDelayMillis(0)
           .build();
 
   private QueueRules() {}
