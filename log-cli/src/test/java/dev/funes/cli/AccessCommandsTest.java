@@ -107,6 +107,20 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aRoleMayDescribeItsSubjects() {
+    admin("acl add sue --producer --topic pay.in --subject-prefix pay-").succeeded();
+
+    assertThat(admin("acl list sue --subject pay-1").succeeded().text())
+        .contains("describe", "subject")
+        .doesNotContain("write");
+    admin("acl test sue describe --subject pay-1").succeeded();
+    assertThat(admin("acl test sue write --subject pay-1").exitCode())
+        .isEqualTo(ExitCode.NOT_ALLOWED);
+    admin("acl add sue -o create --subject s").failedWith(ExitCode.USAGE, "apply to a subject");
+    admin("acl remove sue --all").succeeded();
+  }
+
+  @Test
   void aQueueStandsForItsGroupAndItsTopic() {
     assertThat(admin("acl add worker --consumer --queue jobs").succeeded().lines()).hasSize(3);
     admin("acl test worker read --group jobs").succeeded();

@@ -51,6 +51,11 @@ public final class TextOptions {
     return crlf;
   }
 
+  /** Acts as {@code --crlf} does, unless {@code --raw} was given. */
+  public void removeCarriageReturns() {
+    crlf = !raw;
+  }
+
   /** Reads the input as lines; the separator is null when lines have no key. */
   public LineSource lines(InputStream in, byte @Nullable [] keySeparator) {
     return new LineSource(

@@ -3,6 +3,7 @@ package dev.funes.cli.console;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import java.util.List;
 
@@ -12,8 +13,13 @@ public final class Topics {
 
   /** A topic and its settings; a {@link CommandFailure} with a suggestion when there is none. */
   public static TopicInfo find(Admin admin, String topic) {
+    return findDetails(admin, topic).info();
+  }
+
+  /** Like {@link #find}, and also returns the configs and the schema. */
+  public static TopicDetails findDetails(Admin admin, String topic) {
     try {
-      return admin.topic(topic);
+      return admin.topicWithDetails(topic);
     } catch (FunesException e) {
       throw explain(admin, topic, e);
     }

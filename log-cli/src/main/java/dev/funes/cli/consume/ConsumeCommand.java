@@ -2,6 +2,7 @@ package dev.funes.cli.consume;
 
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Hints;
@@ -60,6 +61,7 @@ import picocli.CommandLine.Spec;
       "  funes consume orders -o end -f '%%T %%p:%%o %%k %%v\\n'",
       "  funes consume orders -o @-1h -e -f json | jq .key",
       "  funes consume orders --tail 5 -p 0,1",
+      "  funes consume payments -e --decode",
       "  funes consume orders --filter 'json.total > 100 && headers.source == \"web\"'",
       "  funes consume orders -g shipping",
       "  funes consume orders returns -g shipping -f '%%t/%%p@%%o %%v\\n'",
@@ -77,6 +79,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Mixin private Connection connection;
   @Mixin private FilterOptions filter;
   @Mixin private IsolationOption isolation;
+  @Mixin private DecodeOption decode;
 
   @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Topics to read.")
   private @Nullable List<String> topics;
@@ -198,6 +201,7 @@ public final class ConsumeCommand implements Callable<Integer> {
               written,
               until,
               count == null ? Long.MAX_VALUE : count,
+              records -> decode.apply(admin, records),
               recordFormat,
               new ByteSink(streams.out()),
               new Progress(err));

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class Reading {
   private final Written written;
   private final Until until;
   private final long countMax;
+  private final UnaryOperator<List<ConsumedRecord>> decoder;
   private final RecordFormat format;
   private final ByteSink out;
   private final Progress progress;
@@ -40,6 +42,7 @@ final class Reading {
       Written written,
       @Nullable Until until,
       long countMax,
+      UnaryOperator<List<ConsumedRecord>> decoder,
       RecordFormat format,
       ByteSink out,
       Progress progress) {
@@ -48,6 +51,7 @@ final class Reading {
     this.until = until == null ? () -> false : until;
     this.endsByItself = until != null;
     this.countMax = countMax;
+    this.decoder = decoder;
     this.format = format;
     this.out = out;
     this.progress = progress;
@@ -79,11 +83,15 @@ final class Reading {
   }
 
   private void print(List<ConsumedRecord> polled) throws IOException {
+    int wanted = 0;
+    // All are of one partition, so no wanted record follows an unwanted one.
+    while (wanted < polled.size()
+        && wanted < countMax - records
+        && until.wants(polled.get(wanted))) {
+      wanted++;
+    }
     ConsumedRecord last = null;
-    for (ConsumedRecord consumed : polled) {
-      if (records == countMax || !until.wants(consumed)) {
-        break; // All are of one partition, so nothing that is wanted comes after it.
-      }
+    for (ConsumedRecord consumed : decoder.apply(polled.subList(0, wanted))) {
       LogRecord record = consumed.record();
       format.write(consumed.topic(), consumed.partition(), record, out);
       records++;

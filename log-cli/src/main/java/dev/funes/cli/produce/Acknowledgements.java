@@ -1,5 +1,7 @@
 package dev.funes.cli.produce;
 
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.client.RecordPosition;
 import java.util.Arrays;
 import java.util.SortedMap;
@@ -38,7 +40,7 @@ final class Acknowledgements {
       lastOffsets[partition] = Math.max(lastOffsets[partition], position.offset());
     } else if (cause != null) {
       Failed before = firstFailure;
-      if (before == null || lineNumber < before.lineNumber()) {
+      if (before == null || precedes(lineNumber, cause, before)) {
         firstFailure = new Failed(lineNumber, cause);
       }
     }
@@ -72,5 +74,17 @@ final class Acknowledgements {
   /** The failed record that stood first in the input; null when none has failed. */
   @Nullable Failed firstFailure() {
     return firstFailure;
+  }
+
+  /** An invalid record takes precedence over the valid ones that failed with its batch. */
+  private static boolean precedes(long lineNumber, Throwable cause, Failed other) {
+    boolean bystander = isBystander(cause);
+    return bystander == isBystander(other.cause()) ? lineNumber < other.lineNumber() : !bystander;
+  }
+
+  private static boolean isBystander(Throwable cause) {
+    return cause instanceof FunesException e
+        && e.code() == ErrorCode.INVALID_RECORD
+        && !e.field().equals("value");
   }
 }

@@ -2,6 +2,7 @@ package dev.funes.cli.produce;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Failures;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
@@ -158,6 +159,17 @@ final class AtomicDelivery {
       if (e.getCause() instanceof FunesException failure
           && failure.code() == ErrorCode.OFFSET_CONFLICT) {
         throw conflict(partition, failure);
+      }
+      if (e.getCause() instanceof FunesException failure
+          && failure.code() == ErrorCode.INVALID_RECORD
+          && failure.field().startsWith("records[")) {
+        InputRecord invalid = input.get(Integer.parseInt(failure.field().replaceAll("[^0-9]", "")));
+        throw new CommandFailure(
+            ExitCode.FAILED,
+            "%s %d: %s; nothing was written"
+                .formatted(unit, invalid.lineNumber(), Failures.explain(failure).getMessage()),
+            null,
+            failure);
       }
       throw e;
     }

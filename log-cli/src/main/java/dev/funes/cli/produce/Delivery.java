@@ -6,6 +6,7 @@ import dev.funes.cli.console.Failures;
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.RecordSource;
+import dev.funes.client.FunesException;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.RecordPosition;
@@ -152,6 +153,14 @@ final class Delivery {
           "%s %d: %s; %s".formatted(unit, bad.lineNumber(), bad.getMessage(), written()),
           null,
           bad);
+    }
+    if (inputFailure != null && inputFailure.getCause() instanceof FunesException encoding) {
+      CommandFailure cause = Failures.explain(encoding);
+      return new CommandFailure(
+          cause.exitCode(),
+          "cannot encode the input: %s; %s".formatted(cause.getMessage(), written()),
+          cause.hint(),
+          encoding);
     }
     if (inputFailure != null) {
       return new CommandFailure(

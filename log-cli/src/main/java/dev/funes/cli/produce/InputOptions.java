@@ -5,6 +5,7 @@ import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Terminal;
 import dev.funes.cli.console.TextOptions;
 import dev.funes.cli.format.Escapes;
+import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.JsonSource;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.cli.format.TypedBytes;
@@ -126,6 +127,29 @@ final class InputOptions {
       case LINES -> whole ? new SingleRecordSource(in) : text.lines(in, separator);
       case JSON -> new JsonSource(in);
     };
+  }
+
+  /** Call before the first read if each value is a JSON or XML document. */
+  void readDocuments() {
+    text.removeCarriageReturns();
+  }
+
+  /** True if the record came from a line with nothing but white space. */
+  boolean isBlankLine(InputRecord record, List<String> values) {
+    byte[] value = record.value();
+    if (value == null
+        || !values.isEmpty()
+        || whole
+        || format != InputFormat.LINES
+        || (keySeparator != null && record.key() != null)) {
+      return false;
+    }
+    for (byte each : value) {
+      if (each != ' ' && each != '\t') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The value of {@code --file}, or null. */

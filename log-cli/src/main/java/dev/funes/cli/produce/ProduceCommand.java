@@ -14,6 +14,7 @@ import dev.funes.cli.format.RecordSource;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
+import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.record.Compression;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Write records to a topic.",
       "Writes one record per VALUE argument, or one per line of standard input or a file.",
+      "If the topic has an Avro or Protobuf schema, each value is JSON and is encoded to it.",
       "The command succeeds when a majority of replicas have fsynced every record. On"
           + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
           + " already read and prints how to resume."
@@ -94,6 +96,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
   @Mixin private InputOptions input;
   @Mixin private TimingOptions timing;
+  @Mixin private EncodingOptions encoding;
 
   @Option(
       names = {"-p", "--partition"},
@@ -145,11 +148,10 @@ public final class ProduceCommand implements Callable<Integer> {
     requireSense();
     List<Header> recordHeaders = headers.parse(spec.commandLine());
     Compression codec = Compression.ofName(compression);
-    try (RecordSource source = input.open(values, streams.in())) {
-      TopicInfo info;
-      try (Admin admin = connection.admin()) {
-        info = Topics.find(admin, topic);
-      }
+    try (RecordSource read = input.open(values, streams.in());
+        Admin admin = connection.admin()) {
+      TopicDetails details = Topics.findDetails(admin, topic);
+      TopicInfo info = details.info();
       if (partition != null) {
         Topics.requirePartition(topic, info.partitionCount(), partition);
       }
@@ -166,16 +168,23 @@ public final class ProduceCommand implements Callable<Integer> {
               .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
               .build();
       Report report = new Report(topic, input.file(), spec.commandLine().getErr());
-      if (transaction.isRequested()) {
-        return deliverInTransaction(config, source, outgoing, report);
+      try (RecordSource source = encoding.apply(read, input, values, details, admin)) {
+        return write(config, source, outgoing, report);
       }
-      Producer producer = Producer.open(config, connection.waiting());
-      OffsetReport offsets =
-          reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
-      return atomic || expectedOffset != null
-          ? deliverAtomically(producer, source, outgoing, report, offsets)
-          : deliver(producer, source, outgoing, report, offsets);
     }
+  }
+
+  private int write(ClientConfig config, RecordSource source, Outgoing outgoing, Report report)
+      throws IOException {
+    if (transaction.isRequested()) {
+      return deliverInTransaction(config, source, outgoing, report);
+    }
+    Producer producer = Producer.open(config, connection.waiting());
+    OffsetReport offsets =
+        reportFormat == null ? OffsetReport.none() : OffsetReport.json(streams.out());
+    return atomic || expectedOffset != null
+        ? deliverAtomically(producer, source, outgoing, report, offsets)
+        : deliver(producer, source, outgoing, report, offsets);
   }
 
   private void requireSense() {

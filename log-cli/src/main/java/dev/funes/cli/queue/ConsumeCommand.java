@@ -3,6 +3,7 @@ package dev.funes.cli.queue;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.DurationConverter;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.Failures;
@@ -14,15 +15,18 @@ import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.ConsumedRecord;
 import dev.funes.client.FunesException;
 import dev.funes.client.QueueConsumer;
 import dev.funes.client.QueueOptions;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.QueueSummary;
+import dev.funes.record.LogRecord;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,6 +67,7 @@ final class ConsumeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private ExecOptions exec;
+  @Mixin private DecodeOption decode;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -121,12 +126,32 @@ final class ConsumeCommand implements Callable<Integer> {
     QueueOptions options = options();
     ClientConfig config =
         connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();
-    try (QueueConsumer consumer = QueueConsumer.open(config, name, options, connection.waiting())) {
-      return consume(consumer, recordFormat);
+    try (QueueConsumer consumer = QueueConsumer.open(config, name, options, connection.waiting());
+        Admin admin = decode.isGiven() ? connection.admin() : null) {
+      return consume(consumer, recordFormat, records -> decoded(admin, records));
     } catch (FunesException e) {
       try (Admin admin = connection.admin()) {
         throw Queues.explain(admin, name, e);
       }
+    }
+  }
+
+  private List<ConsumedRecord> decoded(@Nullable Admin admin, List<QueueRecord> records) {
+    List<ConsumedRecord> stored =
+        records.stream()
+            .map(each -> new ConsumedRecord(each.topic(), each.partition(), each.record()))
+            .toList();
+    try {
+      return admin == null ? stored : decode.apply(admin, stored);
+    } catch (FunesException e) {
+      release(records);
+      throw e;
+    }
+  }
+
+  private static void release(List<QueueRecord> records) {
+    for (QueueRecord record : records) {
+      var _ = record.release();
     }
   }
 
@@ -140,7 +165,10 @@ final class ConsumeCommand implements Callable<Integer> {
     return lease == null ? options : options.withLease(lease);
   }
 
-  private int consume(QueueConsumer consumer, RecordFormat recordFormat)
+  private int consume(
+      QueueConsumer consumer,
+      RecordFormat recordFormat,
+      Function<List<QueueRecord>, List<ConsumedRecord>> decoder)
       throws IOException, InterruptedException {
     try (Interruption interruption = Interruption.listen(consumer::wakeup)) {
       try {
@@ -151,9 +179,10 @@ final class ConsumeCommand implements Callable<Integer> {
                 interruption::isRequested,
                 () -> exitWhenEmpty && isEmpty(consumer));
         if (exec.isGiven()) {
-          new Workers(name, exec, streams.out(), spec.commandLine().getErr(), intake).run();
+          new Workers(name, exec, streams.out(), spec.commandLine().getErr(), intake, decoder)
+              .run();
         } else {
-          print(intake, recordFormat);
+          print(intake, recordFormat, decoder);
         }
         if (interruption.isRequested()) {
           return Interruption.EXIT_CODE;
@@ -185,29 +214,33 @@ final class ConsumeCommand implements Callable<Integer> {
     }
   }
 
-  private void print(Intake intake, RecordFormat recordFormat) throws IOException {
+  private void print(
+      Intake intake,
+      RecordFormat recordFormat,
+      Function<List<QueueRecord>, List<ConsumedRecord>> decoder)
+      throws IOException {
     ByteSink out = new ByteSink(streams.out());
     while (intake.isOpen()) {
       List<QueueRecord> records = intake.next(PRINT_PREFETCH);
+      List<ConsumedRecord> decoded = decoder.apply(records);
       try {
-        for (QueueRecord record : records) {
+        for (int i = 0; i < records.size(); i++) {
+          QueueRecord record = records.get(i);
+          LogRecord content = decoded.get(i).record();
           if (recordFormat instanceof JsonRecordFormat json) {
             json.write(
                 record.topic(),
                 record.partition(),
-                record.record(),
+                content,
                 out,
                 more -> QueueJson.writeDelivery(name, record, more));
           } else {
-            recordFormat.write(record.topic(), record.partition(), record.record(), out);
+            recordFormat.write(record.topic(), record.partition(), content, out);
           }
         }
         out.flush();
       } catch (IOException e) {
-        records.forEach(
-            record -> {
-              var _ = record.release();
-            });
+        release(records);
         throw e;
       }
       records.forEach(

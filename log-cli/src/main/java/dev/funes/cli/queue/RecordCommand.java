@@ -6,6 +6,7 @@ import dev.funes.client.QueueRecord;
 import dev.funes.record.Header;
 import java.io.IOException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Starts the command of {@code --exec} with a record's value and metadata. */
 final class RecordCommand {
@@ -15,7 +16,8 @@ final class RecordCommand {
 
   private RecordCommand() {}
 
-  static Process start(String command, String queue, QueueRecord record) throws IOException {
+  static Process start(String command, String queue, QueueRecord record, byte @Nullable [] input)
+      throws IOException {
     byte[] key = record.key();
     ShellCommand shell =
         new ShellCommand(
@@ -36,6 +38,6 @@ final class RecordCommand {
         shell.set(name, value);
       }
     }
-    return shell.start(record.value());
+    return shell.start(input);
   }
 }

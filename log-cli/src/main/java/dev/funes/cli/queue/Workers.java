@@ -1,6 +1,7 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.console.ShellCommand;
+import dev.funes.client.ConsumedRecord;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.SettleOutcome;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,17 +31,25 @@ final class Workers {
   private final OutputStream out;
   private final PrintWriter err;
   private final Intake intake;
+  private final Function<List<QueueRecord>, List<ConsumedRecord>> decoder;
   private final Semaphore slots;
   private final Set<Process> running = ConcurrentHashMap.newKeySet();
   private volatile @Nullable IOException failure;
   private volatile boolean aborted;
 
-  Workers(String queue, ExecOptions options, OutputStream out, PrintWriter err, Intake intake) {
+  Workers(
+      String queue,
+      ExecOptions options,
+      OutputStream out,
+      PrintWriter err,
+      Intake intake,
+      Function<List<QueueRecord>, List<ConsumedRecord>> decoder) {
     this.queue = queue;
     this.options = options;
     this.out = out;
     this.err = err;
     this.intake = intake;
+    this.decoder = decoder;
     this.slots = new Semaphore(options.concurrency());
   }
 
@@ -65,24 +75,27 @@ final class Workers {
 
   /** Passes the caller's slot on to a new worker, or frees it. */
   private void startNext() {
-    List<QueueRecord> records = List.of();
+    boolean started = false;
     try {
-      records = intake.next(1);
+      for (QueueRecord record : intake.next(1)) {
+        byte[] input = decoder.apply(List.of(record)).getFirst().record().value();
+        // Reading from a process blocks the thread's carrier, so these are platform threads.
+        Thread.ofPlatform().daemon().start(() -> work(record, input));
+        started = true;
+      }
     } finally {
-      if (records.isEmpty()) {
+      if (!started) {
         slots.release();
       }
     }
-    // Reading from a process blocks the thread's carrier, so these are platform threads.
-    records.forEach(record -> Thread.ofPlatform().daemon().start(() -> work(record)));
   }
 
-  private void work(QueueRecord record) {
+  private void work(QueueRecord record, byte @Nullable [] input) {
     try {
       if (isStopping()) {
         var _ = record.release();
       } else {
-        settle(record, execute(record));
+        settle(record, execute(record, input));
       }
     } catch (IOException e) {
       failure = e;
@@ -94,8 +107,9 @@ final class Workers {
     }
   }
 
-  private int execute(QueueRecord record) throws IOException, InterruptedException {
-    Process process = RecordCommand.start(options.command(), queue, record);
+  private int execute(QueueRecord record, byte @Nullable [] input)
+      throws IOException, InterruptedException {
+    Process process = RecordCommand.start(options.command(), queue, record, input);
     running.add(process);
     try {
       process.getInputStream().transferTo(out);

@@ -4,6 +4,7 @@ import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.CheckedOutput;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FilterOptions;
 import dev.funes.cli.console.Interruption;
@@ -115,6 +116,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private FilterOptions filter;
   @Mixin private IsolationOption isolation;
+  @Mixin private DecodeOption decode;
 
   @ArgGroup(multiplicity = "0..1")
   private @Nullable Target target;
@@ -202,6 +204,9 @@ public final class ReplayCommand implements Callable<Integer> {
           where.exec == null
               ? new PrintSink(recordFormat, new ByteSink(streams.out()))
               : new ExecSink(where.exec, streams.out());
+      if (decode.isGiven()) {
+        sink = new DecodingSink(sink, records -> decode.apply(admin, records));
+      }
       return run(config, range, sink, pace, stop);
     }
   }
@@ -209,6 +214,9 @@ public final class ReplayCommand implements Callable<Integer> {
   private void requireFit(Target where, RangeBound begin, RangeBound end) {
     if (where.group == null && apply.isGiven()) {
       throw new CommandFailure(ExitCode.USAGE, "--dry-run and --yes require --group");
+    }
+    if (decode.isGiven() && (where.into != null || where.group != null)) {
+      throw new CommandFailure(ExitCode.USAGE, "--decode cannot be used with --into or --group");
     }
     if (id != null && where.into == null) {
       throw new CommandFailure(ExitCode.USAGE, "--id requires --into");

@@ -91,7 +91,8 @@ final class ReplayRun {
       current = null;
       records++;
       bytes += length(record.record().key()) + length(record.record().value());
-      if (until != null && until.matches(record.topic(), record.partition(), record.record())) {
+      if (until != null
+          && until.matches(record.topic(), record.partition(), sink.asDelivered(record).record())) {
         sink.flush();
         err.println(
             "stopped after offset %d of %s/%d: --until is true"
