@@ -124,6 +124,33 @@ final class ProtocolsTest {
   }
 
   @Test
+  void serializersUseTheSchemaRegistry() throws Exception {
+    Prerequisite.require(
+        ProcessCluster.CLIENTS,
+        "command -v node && test -d node_modules/@confluentinc",
+        "npm ci in system-tests/" + ProcessCluster.CLIENTS);
+    String item = " käse {\"item\":\"käse\"";
+
+    assertThat(
+            cluster.run(
+                "node schemas.js http://127.0.0.1:%d http://127.0.0.1:%d 127.0.0.1:%d"
+                    .formatted(
+                        cluster.port(1, "http-port"),
+                        cluster.port(2, "http-port"),
+                        cluster.port(3, "kafka-port"))))
+        .containsExactly(
+            "incompatible 409 true",
+            "confluent-avro" + item + "}",
+            "confluent-protobuf"
+                + item
+                + ",\"price\":{\"currency\":\"EUR\"},\"at\":\"1970-01-01T00:01:00Z\"}",
+            "confluent-json" + item + "}",
+            "kafkajs-avro" + item + "}",
+            "kafkajs-protobuf" + item + "}",
+            "kafkajs-json" + item + "}");
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE) // leaves two nodes
   void killingTheLeaderLosesNoAcknowledgedMessage() throws Exception {
     assertThat(cluster.run(PYTHON + "leader_kill.py"))

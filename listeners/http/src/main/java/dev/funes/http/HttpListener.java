@@ -7,6 +7,7 @@ import dev.funes.http.admin.AdminRoutes;
 import dev.funes.http.console.ConsoleRoutes;
 import dev.funes.http.monitoring.MonitoringRoutes;
 import dev.funes.http.records.RecordRoutes;
+import dev.funes.http.registry.RegistryRoutes;
 import dev.funes.http.session.SessionRoutes;
 import dev.funes.http.session.Sessions;
 import dev.funes.http.transport.HttpLimits;
@@ -17,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Serves the HTTP API, the metrics and the console on nodes that have an {@code http-port}. */
+/**
+ * Serves the HTTP API, the schema registry, the metrics and the console on nodes that have an
+ * {@code http-port}.
+ */
 public final class HttpListener implements Listener {
   @Override
   public String name() {
@@ -41,6 +45,7 @@ public final class HttpListener implements Listener {
             SessionRoutes.of(node.broker(), sessions),
             RecordRoutes.of(node),
             AdminRoutes.of(node),
+            RegistryRoutes.of(node.broker().schemas()),
             MonitoringRoutes.of(node),
             ConsoleRoutes.of())
         .flatMap(List::stream)

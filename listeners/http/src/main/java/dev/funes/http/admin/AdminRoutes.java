@@ -7,7 +7,10 @@ import dev.funes.http.web.Route;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes for topics, groups, offsets, transactions, queues, exchanges and the cluster. */
+/**
+ * The routes for topics, groups, offsets, transactions, queues, exchanges, subjects and the
+ * cluster.
+ */
 public final class AdminRoutes {
   static final String TOPICS = "/api/v1/topics";
   static final String TOPIC = TOPICS + "/{topic}";
@@ -31,6 +34,7 @@ public final class AdminRoutes {
             new TransactionRoutes(broker).routes(),
             new QueueRoutes(broker).routes(),
             new ExchangeRoutes(broker).routes(),
+            new SubjectRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())

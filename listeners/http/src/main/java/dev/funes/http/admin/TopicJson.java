@@ -6,6 +6,7 @@ import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.Partition;
 import dev.funes.proto.v1.TopicActivity;
 import dev.funes.proto.v1.TopicLag;
+import dev.funes.proto.v1.TopicSchema;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,9 +60,14 @@ final class TopicJson {
       @Nullable RatesJson rates,
       List<Group> groups,
       long leaderlessPartitionCount,
-      List<Config> configs) {
+      List<Config> configs,
+      @Nullable Schema schema) {
     /** Prefers the current totals to the sampled ones, if all partitions are known. */
-    static Details of(Summary topic, List<PartitionRow> partitions, List<Config> configs) {
+    static Details of(
+        Summary topic,
+        List<PartitionRow> partitions,
+        List<Config> configs,
+        @Nullable Schema schema) {
       boolean isComplete =
           !partitions.isEmpty() && partitions.stream().allMatch(each -> each.endOffset() != null);
       return new Details(
@@ -74,7 +80,14 @@ final class TopicJson {
           topic.rates(),
           topic.groups(),
           partitions.stream().filter(each -> each.leader() == null).count(),
-          configs);
+          configs,
+          schema);
+    }
+  }
+
+  record Schema(String subject, String mode) {
+    static Schema of(TopicSchema schema) {
+      return new Schema(schema.getSubject(), Values.name(schema.getMode()));
     }
   }
 

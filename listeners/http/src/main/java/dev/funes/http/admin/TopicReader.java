@@ -43,7 +43,8 @@ record TopicReader(Broker broker, Request request) {
             sample,
             groups),
         partitions,
-        allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of());
+        allows(Operation.DESCRIBE_CONFIGS, name) ? Config.of(topic.getConfigsMap()) : List.of(),
+        topic.hasSchema() ? TopicJson.Schema.of(topic.getSchema()) : null);
   }
 
   /** Describes a topic after a change, which must not appear to have failed if only this does. */

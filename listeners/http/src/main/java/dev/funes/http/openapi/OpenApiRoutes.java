@@ -28,6 +28,8 @@ public final class OpenApiRoutes {
           "queues.yaml",
           "queue-records.yaml",
           "exchanges.yaml",
+          "subjects.yaml",
+          "registry.yaml",
           "cluster.yaml",
           "monitoring.yaml");
 

@@ -51,6 +51,20 @@ final class Bodies {
     return List.of(defaults.withValue(body).withContentType(contentType));
   }
 
+  /** Names the part of the body that became the record with this index. */
+  static String place(Request request, int index) {
+    if (!JSON_LINES.contains(request.mediaType())) {
+      return request.mediaType().equals(BATCH) ? "records[" + index + "]" : "the value";
+    }
+    String contentType = request.header("Content-Type").orElse("").strip();
+    Iterator<String> lines = BodyText.decode(request.body(), contentType).lines().iterator();
+    int number = 0;
+    for (int records = 0; records <= index; number++) {
+      records += lines.next().isBlank() ? 0 : 1;
+    }
+    return "line " + number;
+  }
+
   private static List<NewRecord> lines(String text, NewRecord defaults) {
     List<NewRecord> records = new ArrayList<>();
     Iterator<String> lines = text.lines().iterator();

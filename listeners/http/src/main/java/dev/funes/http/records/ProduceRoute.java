@@ -57,8 +57,12 @@ final class ProduceRoute implements Route.Handler {
     int keyless = ThreadLocalRandom.current().nextInt(topic.topic().partitionCount());
     PartitionBatches batches =
         PartitionBatches.of(records, topic.topic(), keyless, node.broker().limits());
-    return response(
-        topic.name(), records, batches.partitions(), Appends.write(topic, batches.batches()));
+    if (batches.batches().size() > 1) {
+      SchemaErrors.check(topic, records);
+    }
+    SortedMap<Integer, AppendResult> results =
+        SchemaErrors.locate(request, batches.partitions(), Appends.write(topic, batches.batches()));
+    return response(topic.name(), records, batches.partitions(), results);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class ReadRoute {
   private static final int SCANS_MAX = 16;
 
   private static final Duration SCAN_WAIT_MAX = Duration.ofSeconds(10);
+  private static final Duration DECODING_MAX = Duration.ofSeconds(10);
 
   private record NextOffset(String topic, int partition, long offset) {}
 
@@ -46,6 +48,7 @@ final class ReadRoute {
         "group",
         "filter",
         "truncate",
+        "decode",
         "cursor",
         "limit",
         "waitMillis",
@@ -53,7 +56,7 @@ final class ReadRoute {
     int limit = (int) request.queryLong("limit", 1, Page.RECORDS_MAX, LIMIT_DEFAULT);
     long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
-    RecordOptions options = RecordOptions.of(topic);
+    RecordOptions options = RecordOptions.of(topic, DECODING_MAX);
     Quotas.await(request, request.context().fetchThrottle());
     // Each attempt selects again, because retention may have deleted records in between.
     return request.call(
@@ -151,11 +154,16 @@ final class ReadRoute {
       while (records.isEmpty() && deadlineNanos - System.nanoTime() > 0) {
         Chunk chunk = follower.next(deadlineNanos - System.nanoTime());
         if (chunk != null) {
-          chunk.records().stream()
-              .limit(limit)
-              .forEach(record -> records.add(options.json(topic, chunk.partition(), record)));
+          Iterator<RecordJson> arrived = options.json(topic, chunk.partition(), chunk.records());
+          long bytes = 0;
+          while (records.size() < limit && bytes < Page.BYTES_MAX && arrived.hasNext()) {
+            records.add(arrived.next());
+            bytes += records.getLast().sizeBytes();
+          }
           long next =
-              chunk.records().size() > limit ? records.getLast().offset() + 1 : chunk.nextOffset();
+              chunk.records().size() > records.size()
+                  ? records.getLast().offset() + 1
+                  : chunk.nextOffset();
           follower.advance(chunk.partition(), next);
           more = next < chunk.endOffset();
         }

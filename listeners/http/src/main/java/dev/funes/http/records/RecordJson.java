@@ -1,6 +1,7 @@
 package dev.funes.http.records;
 
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.funes.proto.v1.DecodedValue;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.nio.ByteBuffer;
@@ -77,6 +78,25 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
     Map<String, Object> fields = of(topic, partition, plain, truncateBytes).fields();
     fields.put("queue", queue);
     return fields;
+  }
+
+  /** Adds the decoded value, or the reason that there is none. It changes the fields. */
+  RecordJson with(DecodedValue decoded, int truncateBytes) {
+    if (!decoded.hasJson()) {
+      fields.put("decodeProblem", decoded.getProblem());
+      return new RecordJson(
+          offset, timestampMillis, sizeBytes + decoded.getProblem().length(), fields);
+    }
+    byte[] json = decoded.getJsonBytes().toByteArray();
+    int size = put(fields, "decoded", json, truncateBytes == WHOLE ? json.length : truncateBytes);
+    fields.put("schemaId", decoded.getSchemaId());
+    if (truncateBytes != WHOLE) {
+      fields.put("decodedBytes", json.length);
+      if (json.length > truncateBytes) {
+        fields.put("truncated", true);
+      }
+    }
+    return new RecordJson(offset, timestampMillis, sizeBytes + size, fields);
   }
 
   /** Adds the bytes as text or as base64, and returns the size of that. */

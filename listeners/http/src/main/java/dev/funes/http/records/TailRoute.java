@@ -6,9 +6,9 @@ import dev.funes.http.web.Problem;
 import dev.funes.http.web.Request;
 import dev.funes.http.web.Response;
 import dev.funes.http.web.Route;
-import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,9 +35,10 @@ final class TailRoute implements Route.Handler {
 
   @Override
   public Response handle(Request request) {
-    request.allowQuery("partition", "from", "group", "filter", "truncate", "cursor", "isolation");
+    request.allowQuery(
+        "partition", "from", "group", "filter", "truncate", "decode", "cursor", "isolation");
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
-    RecordOptions options = RecordOptions.of(topic);
+    RecordOptions options = RecordOptions.of(topic, null);
     Selection selection = select(topic);
     followers.take(Duration.ZERO);
     return new Response.Events(
@@ -87,10 +88,12 @@ final class TailRoute implements Route.Handler {
       }
       boolean withIds = follower.partitionCount() <= RECORD_ID_PARTITIONS_MAX;
       long reported = -1;
-      for (LogRecord record : chunk.records()) {
+      Iterator<RecordJson> records = options.json(topic, chunk.partition(), chunk.records());
+      while (records.hasNext()) {
+        RecordJson record = records.next();
         follower.advance(chunk.partition(), record.offset() + 1);
         String id = withIds ? cursors.format(follower.cursor()) : null;
-        if (!events.send("record", id, options.json(topic, chunk.partition(), record).fields())) {
+        if (!events.send("record", id, record.fields())) {
           return;
         }
         reported = withIds ? record.offset() + 1 : -1;

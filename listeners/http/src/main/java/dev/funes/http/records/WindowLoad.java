@@ -4,8 +4,8 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.FetchResult;
 import dev.funes.http.web.Request;
-import dev.funes.record.LogRecord;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,10 +37,9 @@ final class WindowLoad {
         }
         sizeBytes -= window.sizeBytes();
         Chunk chunk = Chunk.of(topic, result);
-        for (LogRecord record : chunk.records()) {
-          if (!window.isComplete()) {
-            window.add(options.json(topic, partition, record));
-          }
+        Iterator<RecordJson> records = options.json(topic, partition, chunk.records());
+        while (!window.isComplete() && records.hasNext()) {
+          window.add(records.next());
         }
         window.reached(chunk.nextOffset());
         if (partition != first && sizeBytes + window.sizeBytes() > bytesMax) {

@@ -22,7 +22,10 @@ public final class SiteChecks {
   /** Throws {@link Problem} if the request may come from another site. */
   public void check(Route route, HttpHeaders headers) {
     boolean changes = !route.method().equals("GET");
-    if (changes || route.path().startsWith("/api/")) {
+    // Probes and scrapers use names that the node cannot know, and the console's files are public.
+    boolean forAnyHost =
+        route.isPublic() ? !route.path().startsWith("/api/") : route.path().equals("/metrics");
+    if (changes || !forAnyHost) {
       checkHost(headers.get("Host", ""));
     }
     if (changes) {

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ final class Exchange {
   private final HttpRequest head;
   private final ResponseWriter writer;
   private BooleanSupplier revoked = () -> false;
+  private Function<Problem, Response.Full> errors = Problem::response;
   private boolean isFullyRead;
   private boolean isOverLimit;
 
@@ -72,9 +74,10 @@ final class Exchange {
       return handle();
     } catch (RuntimeException | Error e) {
       Problem problem = Problem.of(e);
-      return problem.status() == 401
-          ? problem.withHeader("WWW-Authenticate", Credentials.challenge(head.headers())).response()
-          : problem.response();
+      return errors.apply(
+          problem.status() == 401
+              ? problem.withHeader("WWW-Authenticate", Credentials.challenge(head.headers()))
+              : problem);
     }
   }
 
@@ -91,6 +94,7 @@ final class Exchange {
     }
     Router.Match match = transport.router().match(head.method().name(), target.segments());
     Route route = match.route();
+    errors = route.errors();
     transport.sites().check(route, head.headers());
     Caller caller = admit(route);
     revoked = caller.revoked();

@@ -14,7 +14,8 @@ import java.util.zip.GZIPOutputStream;
 final class Gzip {
   private static final int BODY_BYTES_MIN = 1 << 10;
   private static final int BUFFER_BYTES = 8 << 10;
-  private static final Pattern TEXT = Pattern.compile("text/.*|application/json.*|image/svg.*");
+  private static final Pattern TEXT =
+      Pattern.compile("text/.*|application/(vnd.schemaregistry.*\\+)?json.*|image/svg.*");
 
   /** A weight of 0 means "not acceptable". */
   private static final Pattern ACCEPTED = Pattern.compile("(?i)gzip(;q=[0.]*+[1-9][0-9.]*+)?");

@@ -76,13 +76,31 @@ public final class Problem extends RuntimeException {
     return status;
   }
 
+  public String code() {
+    return code;
+  }
+
+  /** Empty if no field is at fault. */
+  public String field() {
+    return field;
+  }
+
+  /** One printable line. */
+  public String detail() {
+    return printable(String.valueOf(getMessage()));
+  }
+
+  public Map<String, String> headers() {
+    return headers;
+  }
+
   /** The members of the problem document. */
   public Map<String, Object> document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("type", "urn:funes:problem:" + code.toLowerCase(Locale.ROOT).replace('_', '-'));
     document.put("title", title());
     document.put("status", status);
-    document.put("detail", printable(String.valueOf(getMessage())));
+    document.put("detail", detail());
     document.put("code", code);
     if (!field.isEmpty()) {
       document.put("field", printable(field));

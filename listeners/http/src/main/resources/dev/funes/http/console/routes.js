@@ -8,6 +8,7 @@ export const navigation = [
   { label: "Groups", path: "/groups", icon: "group", sections: ["groups"] },
   { label: "Queues", path: "/queues", icon: "queue", sections: ["queues"] },
   { label: "Exchanges", path: "/exchanges", icon: "exchange", sections: ["exchanges"] },
+  { label: "Schemas", path: "/schemas", icon: "schema", sections: ["schemas"] },
   { label: "Transactions", path: "/transactions", icon: "transaction", sections: ["transactions"] },
 ];
 
@@ -23,5 +24,7 @@ export const routes = [
   { path: "/queues/:name", tabs: true, load: () => import("./queues/page.js") },
   { path: "/exchanges", load: () => import("./exchanges/list.js") },
   { path: "/exchanges/:name", load: () => import("./exchanges/page.js") },
+  { path: "/schemas", load: () => import("./schemas/list.js") },
+  { path: "/schemas/:name", load: () => import("./schemas/subject.js") },
   { path: "/transactions", load: () => import("./transactions/list.js") },
 ];

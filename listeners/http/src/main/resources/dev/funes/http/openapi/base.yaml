@@ -6,6 +6,7 @@ info:
     Any node serves every route. Times are milliseconds since 1970-01-01 UTC, and unknown values are null. Unknown query
     parameters and body fields are rejected. A request body has at most 4 MiB. Errors are problem documents (RFC 9457).
     Responses may gain fields. With security on, a response omits the topics and groups that the principal may not describe.
+    The routes with the tag registry follow Confluent's Schema Registry instead: they ignore unknown input and have their own errors.
 servers:
   - url: /
 security:

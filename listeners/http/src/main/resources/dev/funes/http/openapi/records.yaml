@@ -84,6 +84,7 @@ paths:
         - $ref: '#/components/parameters/RecordsGroup'
         - $ref: '#/components/parameters/RecordsFilter'
         - $ref: '#/components/parameters/RecordsTruncate'
+        - $ref: '#/components/parameters/RecordsDecode'
         - $ref: '#/components/parameters/RecordsIsolation'
         - $ref: '#/components/parameters/RecordsCursor'
         - name: limit
@@ -126,6 +127,7 @@ paths:
         - $ref: '#/components/parameters/RecordsGroup'
         - $ref: '#/components/parameters/RecordsFilter'
         - $ref: '#/components/parameters/RecordsTruncate'
+        - $ref: '#/components/parameters/RecordsDecode'
         - $ref: '#/components/parameters/RecordsIsolation'
         - $ref: '#/components/parameters/RecordsCursor'
         - name: Last-Event-ID
@@ -182,6 +184,11 @@ components:
       in: query
       description: Returns at most this many bytes of each key, value and header value, and adds `keyBytes`, `valueBytes` and `truncated` to each record.
       schema: {type: integer, minimum: 0}
+    RecordsDecode:
+      name: decode
+      in: query
+      description: Adds `decoded` and `schemaId`, or `decodeProblem`, to each record that has a value. Needs DESCRIBE on the topic's subject.
+      schema: {type: boolean, default: false}
     RecordsIsolation:
       name: isolation
       in: query
@@ -233,7 +240,11 @@ components:
         headers: {type: array, items: {$ref: '#/components/schemas/RecordHeader'}}
         keyBytes: {type: integer, description: Only with `truncate`. The size of the whole key.}
         valueBytes: {type: integer, description: Only with `truncate`. The size of the whole value.}
-        truncated: {type: boolean, description: 'Only with `truncate`. True if the key, the value or a header value was shortened.'}
+        truncated: {type: boolean, description: 'Only with `truncate`. True if the key, the value, the decoded value or a header value was shortened.'}
+        decoded: {type: string, description: Only with `decode`. The value as JSON text.}
+        decodedBytes: {type: integer, description: Only with `decode` and `truncate`. The size of the whole JSON text.}
+        schemaId: {type: integer, description: Only with `decode`. The schema that decoded the value.}
+        decodeProblem: {type: string, description: Only with `decode`. Why the value could not be decoded.}
     RecordPage:
       type: object
       required: [records, more, cursor, scanned]

@@ -114,7 +114,7 @@ components:
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
     Topic:
       type: object
-      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups, leaderlessPartitionCount, configs]
+      required: [name, id, partitionCount, cleanupPolicy, sizeBytes, recordCount, rates, groups, leaderlessPartitionCount, configs, schema]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: A re-created topic has another id.}
@@ -126,6 +126,14 @@ components:
         groups: {type: array, items: {$ref: "#/components/schemas/TopicGroup"}, description: "The groups that read the topic, the largest lag first."}
         leaderlessPartitionCount: {type: integer, description: The partitions for which this node knows no leader.}
         configs: {type: array, items: {$ref: "#/components/schemas/TopicConfig"}, description: "The configs that have an effect, and any others that are set. Ordered by name. Empty without DESCRIBE_CONFIGS on the topic."}
+        schema: {oneOf: [{$ref: "#/components/schemas/TopicSchema"}, {type: "null"}]}
+    TopicSchema:
+      type: object
+      description: What the values of a topic must match. The configs schema.subject and schema.mode set it.
+      required: [subject, mode]
+      properties:
+        subject: {type: string}
+        mode: {type: string, enum: [framed, plain], description: "A framed value starts with a zero byte and the id of a version. A plain value matches the latest version."}
     TopicGroup:
       type: object
       description: The lag of one consumer group on this topic.

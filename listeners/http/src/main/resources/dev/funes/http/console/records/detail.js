@@ -11,7 +11,7 @@ import { notice } from "../ui/states.js";
 import { toastError } from "../ui/toast.js";
 import { formatsOf, formatted, inline, visible } from "./content.js";
 import { toHex } from "./format/bytes.js";
-import { bytesOf, downloadUrl, keyOf, loadRecord, recordsPath, valueOf } from "./record.js";
+import { bytesOf, decodeOf, downloadUrl, keyOf, loadRecord, recordsPath, valueOf } from "./record.js";
 
 /** @import { Format } from "./content.js" */
 /** @import { Content } from "./record.js" */
@@ -43,7 +43,7 @@ export class RecordDetail {
 
   view() {
     return (this.#view ??= html`<div class="record-detail">
-      <section aria-label="Value">${this.#value()}</section>
+      <section aria-label="Value">${decoded(this.#record)} ${this.#value()}</section>
       <div class="stack">${this.#facts()} ${headers(this.#record.headers)} ${this.#actions()}</div>
     </div>`);
   }
@@ -113,11 +113,28 @@ export class RecordDetail {
     const again = () => loadRecord(this.#record).then(this.#produceAgain, toastError);
     return html`<div class="row">
       <button type="button" class="button small" @click=${again}>${icon("send")} Produce again</button>
-      <a class="button small" href=${href(recordsPath(topic), { partition, from: offset, expand: true })}
+      <a
+        class="button small"
+        href=${href(recordsPath(topic), { partition, from: offset, expand: true, decode: decodeOf(this.#record) })}
         >Read from here</a
       >
     </div>`;
   }
+}
+
+/** @param {Api.Record} record */
+function decoded({ decoded: json, decodedBytes = 0, schemaId, decodeProblem }) {
+  if (decodeProblem) return notice("warning", ["The value cannot be decoded: ", visible(decodeProblem)]);
+  if (json === undefined) return nothing;
+  const shownBytes = bytesOf(json).length;
+  const isPrefix = shownBytes < decodedBytes;
+  return html`<div class="row">
+      <h3>Decoded</h3>
+      <span class="muted record-size">with schema id ${schemaId}</span>
+      ${isPrefix ? nothing : copyButton("Copy the decoded value", () => json)}
+    </div>
+    <pre class="record-value" tabindex="0">${formatted(json, "JSON", isPrefix)}</pre>
+    ${isPrefix ? html`<p class="muted">Showing the first ${bytes(shownBytes)} of ${bytes(decodedBytes)}.</p>` : nothing}`;
 }
 
 /** @param {Api.RecordHeader[]} all */

@@ -1,4 +1,4 @@
-// The Records tab of a topic. The address holds the selection: partition, from, filter and live.
+// The Records tab of a topic. The address holds the selection: partition, from, filter, decode and live.
 import { href } from "../app/location.js";
 import { redraw } from "../app/redraw.js";
 import { html } from "../lib.js";
@@ -66,6 +66,15 @@ export default function recordsTab(page) {
       <button
         type="button"
         class="button"
+        title="Show values as JSON, using their schemas"
+        aria-pressed=${Boolean(selection.decode)}
+        @click=${() => page.setQuery({ decode: selection.decode ? null : true })}
+      >
+        ${icon("schema")} Decode
+      </button>
+      <button
+        type="button"
+        class="button"
         aria-pressed=${live}
         @click=${() => page.setQuery({ ...toolbar.typed(), live: live ? null : true, from: null, expand: null })}
       >
@@ -83,8 +92,11 @@ export default function recordsTab(page) {
   };
 }
 
-/** @param {URLSearchParams} query */
+/**
+ * @param {URLSearchParams} query
+ * @returns {import("./pages.js").Selection}
+ */
 function selectionOf(query) {
   const [partition, from, filter] = ["partition", "from", "filter"].map((name) => query.get(name) ?? "");
-  return { partition, from, filter };
+  return { partition, from, filter, decode: query.has("decode") || undefined };
 }

@@ -6,7 +6,10 @@ import { PREVIEW_BYTES, recordsPath } from "./record.js";
 /** @import { ApiError } from "../app/api.js" */
 /** @import { Query } from "../app/location.js" */
 
-/** @typedef {{partition: string, from: string, filter: string}} Selection An empty `from` selects the newest records. */
+/**
+ * @typedef {{partition: string, from: string, filter: string, decode?: true | undefined}} Selection
+ * An empty `from` selects the newest records.
+ */
 
 const PAGE_RECORDS = 50;
 const RETRY_MILLIS = 2000;
@@ -52,7 +55,7 @@ export class RecordPages {
   error;
 
   #topic;
-  #filter;
+  #query;
   #closed;
   #ahead;
   #behind;
@@ -63,9 +66,9 @@ export class RecordPages {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, from, filter }, closed) {
+  constructor(topic, { partition, from, filter, decode }, closed) {
     this.#topic = topic;
-    this.#filter = filter;
+    this.#query = { filter, decode };
     this.#closed = closed;
     this.newestFirst = from === "";
     this.#ahead = new Scan({ partition, from, order: this.newestFirst ? "newest" : "oldest" });
@@ -111,7 +114,7 @@ export class RecordPages {
     this.error = undefined;
     try {
       for (let i = 0; i < REQUESTS_PER_STEP && this.unfinished; i++) {
-        const query = { filter: this.#filter, limit: PAGE_RECORDS - this.records.length };
+        const query = { ...this.#query, limit: PAGE_RECORDS - this.records.length };
         await this.#scanOf(this.index).read(this.#topic, query, signal);
         redraw();
       }

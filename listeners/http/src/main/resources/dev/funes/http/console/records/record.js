@@ -26,6 +26,12 @@ export const keyOf = (record) => (record.key_base64 ? fromBase64(record.key_base
  */
 export const valueOf = (owner) => (owner.value_base64 ? fromBase64(owner.value_base64) : (owner.value ?? null));
 
+/**
+ * The parameter `decode` of the request that returned a record.
+ * @param {Api.Record} record
+ */
+export const decodeOf = (record) => "decoded" in record || "decodeProblem" in record || undefined;
+
 /** @param {Content} content */
 export const bytesOf = (content) => (content instanceof Uint8Array ? content : new TextEncoder().encode(content ?? ""));
 
@@ -42,8 +48,9 @@ export const downloadUrl = ({ topic, partition, offset }) =>
 export async function loadRecord(record, truncate) {
   if (!record.truncated) return record;
   const { topic, partition, offset } = record;
+  const query = { partition, from: offset, until: offset + 1, truncate, decode: decodeOf(record) };
   /** @type {Api.RecordPage} */
-  const { records } = await get(recordsPath(topic), { partition, from: offset, until: offset + 1, truncate });
+  const { records } = await get(recordsPath(topic), query);
   if (records[0]?.offset !== offset) throw new Error(`the record at offset ${offset} has been deleted`);
   return records[0];
 }

@@ -84,7 +84,7 @@ export class RecordTable {
         <td class="record-partition numeric">${partition}</td>
         <td class="record-offset numeric">${offset}</td>
         <td class="record-key mono">${inline(keyOf(record), "null")}</td>
-        <td class="record-preview mono">${inline(value, "tombstone")}</td>
+        <td class="record-preview mono">${inline(record.decoded ?? value, "tombstone")}</td>
         <td class="record-bytes numeric muted">${value === null ? UNKNOWN : bytes(record.valueBytes)}</td>
       </tr>
       ${

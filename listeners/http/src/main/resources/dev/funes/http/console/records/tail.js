@@ -33,9 +33,9 @@ export class Tail {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, filter }, closed) {
+  constructor(topic, { partition, filter, decode }, closed) {
     this.#topic = topic;
-    this.#query = { partition, filter, truncate: PREVIEW_BYTES };
+    this.#query = { partition, filter, decode, truncate: PREVIEW_BYTES };
     this.#closed = closed;
     const timer = setInterval(() => this.waiting > 0 && this.#show(), SHOW_MILLIS);
     closed.addEventListener("abort", () => clearInterval(timer));

@@ -3,6 +3,7 @@ import { navigate, path } from "../app/location.js";
 import { html, nothing } from "../lib.js";
 import { queuesTab } from "../queues/list.js";
 import records from "../records/page.js";
+import { schemaTab } from "../schemas/topic.js";
 import { confirmAction } from "../ui/dialog.js";
 import { bytes, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -41,6 +42,8 @@ export default function topicPage(page) {
     return () => show(topic, (data) => groupsCard(data, list));
   };
   /** @type {PageFunction} */
+  const topicSchemaTab = (tab) => schemaTab(tab, topic);
+  /** @type {PageFunction} */
   const settingsTab = (tab) => () => show(topic, (data) => settings(tab, data));
 
   return () => {
@@ -57,6 +60,7 @@ export default function topicPage(page) {
       { path: "partitions", label: "Partitions", count: data?.partitionCount, start: partitionsTab },
       { path: "groups", label: "Groups", count: data?.groups.length, start: groupsTab },
       { path: "queues", label: "Queues", count: queues.data?.total, start: queuesTab },
+      { path: "schema", label: "Schema", start: topicSchemaTab },
       { path: "settings", label: "Settings", start: settingsTab },
     ];
     const content =

@@ -26,7 +26,8 @@ export function settings(page, { configs, cleanupPolicy }) {
     { title: "Configs" },
     table({
       label: "Configs",
-      rows: configs.toSorted((a, b) => rank(a) - rank(b)),
+      // The Schema tab has the others.
+      rows: configs.filter(({ name }) => !name.startsWith("schema.")).toSorted((a, b) => rank(a) - rank(b)),
       key: (config) => config.name,
       columns: [
         {

@@ -1,0 +1,86 @@
+package dev.funes.http.records;
+
+import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
+import dev.funes.http.web.Request;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reports a value that does not match its topic's schema by its place in the request. */
+final class SchemaErrors {
+  private static final int CHECK_SECONDS_MAX = 10;
+  private static final Pattern BATCH_FIELD = Pattern.compile("records\\[([0-9]{1,9})]");
+  private static final String MISMATCH = " does not match ";
+
+  private SchemaErrors() {}
+
+  /**
+   * Throws if a value is invalid. A leader checks only its own batch, so a request for several
+   * partitions would otherwise be written in part.
+   */
+  static void check(TopicAccess topic, List<NewRecord> records) {
+    if (topic.topic().schemaSubject() == null) {
+      return;
+    }
+    Request request = topic.request();
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHECK_SECONDS_MAX);
+    for (int i = 0; i < records.size(); i++) {
+      if (System.nanoTime() - deadlineNanos > 0) {
+        String message =
+            "validating the records took more than %d s; send fewer".formatted(CHECK_SECONDS_MAX);
+        throw new BrokerException(
+            Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "body", message, CHECK_SECONDS_MAX));
+      }
+      byte[] value = records.get(i).value();
+      try {
+        request.call(() -> topic.broker().schemaCheck().message(topic.topic(), value));
+      } catch (BrokerException e) {
+        throw e.error().code() == ErrorCode.INVALID_RECORD
+            ? new BrokerException(at(request, i, e.error()))
+            : e;
+      }
+    }
+  }
+
+  /**
+   * Replaces the index within a partition's batch in the leaders' errors.
+   *
+   * @param partitions the partition of each record
+   */
+  static SortedMap<Integer, AppendResult> locate(
+      Request request, List<Integer> partitions, SortedMap<Integer, AppendResult> results) {
+    SortedMap<Integer, AppendResult> located = new TreeMap<>(results);
+    results.forEach(
+        (partition, result) -> {
+          if (result instanceof AppendResult.Failed(BrokerError error, var _)
+              && error.code() == ErrorCode.INVALID_RECORD) {
+            Matcher field = BATCH_FIELD.matcher(error.field());
+            if (field.matches()) {
+              IntStream.range(0, partitions.size())
+                  .filter(i -> partitions.get(i).equals(partition))
+                  .skip(Integer.parseInt(field.group(1)))
+                  .findFirst()
+                  .ifPresent(
+                      i -> located.put(partition, new AppendResult.Failed(at(request, i, error))));
+            }
+          }
+        });
+    return located;
+  }
+
+  private static BrokerError at(Request request, int index, BrokerError error) {
+    String place = Bodies.place(request, index);
+    int start = error.message().indexOf(MISMATCH);
+    String rest = start < 0 ? ": " + error.message() : error.message().substring(start);
+    return Errors.of(error.code(), place + rest)
+        .withField(request.mediaType().equals(Bodies.BATCH) ? place : "body");
+  }
+}

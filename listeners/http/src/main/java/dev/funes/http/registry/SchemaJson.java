@@ -1,0 +1,68 @@
+package dev.funes.http.registry;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.funes.http.web.Json;
+import dev.funes.http.web.Response;
+import dev.funes.proto.v1.Schema;
+import dev.funes.proto.v1.SchemaType;
+import dev.funes.proto.v1.SubjectVersion;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A schema in a response. Older clients reject fields that they do not know, so the type Avro and
+ * an empty list of references are left out, as Confluent's registry does.
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+record SchemaJson(
+    @Nullable String subject,
+    @Nullable Integer version,
+    @Nullable Integer id,
+    @Nullable String schemaType,
+    List<Reference> references,
+    String schema) {
+
+  record Reference(String name, String subject, int version) {}
+
+  static SchemaJson of(Schema schema) {
+    return new SchemaJson(null, null, null, type(schema), references(schema), schema.getText());
+  }
+
+  static SchemaJson of(SubjectVersion version, Schema schema) {
+    return new SchemaJson(
+        version.getSubject(),
+        version.getVersion(),
+        version.getId(),
+        type(schema),
+        references(schema),
+        schema.getText());
+  }
+
+  /** The schema itself, which is JSON only for Avro and JSON Schema. */
+  static Response text(Schema schema) {
+    boolean isJson =
+        schema.getType() == SchemaType.SCHEMA_TYPE_AVRO
+            || schema.getType() == SchemaType.SCHEMA_TYPE_JSON;
+    return Response.of(
+        200,
+        isJson ? RegistryRoutes.MEDIA_TYPE : "text/plain; charset=utf-8",
+        schema.getText().getBytes(StandardCharsets.UTF_8));
+  }
+
+  int sizeBytes() {
+    return Json.write(this).length;
+  }
+
+  private static @Nullable String type(Schema schema) {
+    return schema.getType() == SchemaType.SCHEMA_TYPE_AVRO
+        ? null
+        : schema.getType().name().replace("SCHEMA_TYPE_", "");
+  }
+
+  private static List<Reference> references(Schema schema) {
+    return schema.getReferencesList().stream()
+        .map(each -> new Reference(each.getName(), each.getSubject(), each.getVersion()))
+        .toList();
+  }
+}

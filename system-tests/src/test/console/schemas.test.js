@@ -1,0 +1,63 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { diff } from "../../../../listeners/http/src/main/resources/dev/funes/http/console/schemas/diff.js";
+import { eventually, pageTest } from "./harness/index.js";
+
+const MARKUP = "<img src=x onerror=alert(1)>/?#%";
+const SUBJECT = `ui-${MARKUP}`;
+
+async function register(cluster, fields) {
+  const body = JSON.stringify({ schema: JSON.stringify({ type: "record", name: "Note", fields }) });
+  return eventually(async () => {
+    const url = `${cluster.url()}/subjects/${encodeURIComponent(SUBJECT)}/versions`;
+    const response = await fetch(url, { method: "POST", body });
+    assert.equal(response.status, 200);
+    return (await response.json()).id;
+  });
+}
+
+test("a difference has the fewest changes, and always contains both texts", () => {
+  const signs = { same: "", added: "+", removed: "-" };
+  const compare = (before, after) => diff(before, after).map(({ kind, text }) => signs[kind] + text);
+  assert.deepEqual(compare([..."abcde"], [..."axcdye"]), ["a", "-b", "+x", "c", "d", "+y", "e"]);
+  assert.deepEqual(compare(["a"], ["a,", "b"]), ["a,", "+b"]);
+  assert.deepEqual(compare([..."aab"], [..."ab"]), ["a", "-a", "b"]);
+
+  const before = Array.from({ length: 5000 }, (_, i) => String(i));
+  const lines = diff(before, before.toReversed());
+  const without = (other) => lines.filter(({ kind }) => kind !== other).map(({ text }) => text);
+  assert.deepEqual([without("added"), without("removed")], [before, before.toReversed()]);
+});
+
+pageTest("a subject shows its versions, and its topic decodes records", async ({ page, cluster, open }) => {
+  const text = { name: "text", type: "string" };
+  const id = await register(cluster, [text]);
+  await register(cluster, [text, { name: "author", type: "string", default: MARKUP }]);
+  await cluster.api("POST", "/topics", { name: "ui-notes" });
+  const value = Buffer.concat([Buffer.of(0, 0, 0, 0, id, MARKUP.length * 2), Buffer.from(MARKUP)]);
+  await cluster.api("POST", "/topics/ui-notes/records", value);
+  const schema = page.getByRole("region", { name: "Schema", exact: true });
+
+  await open("/topics/ui-notes/schema");
+  await page.getByRole("button", { name: "Set schema" }).click();
+  await page.getByRole("dialog").getByLabel("Subject", { exact: true }).fill(SUBJECT);
+  await page.getByRole("button", { name: "Save" }).click();
+  await schema.getByText(MARKUP).waitFor();
+
+  await page.getByRole("link", { name: "Schemas" }).click();
+  await page.getByRole("table", { name: "Subjects" }).getByRole("link", { name: SUBJECT }).click();
+  await page.getByRole("heading", { name: SUBJECT }).waitFor();
+  await page.getByLabel("Compare with").selectOption("1");
+  await schema.getByText("5 lines added, 0 removed").waitFor();
+  await schema.locator("ins", { hasText: MARKUP }).waitFor();
+  await page.getByLabel("Version", { exact: true }).selectOption("1");
+  await schema.getByText(`Avro, id ${id}`).waitFor();
+  assert.doesNotMatch(await schema.locator("pre").textContent(), /author/);
+
+  await page.getByRole("link", { name: "ui-notes" }).click();
+  await page.getByRole("link", { name: "Records", exact: true }).click();
+  await page.getByRole("button", { name: "Decode" }).click();
+  await page.getByText(`{"text":"${MARKUP}"}`).click();
+  await page.getByText(`with schema id ${id}`).waitFor();
+  assert.equal(await page.locator("main img").count(), 0);
+});
