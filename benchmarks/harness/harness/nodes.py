@@ -68,7 +68,7 @@ def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
         config = home / "cluster.yaml"
         config.write_text(
             f"cluster: bench\ndata: {home}/data/node-{{id}}\n"
-            f"raft-log-keep-bytes: {1 << 29}\nconnections-max: 12000\nnodes:\n"
+            f"raft-log-keep-bytes: {1 << 29}\nlimits: {{connections-max: 12000}}\nnodes:\n"
             + "".join(
                 f"  - {{id: {i}, host: 127.0.0.1, port: {base + i}, raft-port: {base + 10 + i},"
                 f" {listener}-port: {base + 5 + i}}}\n"
