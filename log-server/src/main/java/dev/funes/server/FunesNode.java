@@ -4,6 +4,7 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.metrics.NodeMeters;
 import dev.funes.broker.metrics.NodeRegistry;
+import dev.funes.broker.node.BrokerParts;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.cluster.NodeEndpoint;
@@ -132,16 +133,17 @@ public final class FunesNode implements AutoCloseable {
       }
       broker =
           new LocalBroker(
-              replica,
-              registry,
-              brokerLimits(config.limits()),
-              security,
-              securityStatus,
-              config.listeners(),
-              new GrpcPeerNetwork(replica, dialer),
-              InstantSource.system(),
-              identity.initialFeatureLevel(),
-              config.initialRebalanceDelayMillis());
+              new BrokerParts(
+                  replica,
+                  registry,
+                  brokerLimits(config.limits()),
+                  security,
+                  securityStatus,
+                  config.listeners(),
+                  new GrpcPeerNetwork(replica, dialer),
+                  InstantSource.system(),
+                  identity.initialFeatureLevel(),
+                  config.initialRebalanceDelayMillis()));
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
           List.of(replica, dialer, config.apiAddresses(), config.limits(), config.autoCreation()));

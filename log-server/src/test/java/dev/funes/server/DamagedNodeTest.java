@@ -99,7 +99,7 @@ class DamagedNodeTest {
   private void assertWholeAndEqual() {
     Replica healed = cluster.node(DAMAGED).replica();
     for (RaftGroupId group : healed.placement().raftGroups()) {
-      Movement movement = cluster.node(DAMAGED).replica().movement(group);
+      Movement movement = cluster.node(DAMAGED).replica().voters().movement(group);
       assertThat(Set.copyOf(movement.voters()))
           .as("voters of raft group %s", group)
           .isEqualTo(Set.copyOf(healed.placement().replicas(group)));

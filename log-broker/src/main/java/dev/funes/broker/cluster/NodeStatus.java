@@ -139,7 +139,7 @@ final class NodeStatus {
    * knows of.
    */
   private RaftGroup raftGroup(RaftGroupId group) {
-    Movement movement = replica.movement(group);
+    Movement movement = replica.voters().movement(group);
     RaftGroup.Builder described =
         RaftGroup.newBuilder().setRaftGroup(group.value()).setState(movement.doing());
     RaftGroupStatus status;
@@ -158,7 +158,7 @@ final class NodeStatus {
       here.setStall(stalls.own());
     }
     stalls.followers().forEach((node, why) -> described.putStalledFollowers(node.value(), why));
-    CopyProgress copying = replica.copying(group);
+    CopyProgress copying = replica.checkpoints().copying(group);
     if (copying != null) {
       here.setCopying(
           CheckpointCopy.newBuilder()

@@ -107,14 +107,14 @@ final class ProducerIds {
   /** Below feature level SECURITY, ids have no owner. Only super-users can write then. */
   private CompletableFuture<ProducerIdOutcome> propose(Principal principal) {
     if (principal.isUnrestricted()) {
-      return replica.allocateProducerId();
+      return replica.metadata().allocateProducerId();
     }
     CompletableFuture<?> current = storesOwners() ? ALLOWED : barriers.view();
     return current.thenCompose(
         _ ->
             storesOwners()
                 ? replica.metadata().allocateProducerId(principal.name())
-                : replica.allocateProducerId());
+                : replica.metadata().allocateProducerId());
   }
 
   private boolean storesOwners() {

@@ -99,7 +99,7 @@ final class TopicProposals {
 
   CompletableFuture<TopicOutcome> delete(String name, long topicId) {
     if (topicId == 0) {
-      return replica.deleteTopic(name);
+      return replica.metadata().deleteTopic(name);
     }
     return current(name)
         .thenCompose(
@@ -109,7 +109,7 @@ final class TopicProposals {
               }
               return isUpgraded()
                   ? replica.metadata().deleteTopic(name, topicId)
-                  : replica.deleteTopic(name);
+                  : replica.metadata().deleteTopic(name);
             });
   }
 
@@ -117,7 +117,9 @@ final class TopicProposals {
     Map<String, String> given = ConfigRequests.of(request, topic);
     return isUpgraded()
         ? configure(topic, new ConfigRequests.Changes(given, List.of()), false)
-        : replica.alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
+        : replica
+            .metadata()
+            .alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
   }
 
   /** The same values are accepted as configs below this level, because Kafka's tools need that. */

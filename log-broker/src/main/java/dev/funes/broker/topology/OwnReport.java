@@ -64,7 +64,7 @@ final class OwnReport {
   private LedRaftGroup led(RaftGroupStatus status) {
     LedRaftGroup.Builder led =
         LedRaftGroup.newBuilder().setRaftGroup(status.group().value()).setTerm(status.term());
-    for (NodeId voter : replica.movement(status.group()).voters()) {
+    for (NodeId voter : replica.voters().movement(status.group()).voters()) {
       led.addVoters(voter.value());
       if (voter.equals(replica.self()) || status.keepsUp(voter, SILENT_MILLIS_MAX)) {
         led.addInSync(voter.value());

@@ -13,10 +13,6 @@ import dev.funes.log.PartitionLog;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
-import dev.funes.replication.checkpoint.CheckpointListing;
-import dev.funes.replication.checkpoint.CheckpointReader;
-import dev.funes.replication.checkpoint.CopyProgress;
-import dev.funes.replication.checkpoint.RemoteCheckpoints;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Outcome;
@@ -28,12 +24,8 @@ import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.DiskReserve.Shortage;
-import dev.funes.replication.membership.Movement;
-import dev.funes.replication.membership.ReplicaPeers;
-import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
-import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.stall.Stalls;
@@ -173,21 +165,6 @@ public final class Replica implements AutoCloseable {
         : metadata().changeCatalog(change);
   }
 
-  /** See {@link MetadataGroup#alterTopic}. */
-  public CompletableFuture<TopicOutcome> alterTopic(String name, LogSettings settings) {
-    return parts.metadata().alterTopic(name, settings);
-  }
-
-  /** See {@link MetadataGroup#deleteTopic}. */
-  public CompletableFuture<TopicOutcome> deleteTopic(String name) {
-    return parts.metadata().deleteTopic(name);
-  }
-
-  /** See {@link MetadataGroup#allocateProducerId}. */
-  public CompletableFuture<ProducerIdOutcome> allocateProducerId() {
-    return parts.metadata().allocateProducerId();
-  }
-
   /**
    * Appends one validated batch. Its bytes are not copied, and must never change again. At once
    * {@link NotLeader} with a known outcome when this node does not lead the partition, and {@link
@@ -297,22 +274,17 @@ public final class Replica implements AutoCloseable {
     return parts.raft().status(id);
   }
 
-  /**
-   * How to reach the checkpoints of other nodes. Before it is called, a replica that no Raft log
-   * can bring up to date waits.
-   */
-  public void copyCheckpointsFrom(RemoteCheckpoints others) {
-    parts.catchUp().readFrom(others);
-  }
-
-  /** The copy of a raft group's checkpoint that is under way here; null when none is. */
-  public @Nullable CopyProgress copying(RaftGroupId id) {
-    return parts.copying(id);
-  }
-
   /** The replicas of a raft group that have work to do and make no progress. */
   public Stalls stalls(RaftGroupId id) {
     return parts.stalls(id);
+  }
+
+  public ReplicaCheckpoints checkpoints() {
+    return new ReplicaCheckpoints(parts);
+  }
+
+  public ReplicaVoters voters() {
+    return new ReplicaVoters(parts);
   }
 
   public ReplicaMonitor monitor() {
@@ -321,31 +293,6 @@ public final class Replica implements AutoCloseable {
 
   ReplicaParts parts() {
     return parts;
-  }
-
-  /**
-   * The newest checkpoint of a raft group here, which is then kept for a minute, and for another
-   * one after each reading of its files; null when there is none. Reads files.
-   */
-  public @Nullable CheckpointListing checkpoint(RaftGroupId id) throws IOException {
-    DataGroup group = parts.dataGroup(id);
-    return id.isMetadata()
-        ? parts.metadata().groupState().snapshot()
-        : group == null ? null : group.groupState().checkpointer().pin();
-  }
-
-  /**
-   * Opens a file of a checkpoint that is kept, from a position on.
-   *
-   * @throws IOException also when it is not kept any more
-   */
-  public CheckpointReader openCheckpoint(RaftGroupId id, long index, String file, long position)
-      throws IOException {
-    DataGroup group = parts.dataGroup(id);
-    if (group == null) {
-      throw new IOException("raft group " + id + " has no replica on this node");
-    }
-    return group.groupState().checkpointer().open(index, file, position);
   }
 
   /** Asks another replica of a raft group that this node leads to lead it. */
@@ -383,30 +330,6 @@ public final class Replica implements AutoCloseable {
   /** Compacts the partitions that this node leads, and reports their progress. */
   public Compactor compactor() {
     return compactor;
-  }
-
-  /**
-   * Lets this replica ask the others. Until then it comes to no raft group that has voters, and one
-   * whose replica was damaged stays away.
-   */
-  public void connect(ReplicaPeers peers) {
-    parts.connect(peers);
-  }
-
-  /**
-   * Makes sure that a raft group, which this node leads, does not count on the replica of a node:
-   * it is removed from the voters unless that is so.
-   *
-   * @param onlyAsk changes nothing
-   */
-  public CompletableFuture<VoterRemovalOutcome> forget(
-      RaftGroupId id, NodeId lost, boolean onlyAsk) {
-    return parts.forget(id, lost, onlyAsk);
-  }
-
-  /** The voters of a raft group, and what is being done about them. */
-  public Movement movement(RaftGroupId id) {
-    return parts.movement(id);
   }
 
   /** Before it is closed: has others lead what it leads, as far as that works within a second. */

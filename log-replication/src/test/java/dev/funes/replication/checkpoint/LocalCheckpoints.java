@@ -40,7 +40,7 @@ public final class LocalCheckpoints implements RemoteCheckpoints {
   @Override
   public @Nullable CheckpointListing describe(NodeId node, RaftGroupId group) throws IOException {
     described.add(group);
-    return node(node).checkpoint(group);
+    return node(node).checkpoints().newest(group);
   }
 
   @Override
@@ -48,7 +48,7 @@ public final class LocalCheckpoints implements RemoteCheckpoints {
       NodeId node, RaftGroupId group, long index, String name, long position, Sink sink)
       throws IOException {
     reads.add(group + " " + name + " from " + position);
-    try (CheckpointReader reader = node(node).openCheckpoint(group, index, name, position)) {
+    try (CheckpointReader reader = node(node).checkpoints().open(group, index, name, position)) {
       for (ByteBuffer bytes = reader.next(PIECE_BYTES);
           bytes != null;
           bytes = reader.next(PIECE_BYTES)) {

@@ -160,7 +160,7 @@ class MembershipTest {
             () -> {
               for (Replica replica : trio.replicas().values()) {
                 if (replica.self().equals(replica.leader(group))) {
-                  Movement now = replica.movement(group);
+                  Movement now = replica.voters().movement(group);
                   return now.settled()
                       && now.doing().isEmpty()
                       && Set.copyOf(now.voters())

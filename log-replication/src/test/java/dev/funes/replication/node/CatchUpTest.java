@@ -266,7 +266,7 @@ class CatchUpTest {
   /** Of the copy that has come furthest: two may run, and what halts them counts for both. */
   private static CopyProgress progress(Replica replica) {
     return replica.dataGroups().stream()
-        .map(group -> replica.copying(group.id()))
+        .map(group -> replica.checkpoints().copying(group.id()))
         .filter(progress -> progress != null && progress.totalBytes() > 0)
         .max(Comparator.comparingLong(CopyProgress::doneBytes))
         .orElseThrow(() -> new AssertionError("nothing is copied"));
@@ -274,7 +274,7 @@ class CatchUpTest {
 
   private static RaftGroupId halted(Replica replica, ReplicaTrio trio, Topic topic) {
     RaftGroupId first = trio.raftGroupOf(topic, 0);
-    return replica.copying(first) != null ? first : trio.raftGroupOf(topic, 1);
+    return replica.checkpoints().copying(first) != null ? first : trio.raftGroupOf(topic, 1);
   }
 
   /** Corruption that costs a node its voice in its data raft groups. */

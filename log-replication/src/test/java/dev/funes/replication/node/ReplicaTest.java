@@ -81,7 +81,7 @@ class ReplicaTest {
           trio, replica -> replica.log(id) != null && replica.log(topic.partition(1)) != null);
 
       LogSettings altered = new LogSettings(LogSettings.SEGMENT_BYTES_MIN, 2_000, 1_000, -1);
-      assertThat(topicOutcome(trio, each -> each.alterTopic("orders", altered)))
+      assertThat(topicOutcome(trio, each -> each.metadata().alterTopic("orders", altered)))
           .isEqualTo(new TopicOutcome.Altered(new Topic("orders", topic.topicId(), 2, altered)));
       awaitOnEvery(
           trio,
@@ -108,7 +108,7 @@ class ReplicaTest {
                       ? done
                       : null);
       assertThat(committed).isEqualTo(new Outcome.Done());
-      assertThat(topicOutcome(trio, each -> each.deleteTopic("orders")))
+      assertThat(topicOutcome(trio, each -> each.metadata().deleteTopic("orders")))
           .isInstanceOf(TopicOutcome.Deleted.class);
       awaitOnEvery(trio, replica -> replica.log(id) == null && replica.view().topics().isEmpty());
       awaitOnEvery(trio, replica -> storedOffsets(replica, consumerGroup).isEmpty());

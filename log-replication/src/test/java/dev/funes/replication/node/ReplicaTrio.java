@@ -110,9 +110,9 @@ public final class ReplicaTrio implements AutoCloseable {
                   endpoint(id.value()), placement, data, limits, InstantSource.system(), founding),
               settings,
               (message, _) -> fatal.add("node " + id + ": " + message));
-      replica.copyCheckpointsFrom(checkpoints);
+      replica.checkpoints().copyFrom(checkpoints);
       replicas.put(id, replica);
-      replica.connect(new DirectPeers());
+      replica.voters().connect(new DirectPeers());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -124,7 +124,9 @@ public final class ReplicaTrio implements AutoCloseable {
     public CompletableFuture<VoterRemovalOutcome> forget(
         NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk) {
       Replica asked = replicas.get(to.id());
-      return asked == null || lost.equals(heldBack) ? down(to) : asked.forget(id, lost, onlyAsk);
+      return asked == null || lost.equals(heldBack)
+          ? down(to)
+          : asked.voters().forget(id, lost, onlyAsk);
     }
 
     @Override

@@ -88,6 +88,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
           ForgetReplicaResponse.newBuilder().setWhyNot(tooOld).build());
     }
     return replica
+        .voters()
         .forget(
             new RaftGroupId(request.getRaftGroup()),
             new NodeId(request.getNodeId()),
@@ -152,7 +153,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
   private DescribeCheckpointResponse describe(int raftGroup) {
     CheckpointListing listing;
     try {
-      listing = replica.checkpoint(raftGroup(raftGroup));
+      listing = replica.checkpoints().newest(raftGroup(raftGroup));
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -185,11 +186,13 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
 
   private void send(ReadCheckpointFileRequest request, Taker taker) {
     try (CheckpointReader reader =
-        replica.openCheckpoint(
-            raftGroup(request.getRaftGroup()),
-            request.getIndex(),
-            request.getName(),
-            request.getPosition())) {
+        replica
+            .checkpoints()
+            .open(
+                raftGroup(request.getRaftGroup()),
+                request.getIndex(),
+                request.getName(),
+                request.getPosition())) {
       ByteBuffer bytes = reader.next(CHUNK_BYTES);
       while (bytes != null && taker.take(bytes)) {
         bytes = reader.next(CHUNK_BYTES);

@@ -1,0 +1,258 @@
+package dev.funes.broker.node;
+
+import dev.funes.broker.AuditLog;
+import dev.funes.broker.GroupApi;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.LogApi;
+import dev.funes.broker.NodeSecurity;
+import dev.funes.broker.OffsetApi;
+import dev.funes.broker.PeerClient;
+import dev.funes.broker.SchemaApi;
+import dev.funes.broker.SecurityApi;
+import dev.funes.broker.TopicApi;
+import dev.funes.broker.access.AccessControl;
+import dev.funes.broker.activity.ClusterActivity;
+import dev.funes.broker.activity.QueueMeters;
+import dev.funes.broker.audit.FileAuditLog;
+import dev.funes.broker.authentication.NodeAuthenticator;
+import dev.funes.broker.catalog.CatalogOperations;
+import dev.funes.broker.classic.ClassicOperations;
+import dev.funes.broker.cluster.ClusterAdmin;
+import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.broker.coordinator.Coordinator;
+import dev.funes.broker.dedup.Deduplication;
+import dev.funes.broker.group.GroupOperations;
+import dev.funes.broker.group.OffsetOperations;
+import dev.funes.broker.log.FetchContext;
+import dev.funes.broker.log.LogOperations;
+import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.queue.NodeQueues;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.engine.QueueEngine;
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.NodeLoad;
+import dev.funes.broker.quota.PrincipalQuotas;
+import dev.funes.broker.routing.FeatureGate;
+import dev.funes.broker.routing.Routing;
+import dev.funes.broker.rows.RowOperations;
+import dev.funes.broker.schema.SchemaOperations;
+import dev.funes.broker.schema.TopicValues;
+import dev.funes.broker.security.SecurityAdmin;
+import dev.funes.broker.topic.TopicAdmin;
+import dev.funes.broker.topology.NodeReports;
+import dev.funes.broker.traffic.Traffic;
+import dev.funes.broker.transaction.TransactionCoordinator;
+import dev.funes.raft.FatalHandler;
+import dev.funes.replication.node.Replica;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the parts of a {@link LocalBroker}, starts their background tasks, and closes them. */
+public final class BrokerParts {
+  final Replica replica;
+  final BrokerLimits limits;
+  final @Nullable NodeSecurity security;
+  final PeerNetwork network;
+  final InstantSource clock;
+  final BrokerThreads threads = BrokerThreads.start();
+  private final @Nullable FileAuditLog audit;
+  final NodeLoad load;
+  private final PeerClient peers;
+  private final Coordinator coordinator;
+  final FeatureGate features;
+  final NodeAuthenticator authenticator;
+  final AccessControl access;
+  final Traffic traffic;
+  final TransactionCoordinator transactions;
+  final LogApi log;
+  final Deduplication deduplication;
+  final TopicApi topics;
+  final CatalogOperations catalog;
+  final TopicValues values;
+  final SchemaApi schemas;
+  final RowOperations rows;
+  final QueueDefinitions queueDefinitions;
+  final QueueEngine queueEngine;
+  final NodeQueues queues;
+  final GroupApi groups;
+  final ClassicOperations classicGroups;
+  final OffsetApi offsets;
+  final ClusterAdmin cluster;
+  final NodeReports reports;
+  final SecurityApi securityAdmin;
+  final NodeMetrics metrics;
+  final ClusterActivity activity;
+  final MonitoredNode monitored;
+
+  /**
+   * The parts close the network, but not the replica.
+   *
+   * @param security null if security is off
+   * @param initialFeatureLevel see {@link FeatureGate#initialLevel}
+   * @param initialRebalanceDelayMillis how long the first rebalance of an empty classic group waits
+   */
+  public BrokerParts(
+      Replica replica,
+      PrometheusMeterRegistry registry,
+      BrokerLimits limits,
+      @Nullable NodeSecurity security,
+      SecurityStatus securityStatus,
+      List<ListenerAddress> addresses,
+      PeerNetwork network,
+      InstantSource clock,
+      int initialFeatureLevel,
+      long initialRebalanceDelayMillis) {
+    this.replica = replica;
+    this.limits = limits;
+    this.security = security;
+    this.network = network;
+    this.clock = clock;
+    this.audit = security == null ? null : new FileAuditLog(security.auditLog(), clock);
+    this.load =
+        new NodeLoad(
+            limits,
+            new PrincipalQuotas(
+                () -> replica.view().security(),
+                security == null ? Set.of() : security.superUsers(),
+                System::nanoTime,
+                threads.requests()));
+    this.peers = network.newClient();
+    Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
+    this.features = routing.features();
+    this.catalog = new CatalogOperations(routing, peers, threads.requests());
+    this.values = new TopicValues(routing, registry, threads.schemas());
+    this.rows = new RowOperations(routing, peers, threads.fetches());
+    this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
+    this.queueEngine =
+        new QueueEngine(
+            routing,
+            queueDefinitions.lookup(),
+            threads.fetches(),
+            threads.filters(),
+            values,
+            clock);
+    this.queues =
+        new NodeQueues(
+            routing,
+            queueDefinitions,
+            queueEngine,
+            network::newClient,
+            load.fetches(),
+            threads.requests(),
+            clock);
+    this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
+    this.access = new AccessControl(routing, security, authenticator, audit());
+    this.coordinator = Coordinator.start(replica, clock, access.topicVisibility());
+    this.traffic = new Traffic(registry, replica::view, load);
+    this.transactions =
+        new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
+
+    this.log =
+        traffic.measure(
+            access.protect(
+                new LogOperations(
+                    routing,
+                    transactions.enlister(),
+                    values,
+                    limits,
+                    new FetchContext(threads.fetches(), threads.filters(), values, load.fetches()),
+                    audit(),
+                    clock,
+                    threads.requests())));
+    this.deduplication =
+        new Deduplication(routing, peers, values, registry, clock, threads.fetches());
+    this.schemas =
+        access.protect(
+            new SchemaOperations(
+                routing, catalog, values, access.authorizer(), threads.registry()));
+    TopicAdmin topicAdmin = new TopicAdmin(routing);
+    this.topics = access.protect(topicAdmin);
+    this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
+    GroupOperations groupOperations =
+        new GroupOperations(routing, coordinator, classicGroups, clock, threads.requests());
+    this.groups = access.protect(groupOperations, coordinator);
+    this.offsets =
+        access.protect(new OffsetOperations(routing, coordinator, transactions.enlister()));
+    this.securityAdmin =
+        access.protect(
+            new SecurityAdmin(
+                routing, peers, access.authorizer(), security, clock, threads.requests()));
+    this.reports = new NodeReports(routing, peers, addresses, threads.requests());
+    this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
+    this.monitored =
+        new MonitoredNode(
+            registry,
+            routing,
+            peers,
+            load,
+            topicAdmin,
+            groupOperations,
+            cluster,
+            reports,
+            clock,
+            threads.requests());
+    QueueMeters queueMeters = new QueueMeters(registry);
+    this.metrics = new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures()));
+    this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
+  }
+
+  AuditLog audit() {
+    return audit == null ? AuditLog.NONE : audit;
+  }
+
+  void openAuditLog() throws IOException {
+    if (audit != null) {
+      audit.start();
+    }
+  }
+
+  /** Starts the tasks that call other nodes, and the periodic ones. */
+  void startTasks(String dataId, FatalHandler fatal) {
+    replica.scrubber().begin(network.batches());
+    replica.checkpoints().copyFrom(network.checkpoints());
+    replica.voters().connect(network.replicas());
+    authenticator.start(threads.timer());
+    load.start(threads.timer());
+    access.start(threads.timer());
+    reports.start(threads.timer());
+    metrics.start(threads.timer());
+    deduplication.start(threads.timer());
+    activity.start();
+    transactions.start();
+    queueEngine.start();
+    queues.start(threads.timer());
+    cluster.startTasks(threads.timer(), dataId, fatal);
+  }
+
+  /** Tells the members of groups to move, which needs their connections. */
+  void closeCoordinators() {
+    coordinator.close();
+    classicGroups.close();
+  }
+
+  void close() {
+    queueEngine.close();
+    queues.close();
+    transactions.close();
+    catalog.close();
+    activity.close();
+    metrics.close();
+    authenticator.close();
+    peers.close();
+    network.close();
+    threads.close();
+    if (audit != null) {
+      audit.close();
+    }
+  }
+
+  private static String version() {
+    String version = BrokerParts.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+}
