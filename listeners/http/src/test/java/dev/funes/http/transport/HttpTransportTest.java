@@ -214,6 +214,18 @@ class HttpTransportTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"403, /subjects", "200, /metrics"})
+  void onlyMonitoringAcceptsAnyHost(int status, String path) throws IOException {
+    Route route = Route.get(path, _ -> Response.json(1));
+    try (TestServer other = new TestServer(CLUSTER, HttpLimits.DEFAULTS, route);
+        RawHttp client = other.connect()) {
+      Reply reply = client.exchange("GET " + path + " HTTP/1.1\r\nHost: other.example\r\n\r\n");
+
+      assertThat(reply.status()).isEqualTo(status);
+    }
+  }
+
   @Test
   void slowRequestsAndIdleConnectionsTimeOut() throws IOException {
     try (TestServer slow = new TestServer(CLUSTER, new HttpLimits(100, LONG, SHORT, LONG, LONG));
