@@ -121,6 +121,24 @@ class AccessCommandsTest {
   }
 
   @Test
+  void onlyEncodingNeedsAccessToTheSubject() {
+    String[] wes = {
+      "--tls-cert=" + CLUSTER.certificateFile("wes"), "--tls-key=" + CLUSTER.keyFile("wes")
+    };
+    admin("schema register count - --type json", "{\"type\":\"integer\"}").succeeded();
+    admin("topic create counts --schema count").succeeded();
+    admin("acl add wes --producer --topic counts").succeeded();
+
+    run("produce counts 1", "", wes).succeeded();
+    run("produce counts true", "", wes).failedWith(ExitCode.FAILED, "integer expected");
+    admin("topic alter counts --schema-mode framed").succeeded();
+    run("produce counts 2", "", wes).failedWith(ExitCode.DENIED, "subject");
+    admin("acl add wes --producer --topic counts --subject count").succeeded();
+    run("produce counts 3", "", wes).succeeded();
+    admin("acl remove wes --all").succeeded();
+  }
+
+  @Test
   void aQueueStandsForItsGroupAndItsTopic() {
     assertThat(admin("acl add worker --consumer --queue jobs").succeeded().lines()).hasSize(3);
     admin("acl test worker read --group jobs").succeeded();

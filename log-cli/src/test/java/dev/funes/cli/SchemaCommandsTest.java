@@ -94,6 +94,8 @@ class SchemaCommandsTest {
     run("schema register s a.avsc -r money").failedWith(ExitCode.USAGE, "NAME=SUBJECT");
     run("schema register s - --type avro", " ".repeat(1 << 21))
         .failedWith(ExitCode.USAGE, "256 KiB");
+    run("schema register s - --type json", AVRO)
+        .failedWith(ExitCode.FAILED, "invalid json schema: ");
     run("schema delete s 0 -y").failedWith(ExitCode.USAGE, "not a version");
     run("topic create t --schema-mode plain").failedWith(ExitCode.USAGE, "requires --schema");
     run("topic alter t --schema s --no-schema").failedWith(ExitCode.USAGE, "cannot be combined");

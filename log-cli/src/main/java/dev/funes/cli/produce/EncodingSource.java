@@ -99,7 +99,7 @@ final class EncodingSource implements RecordSource {
     if (text.equals("{") || (text.startsWith("<?xml") && text.endsWith("?>"))) {
       return " (for one document on several lines, use --whole)";
     }
-    if (text.startsWith("[")) {
+    if (text.equals("[") || text.startsWith("[{")) {
       return " (to write each item of an array as a record, convert it with jq -c '.[]')";
     }
     return Utf8.isValid(document) && text.chars().noneMatch(c -> c < '\t')

@@ -3,6 +3,7 @@ package dev.funes.cli.schema;
 import dev.funes.cli.console.Choices;
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.Failures;
 import dev.funes.cli.console.InputFiles;
 import dev.funes.cli.console.Invocation;
 import dev.funes.cli.console.Terminal;
@@ -89,17 +90,17 @@ final class SchemaFile {
     return schema;
   }
 
-  /** Adds the likely cause if an Avro schema in a .json file was read as JSON Schema. */
+  /** Names the type that an invalid schema was read as, because a .json file may be Avro. */
   RuntimeException explain(FunesException failure, Schema schema) {
-    return failure.code() == ErrorCode.INVALID_SCHEMA
-            && type == null
-            && schema.type() == SchemaType.JSON
-        ? new CommandFailure(
-            ExitCode.FAILED,
-            failure.getMessage() + " (read as JSON Schema; for Avro, add --type avro)",
-            null,
-            failure)
-        : failure;
+    if (failure.code() != ErrorCode.INVALID_SCHEMA) {
+      return failure;
+    }
+    return new CommandFailure(
+        ExitCode.FAILED,
+        "invalid %s schema: %s"
+            .formatted(Choices.word(schema.type()), Failures.explain(failure).getMessage()),
+        type == null ? "the type follows from the file's extension; --type overrides it" : null,
+        failure);
   }
 
   private SchemaType typeByExtension() {
