@@ -32,7 +32,8 @@ final class RegistryErrors {
 
   static Response.Full response(Problem problem) {
     int code = code(problem);
-    // These two keep 503 and 504, which tell a client whether the change may have been made.
+    // The statuses 503 and 504 are kept, because they tell a client whether the change may have
+    // been made.
     int status = problem.status() > 500 ? problem.status() : code < 1_000 ? code : code / 100;
     return new Response.Full(
             status, problem.headers(), Json.write(new Body(code, problem.detail())))
