@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * It does no authorization. Thread-safe.
  */
 public interface SchemaCheck {
+  /** The field of the LIMIT_EXCEEDED error for a batch whose validation takes too long. */
+  String BATCH_FIELD = "batch";
 
   /** Returns the error for the first invalid record of a well-formed batch. */
   CompletableFuture<Optional<BrokerError>> batch(Topic topic, ByteBuffer batch);

@@ -14,8 +14,8 @@ import org.apache.avro.Schema.Parser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An Avro schema. The library parses it, but does not read values: its readers load the classes
- * that a schema names, and allocate what a value announces.
+ * An Avro schema. The library parses it, but does not read values: its readers have no limit on
+ * items, name no field, and accept malformed booleans and strings.
  */
 final class AvroSchema extends ParsedSchema {
   private final org.apache.avro.Schema root;

@@ -73,16 +73,17 @@ final class JsonDialects {
   }
 
   private static String key(JsonNode value) {
-    String key = value.isTextual() ? "'" + value.asText() : JsonOutput.canonical(value);
+    String key = canonical(value);
     JsonValidation.spend(1L + key.length() / 8);
     return key;
   }
 
+  private static String canonical(JsonNode value) {
+    return value.isTextual() ? "'" + value.asText() : JsonOutput.canonical(value);
+  }
+
   private static Predicate<JsonNode> among(Stream<JsonNode> allowed) {
-    Set<String> keys =
-        allowed
-            .map(value -> value.isTextual() ? "'" + value.asText() : JsonOutput.canonical(value))
-            .collect(Collectors.toSet());
+    Set<String> keys = allowed.map(JsonDialects::canonical).collect(Collectors.toSet());
     return value -> keys.contains(key(value));
   }
 

@@ -5,7 +5,6 @@ import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaException;
 import com.networknt.schema.path.NodePath;
 import java.util.Collections;
 import java.util.Comparator;
@@ -63,7 +62,10 @@ final class JsonValidation extends ExecutionContext {
     var run = new JsonValidation(budget);
     try {
       ScopedValue.where(BUDGET, budget).run(() -> schema.validate(run, value));
-    } catch (SchemaException e) {
+    } catch (InvalidValueException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      // The target of a dynamic reference is compiled only now, and may be any part of a schema.
       throw new InvalidValueException("the schema cannot be applied: " + Messages.of(e));
     }
     return run.getErrors();

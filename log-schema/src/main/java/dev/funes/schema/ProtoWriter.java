@@ -12,6 +12,7 @@ import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import java.text.ParseException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -20,9 +21,16 @@ import java.util.stream.IntStream;
 
 /** Encodes JSON as a Protobuf message. The limits of {@link JsonInput} bound its work. */
 final class ProtoWriter {
+  /** The library has no index of JSON names, and a search for each key would be quadratic. */
+  private final Map<Descriptor, Map<String, FieldDescriptor>> fieldsByName = new HashMap<>();
+
   private ProtoWriter() {}
 
-  static byte[] message(Descriptor type, JsonNode json) {
+  static byte[] encode(Descriptor type, JsonNode json) {
+    return new ProtoWriter().message(type, json);
+  }
+
+  private byte[] message(Descriptor type, JsonNode json) {
     JsonNode object = ordinary(type, json);
     if (!object.isObject()) {
       throw JsonInput.expected("an object", object);
@@ -58,14 +66,19 @@ final class ProtoWriter {
         && ProtoWellKnown.form(field.getMessageType()) == ProtoWellKnown.Form.VALUE;
   }
 
-  private static FieldDescriptor find(Descriptor type, String name) {
-    FieldDescriptor exact = name.contains(".") ? null : type.findFieldByName(name);
-    return exact != null && !exact.isExtension()
-        ? exact
-        : type.getFields().stream()
-            .filter(field -> field.getJsonName().equals(name))
-            .findFirst()
-            .orElseThrow(() -> new InvalidValueException(type.getName() + " has no such field"));
+  private FieldDescriptor find(Descriptor type, String name) {
+    FieldDescriptor field = fieldsByName.computeIfAbsent(type, ProtoWriter::byName).get(name);
+    if (field == null) {
+      throw new InvalidValueException(type.getName() + " has no such field");
+    }
+    return field;
+  }
+
+  private static Map<String, FieldDescriptor> byName(Descriptor type) {
+    Map<String, FieldDescriptor> fields = new HashMap<>();
+    type.getFields().forEach(field -> fields.put(field.getName(), field));
+    type.getFields().forEach(field -> fields.putIfAbsent(field.getJsonName(), field));
+    return fields;
   }
 
   /** Converts the JSON form of a well-known type to an object with its fields. */
@@ -102,7 +115,7 @@ final class ProtoWriter {
     }
   }
 
-  private static byte[] field(FieldDescriptor field, JsonNode json) {
+  private byte[] field(FieldDescriptor field, JsonNode json) {
     var out = new ByteOutput();
     if (field.isMapField()) {
       if (!json.isObject()) {
@@ -139,7 +152,7 @@ final class ProtoWriter {
     return out.toByteArray();
   }
 
-  private static byte[] entry(FieldDescriptor map, String key, JsonNode value) {
+  private byte[] entry(FieldDescriptor map, String key, JsonNode value) {
     FieldDescriptor keys = map.getMessageType().getFields().get(0);
     FieldDescriptor values = map.getMessageType().getFields().get(1);
     boolean bool = keys.getType() == FieldDescriptor.Type.BOOL && key.matches("true|false");
@@ -156,7 +169,7 @@ final class ProtoWriter {
     return out.toByteArray();
   }
 
-  private static void value(ByteOutput out, FieldDescriptor field, JsonNode json) {
+  private void value(ByteOutput out, FieldDescriptor field, JsonNode json) {
     FieldDescriptor.Type type = field.getType();
     switch (type) {
       case DOUBLE ->

@@ -132,7 +132,7 @@ final class ProtobufSchema extends ParsedSchema {
 
   @Override
   public byte[] fromJson(byte[] json) {
-    byte[] value = ProtoWriter.message(message(), JsonInput.value(ByteBuffer.wrap(json)));
+    byte[] value = ProtoWriter.encode(message(), JsonInput.value(ByteBuffer.wrap(json)));
     validate(ByteBuffer.wrap(value));
     return value;
   }

@@ -47,6 +47,15 @@ class JsonSchemaTest {
   }
 
   @Test
+  void aDynamicReferenceThatCannotBeResolvedRejectsTheValue() {
+    Schema schema =
+        parse(
+            JSON,
+            "{'$schema':'https://json-schema.org/draft/2020-12/schema','items':{'$dynamicRef':'absent.json#x'}}");
+    rejectsValue(schema, Samples.bytes("[1]"), "absent.json is not among the references");
+  }
+
+  @Test
   void boundsValues() {
     Schema schema = parse(JSON, "{'id':'old','multipleOf':0.1}");
     rejectsValue(schema, "1e999999999", "more than 1000 digits");

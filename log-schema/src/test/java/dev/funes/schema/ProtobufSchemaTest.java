@@ -50,6 +50,14 @@ class ProtobufSchemaTest {
   }
 
   @Test
+  void encodingAcceptsJsonNames() {
+    Schema schema = parse(PROTOBUF, ORDER);
+    assertThat(roundTrip(schema, VALUE.replace("by_key", "byKey"))).isEqualTo(VALUE);
+    rejectsValue(schema, "{'by_key':{},'byKey':{}}", "field byKey: the field appears twice");
+    rejectsValue(schema, "{'Item':{}}", "Order has no such field");
+  }
+
+  @Test
   void sourceAndDescriptorHaveOneCanonicalForm() {
     String proto2 =
         "message A { required string s = 2 [default = 'a\\n', json_name = 'S']; optional E e = 1 [default = X]; extensions 5 to 9; enum E { X = 3; } } extend A { optional int32 x = 5; }";

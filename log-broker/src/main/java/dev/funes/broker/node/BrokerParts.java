@@ -125,7 +125,8 @@ public final class BrokerParts {
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.features = routing.features();
     this.catalog = new CatalogOperations(routing, peers, threads.requests());
-    this.values = new TopicValues(routing, registry, threads.schemas());
+    this.values =
+        new TopicValues(routing, registry, threads.schemas(), BrokerThreads.SCHEMA_THREADS);
     this.rows = new RowOperations(routing, peers, threads.fetches());
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
     this.queueEngine =
@@ -169,7 +170,12 @@ public final class BrokerParts {
     this.schemas =
         access.protect(
             new SchemaOperations(
-                routing, catalog, values, access.authorizer(), threads.registry()));
+                routing,
+                catalog,
+                values,
+                access.authorizer(),
+                threads.registry(),
+                threads.fetches()));
     TopicAdmin topicAdmin = new TopicAdmin(routing);
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);

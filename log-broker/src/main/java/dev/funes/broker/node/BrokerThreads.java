@@ -23,13 +23,15 @@ record BrokerThreads(
     ExecutorService registry,
     ScheduledExecutorService timer)
     implements AutoCloseable {
+  static final int SCHEMA_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
+
   static BrokerThreads start() {
     int threads = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
     return new BrokerThreads(
         pool("funes-api", threads),
         pool("funes-fetch", threads),
         pool("funes-filter", Math.max(2, threads / 4)),
-        pool("funes-schema", threads / 2),
+        pool("funes-schema", SCHEMA_THREADS),
         pool("funes-registry", 2),
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("funes-health").daemon().factory()));

@@ -2,6 +2,7 @@ package dev.funes.broker.schema;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.broker.PrintableText;
 import dev.funes.proto.v1.Compatibility;
 import dev.funes.proto.v1.SchemaReference;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The schema of a request, parsed and with its references resolved.
@@ -32,6 +35,7 @@ record Candidate(StoredSchema stored, Schema parsed, String fingerprint) {
 
   private static final int NAME_LENGTH_MAX = 1_000;
   private static final int PROBLEMS_MAX = 100;
+  private static final int COMPARE_SECONDS_MAX = 20;
 
   /** Throws {@link BrokerException} if the schema is invalid. */
   static Candidate of(dev.funes.proto.v1.Schema given, Registry registry, ParsedSchemas schemas) {
@@ -76,10 +80,27 @@ record Candidate(StoredSchema stored, Schema parsed, String fingerprint) {
 
   /** The breaking changes that the subject's mode forbids a new version to have. */
   List<String> problemsAsNextVersion(Versions subject, Registry registry, ParsedSchemas schemas) {
+    return problemsAsNextVersion(subject, registry, schemas, System::nanoTime);
+  }
+
+  List<String> problemsAsNextVersion(
+      Versions subject, Registry registry, ParsedSchemas schemas, LongSupplier nanoClock) {
+    long deadlineNanos = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(COMPARE_SECONDS_MAX);
     Compatibility mode = registry.compatibility(subject);
     return subject.list(false).reversed().stream()
         .limit(mode.name().endsWith("_TRANSITIVE") ? Long.MAX_VALUE : 1)
-        .flatMap(version -> problems(version, mode, registry, schemas).stream())
+        .flatMap(
+            version -> {
+              if (nanoClock.getAsLong() - deadlineNanos > 0) {
+                String message =
+                    "comparing the schema with every version of subject %s took more than %d s; delete old versions, or use a mode that is not transitive"
+                        .formatted(subject.name(), COMPARE_SECONDS_MAX);
+                throw new BrokerException(
+                    Errors.overLimit(
+                        ErrorCode.LIMIT_EXCEEDED, "subject", message, COMPARE_SECONDS_MAX));
+              }
+              return problems(version, mode, registry, schemas).stream();
+            })
         .limit(PROBLEMS_MAX)
         .toList();
   }

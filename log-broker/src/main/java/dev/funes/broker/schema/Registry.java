@@ -68,10 +68,6 @@ record Registry(Catalog catalog) {
         : subject.stored().getCompatibility();
   }
 
-  boolean has(int id) {
-    return catalog.get(key("id", id)) != null;
-  }
-
   /** The schema of an existing id, without its text. */
   StoredSchema stored(int id) {
     return read(key("id", id), StoredSchema.parser());

@@ -54,20 +54,26 @@ public final class SchemaOperations implements SchemaApi {
   private final ParsedSchemas schemas;
   private final Authorizer authorizer;
   private final Executor executor;
+  private final Executor lookups;
   private final RegistryChanges changes;
 
-  /** The executor parses, compares and converts, which may take long. */
+  /**
+   * @param executor parses, compares and converts, which may take long
+   * @param lookups serves the reads that parse nothing, so that serializers do not wait for that
+   */
   public SchemaOperations(
       Routing routing,
       CatalogApi catalog,
       TopicValues values,
       Authorizer authorizer,
-      Executor executor) {
+      Executor executor,
+      Executor lookups) {
     this.routing = routing;
     this.catalog = catalog;
     this.schemas = values.schemas();
     this.authorizer = authorizer;
     this.executor = executor;
+    this.lookups = lookups;
     this.changes = new RegistryChanges(catalog, executor);
   }
 
@@ -92,43 +98,45 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<LookUpSchemaResponse> lookUp(
       RequestContext context, LookUpSchemaRequest request) {
-    return read(context, queries -> queries.lookUp(request));
+    return read(context, executor, queries -> queries.lookUp(request));
   }
 
   @Override
   public CompletableFuture<CheckSchemaResponse> check(
       RequestContext context, CheckSchemaRequest request) {
-    return read(context, queries -> queries.check(request));
+    return read(context, executor, queries -> queries.check(request));
   }
 
   @Override
   public CompletableFuture<GetSchemaResponse> schema(
       RequestContext context, GetSchemaRequest request) {
-    return read(context, queries -> queries.schema(request));
+    return read(
+        context, request.getSerialized() ? executor : lookups, queries -> queries.schema(request));
   }
 
   @Override
   public CompletableFuture<GetSubjectVersionResponse> version(
       RequestContext context, GetSubjectVersionRequest request) {
-    return read(context, queries -> queries.version(request));
+    return read(
+        context, request.getSerialized() ? executor : lookups, queries -> queries.version(request));
   }
 
   @Override
   public CompletableFuture<ListSubjectsResponse> list(
       RequestContext context, ListSubjectsRequest request) {
-    return read(context, queries -> queries.list(request));
+    return read(context, lookups, queries -> queries.list(request));
   }
 
   @Override
   public CompletableFuture<DescribeSubjectResponse> describe(
       RequestContext context, DescribeSubjectRequest request) {
-    return read(context, queries -> queries.describe(request));
+    return read(context, lookups, queries -> queries.describe(request));
   }
 
   @Override
   public CompletableFuture<GetCompatibilityResponse> compatibility(
       RequestContext context, GetCompatibilityRequest request) {
-    return read(context, queries -> queries.compatibility(request));
+    return read(context, lookups, queries -> queries.compatibility(request));
   }
 
   @Override
@@ -182,7 +190,8 @@ public final class SchemaOperations implements SchemaApi {
   }
 
   /** Without current metadata, a node still serves what it has, but reports nothing as missing. */
-  private <R> CompletableFuture<R> read(RequestContext context, Function<Queries, R> query) {
+  private <R> CompletableFuture<R> read(
+      RequestContext context, Executor on, Function<Queries, R> query) {
     return routing
         .barriers()
         .view()
@@ -200,7 +209,7 @@ public final class SchemaOperations implements SchemaApi {
                         Errors.unavailable("the cluster metadata cannot be read right now"));
               }
             },
-            executor);
+            on);
   }
 
   private Reader reader(RequestContext context) {

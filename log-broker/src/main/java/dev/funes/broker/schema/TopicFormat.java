@@ -6,8 +6,10 @@ import dev.funes.schema.Frame;
 import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,8 @@ final class TopicFormat {
   /** The ids of the versions that are not deleted, newest first. */
   private final LinkedHashSet<Integer> ids = new LinkedHashSet<>();
 
+  private final Set<Integer> deletedIds = new HashSet<>();
+
   TopicFormat(Topic topic, Registry registry, ParsedSchemas schemas) {
     this.topic = topic;
     this.registry = registry;
@@ -41,7 +45,11 @@ final class TopicFormat {
     String subject = topic.schemaSubject();
     this.framed = subject == null || topic.hasFramedValues();
     if (subject != null) {
-      registry.subject(subject).list(false).reversed().forEach(version -> ids.add(version.getId()));
+      registry
+          .subject(subject)
+          .list(true)
+          .reversed()
+          .forEach(version -> (version.getDeleted() ? deletedIds : ids).add(version.getId()));
     }
   }
 
@@ -50,8 +58,9 @@ final class TopicFormat {
     return current == topic && catalog == registry.catalog();
   }
 
-  Registry registry() {
-    return registry;
+  /** True for the id of a version of the subject, also of a soft-deleted one. */
+  boolean hasOrHad(int id) {
+    return ids.contains(id) || deletedIds.contains(id);
   }
 
   void validate(ByteBuffer value) {
@@ -73,8 +82,8 @@ final class TopicFormat {
   }
 
   /**
-   * @param readable selects the ids that a frame may name. They need not belong to the subject,
-   *     because the topic may have had another one
+   * @param readable selects the ids of other subjects that a frame may name, because the topic may
+   *     have had another subject
    */
   Decoded decode(ByteBuffer value, IntPredicate readable, Decoder decoder) {
     try {
@@ -82,7 +91,7 @@ final class TopicFormat {
         return decodePlain(value, decoder);
       }
       int id = Frame.schemaId(value);
-      if (!ids.contains(id) && !readable.test(id)) {
+      if (!hasOrHad(id) && !readable.test(id)) {
         throw new MismatchException("schema " + id + " does not exist");
       }
       Frame frame = Frame.read(schemas.get(registry, id), value);

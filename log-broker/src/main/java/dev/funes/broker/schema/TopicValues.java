@@ -40,18 +40,18 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
 
   private final Replica replica;
   private final Barriers barriers;
-  private final Executor executor;
+  private final SubjectQueues queues;
   private final ParsedSchemas schemas = new ParsedSchemas();
   private final Map<String, TopicFormat> formats = new ConcurrentHashMap<>();
   private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
   private final Counter accepted;
   private final Counter rejected;
 
-  /** The executor runs all validation. */
-  public TopicValues(Routing routing, MeterRegistry meters, Executor executor) {
+  /** The pool, which has this many threads, runs all validation. */
+  public TopicValues(Routing routing, MeterRegistry meters, Executor pool, int threads) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
-    this.executor = executor;
+    this.queues = new SubjectQueues(pool, threads);
     this.accepted =
         Counter.builder("schema.records.accepted")
             .description("Records that matched the schema of their topic on this leader")
@@ -101,7 +101,11 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
             });
   }
 
-  /** Runs on the threads of filters, and may block them for a read barrier. */
+  /**
+   * Decodes only with the topic's own subject, because a filter would reveal the fields of any
+   * other schema that a frame names. Runs on the threads of filters, and may block them for a read
+   * barrier.
+   */
   @Override
   public @Nullable Object decode(String name, byte[] bytes) {
     Topic topic = replica.view().topic(name);
@@ -110,11 +114,11 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     }
     ByteBuffer value = ByteBuffer.wrap(bytes);
     if (topic.hasFramedValues()) {
-      awaitSchema(TopicFormat.idOrZero(value));
+      awaitSchema(topic, TopicFormat.idOrZero(value));
     }
     TopicFormat format = format(topic);
     try {
-      return format.decode(value, format.registry()::has, Schema::decode).value();
+      return format.decode(value, _ -> false, Schema::decode).value();
     } catch (MismatchException _) {
       return null;
     }
@@ -125,13 +129,11 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
   }
 
   /** A replica can receive a record before its schema, and a filter would then skip it. */
-  private void awaitSchema(int id) {
-    Registry registry = registry();
-    if (id <= 0 || registry.has(id) || awaitedIds.contains(id)) {
-      return;
-    }
-    int ahead = id - registry.root().getLastId();
-    if (ahead > 0 && ahead <= IDS_AHEAD_MAX) {
+  private void awaitSchema(Topic topic, int id) {
+    if (id > 0
+        && !format(topic).hasOrHad(id)
+        && !awaitedIds.contains(id)
+        && id - registry().root().getLastId() <= IDS_AHEAD_MAX) {
       barriers.viewOrStale().join();
       awaitedIds.add(id);
     }
@@ -141,6 +143,7 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
   private CompletableFuture<Optional<BrokerError>> confirmed(
       Topic topic, Function<Topic, Optional<BrokerError>> check) {
     long version = registry().version();
+    Executor executor = queues.of(Objects.requireNonNullElse(topic.schemaSubject(), ""));
     return CompletableFuture.supplyAsync(() -> check.apply(topic), executor)
         .thenCompose(
             error ->
@@ -177,7 +180,8 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
                 "validating the batch took more than %d s; send smaller batches"
                     .formatted(BATCH_SECONDS_MAX);
             errors.add(
-                Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "batch", message, BATCH_SECONDS_MAX));
+                Errors.overLimit(
+                    ErrorCode.LIMIT_EXCEEDED, BATCH_FIELD, message, BATCH_SECONDS_MAX));
           } else {
             problem(format, record.value())
                 .ifPresent(why -> errors.add(invalid(topic, index, why)));

@@ -51,6 +51,9 @@ final class DeadLetterForwarder implements Workers.Task {
   /** The offsets that the target has rejected recently. */
   private final Set<Long> kept = new HashSet<>();
 
+  /** Replaces {@link #kept} when that is full: the offsets below it wait for the next retry. */
+  private long keptBelow;
+
   private long keptSinceNanos = System.nanoTime();
   private boolean hasWarned;
 
@@ -70,16 +73,22 @@ final class DeadLetterForwarder implements Workers.Task {
   public void run() throws InterruptedException {
     if (System.nanoTime() - keptSinceNanos > KEPT_RETRY_NANOS) {
       kept.clear();
+      keptBelow = 0;
       keptSinceNanos = System.nanoTime();
       hasWarned = false;
     }
-    QueuePosition from = QueuePosition.newBuilder().setPartition(partition).build();
-    while (from != null && from.getPartition() == partition && kept.size() < KEPT_MAX) {
+    QueuePosition from =
+        QueuePosition.newBuilder().setPartition(partition).setOffset(keptBelow).build();
+    while (from != null && from.getPartition() == partition) {
       pages.acquire();
       try {
         from = forwardPage(from);
       } finally {
         pages.release();
+      }
+      if (from != null && from.getPartition() == partition && kept.size() >= KEPT_MAX) {
+        keptBelow = from.getOffset();
+        kept.clear();
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
+import dev.funes.broker.SchemaCheck;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ final class Lane {
   private int nextSequence;
   private long bytes;
   private long usedNanos;
+  private long batchBytesMax = BATCH_BYTES_MAX;
 
   /** True from a failure until the first batch succeeds. Only that one is sent meanwhile. */
   private boolean recovering;
@@ -68,7 +70,7 @@ final class Lane {
     Batch last = batches.peekLast();
     if (last == null
         || last.sealed
-        || last.bytes + size > Math.min(BATCH_BYTES_MAX, topicBatchBytesMax)) {
+        || last.bytes + size > Math.min(batchBytesMax, topicBatchBytesMax)) {
       last = new Batch(now + TIMEOUT_NANOS);
       batches.add(last);
       bytes += last.bytes;
@@ -229,16 +231,23 @@ final class Lane {
         }
         if (error.code() != ErrorCode.OUT_OF_ORDER_SEQUENCE
             && error.code() != ErrorCode.PRODUCER_FENCED) {
-          // Each message was valid when it was queued, and the error describes only one of them.
-          failFirst(
-              error.code() == ErrorCode.INVALID_RECORD
-                  ? Errors.unavailable(
-                      "the schema of a destination has just changed; publish again")
-                  : error);
+          failFirst(forAllMessages(first, error));
         }
         restart(); // No later batch can have been written without this one.
       }
     }
+  }
+
+  /** Each message passed its schema on its own, so a retry can succeed. */
+  private BrokerError forAllMessages(Batch batch, BrokerError error) {
+    if (error.code() == ErrorCode.INVALID_RECORD) {
+      return Errors.unavailable("the schema of a destination has just changed; publish again");
+    }
+    if (error.code() == ErrorCode.LIMIT_EXCEEDED && error.field().equals(SchemaCheck.BATCH_FIELD)) {
+      batchBytesMax = Math.min(batchBytesMax, batch.bytes / 2);
+      return Errors.unavailable("the destination is busy validating messages; publish again");
+    }
+    return error;
   }
 
   private void failSent(BrokerError error) {

@@ -165,7 +165,7 @@ class ForwardingTest {
         CreateTopicRequest.newBuilder()
             .setName("small")
             .setPartitionCount(1)
-            .putConfigs("max.message.bytes", "2000");
+            .putConfigs("max.message.bytes", "1000");
     client.broker.topics().create(client.context, small.build()).join();
     create(CreateQueueRequest.newBuilder().setName("small"));
     var policy =
@@ -176,7 +176,11 @@ class ForwardingTest {
         CreateQueueRequest.newBuilder()
             .setName("native")
             .setSettings(QueueSettings.newBuilder().setTtlMillis(1).setDeadLetters(policy)));
-    produce("native", "k", "x".repeat(3_000));
+    int rejected = 2_100; // More than the forwarder remembers, and more than two pages.
+    try (Producer producer = Producer.open(config())) {
+      var tooLarge = ProducerRecord.of("native", "k".getBytes(UTF_8), new byte[1_000]);
+      Futures.all(Stream.generate(() -> producer.send(tooLarge)).limit(rejected).toList()).join();
+    }
     produce("native", "k", "fits");
 
     var receive = ReceiveRequest.newBuilder().setQueue("small").setWaitMillis(20_000).build();
@@ -187,7 +191,7 @@ class ForwardingTest {
     assertThat(record.getHeadersList())
         .map(header -> header.getName())
         .containsExactly(DeathHistory.DEATH, DeathHistory.FIRST_DEATH);
-    await(() -> assertThat(figures("native").getDead()).isEqualTo(1));
+    await(() -> assertThat(figures("native").getDead()).isEqualTo(rejected));
     assertThat(client.count("gateway.dead.letters", "result", "kept")).isPositive();
   }
 

@@ -3,9 +3,11 @@ package dev.funes.gateway.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.AppendResult;
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.NamedPartition;
+import dev.funes.broker.SchemaCheck;
 import dev.funes.gateway.Futures;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.state.ProducerState;
@@ -84,6 +86,22 @@ class LaneTest {
 
     Lane.Attempt after = next();
     assertThat(List.of(after.identity(), after.sequence())).containsExactly(plain.identity(), 2);
+  }
+
+  @Test
+  void aBatchThatTakesTooLongToValidateCanBeRepeatedInSmallerOnes() {
+    add();
+    add();
+    BrokerError tooLong =
+        Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, SchemaCheck.BATCH_FIELD, "injected", 10);
+    lane.onFailed(next(), tooLong, now);
+    now += TimeUnit.SECONDS.toNanos(1);
+    add();
+    add();
+
+    assertThat(Errors.from(results.getFirst().exceptionNow()).code())
+        .isEqualTo(ErrorCode.UNAVAILABLE);
+    assertThat(next().batch().records).hasSize(1);
   }
 
   @Test

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
@@ -23,6 +25,7 @@ import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodedValue;
+import dev.funes.proto.v1.GetCompatibilityRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
@@ -49,6 +52,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -161,13 +165,27 @@ class TopicSchemasTest {
         new TopicValues(
             Routing.of(replica, Runnable::run, FeatureLevel.SCHEMAS),
             new SimpleMeterRegistry(),
-            ForkJoinPool.commonPool());
+            ForkJoinPool.commonPool(),
+            2);
 
     assertThat(
             eventually()
                 .ignoreExceptions()
                 .until(() -> values.batch(stale, batch(-1, 0, BAD)).join(), Objects::nonNull))
         .isEmpty();
+  }
+
+  @Test
+  void aLookupDoesNotWaitForTheThreadsThatParseSchemas() {
+    Routing routing = Routing.of(CLUSTER.node(1).replica(), Runnable::run, FeatureLevel.SCHEMAS);
+    Executor busy = _ -> {};
+    var values = new TopicValues(routing, new SimpleMeterRegistry(), busy, 2);
+    var catalog = new CatalogOperations(routing, null, Runnable::run);
+    var schemas = new SchemaOperations(routing, catalog, values, null, busy, Runnable::run);
+
+    assertThat(schemas.compatibility(null, GetCompatibilityRequest.getDefaultInstance()))
+        .succeedsWithin(Duration.ofSeconds(60));
+    catalog.close();
   }
 
   @Test
@@ -298,17 +316,7 @@ class TopicSchemasTest {
       }
     }
 
-    List<Long> offsets = new ArrayList<>();
-    try (Consumer consumer = Consumer.open(LOG.config(), null)) {
-      consumer.filter(filter);
-      consumer.assign(consumer.partitions(topic));
-      consumer.seekToBeginning(consumer.assignment());
-      consumer.stopAtEnd();
-      while (!consumer.atEnd()) {
-        consumer.poll(Duration.ofSeconds(10)).forEach(each -> offsets.add(each.record().offset()));
-      }
-    }
-    assertThat(offsets).containsExactly(1L);
+    assertThat(matches(topic, filter)).containsExactly(1L);
     try (Admin admin = LOG.admin()) {
       admin
           .queues()
@@ -321,6 +329,38 @@ class TopicSchemasTest {
       assertThat(queue.receive(Duration.ofSeconds(90)).orElseThrow().record().offset())
           .isEqualTo(1);
     }
+  }
+
+  @Test
+  void aFilterDoesNotRevealTheSchemaOfAnotherSubject() {
+    int hidden =
+        register(0, "hidden", SchemaType.SCHEMA_TYPE_AVRO, avro("{'name':'salary','type':'int'}"))
+            .getId();
+    int own =
+        register(0, "own", SchemaType.SCHEMA_TYPE_AVRO, avro("{'name':'own','type':'int'}"))
+            .getId();
+    String topic = LOG.topic(1);
+    append(
+        0,
+        topic,
+        batch(producerId(), 0, "\0\0\0\0" + (char) hidden + "B", "\0\0\0\0" + (char) own + "B"));
+    setSubject(topic, "own");
+
+    assertThat(matches(topic, "has(json.salary) || has(json.own)")).containsExactly(1L);
+  }
+
+  private static List<Long> matches(String topic, String filter) {
+    List<Long> offsets = new ArrayList<>();
+    try (Consumer consumer = Consumer.open(LOG.config(), null)) {
+      consumer.filter(filter);
+      consumer.assign(consumer.partitions(topic));
+      consumer.seekToBeginning(consumer.assignment());
+      consumer.stopAtEnd();
+      while (!consumer.atEnd()) {
+        consumer.poll(Duration.ofSeconds(10)).forEach(each -> offsets.add(each.record().offset()));
+      }
+    }
+    return offsets;
   }
 
   private static String avro(String field) {
