@@ -70,6 +70,9 @@ public interface TopicSession {
   /** Changes how long a persistent session outlives this connection. */
   void expireAfter(Duration expiry);
 
+  /** Withdraws the will, however the session ends afterwards. */
+  void discardWill();
+
   /**
    * Stores the session and ends delivery. Never fails, and only the first call counts. {@link
    * GatewayClient#close} calls it with true.

@@ -15,6 +15,10 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
 import dev.funes.server.testing.FunesCluster;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttVersion;
@@ -150,6 +154,54 @@ class MqttSecurityTest {
 
     admin.security().alterQuota("quinn", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
     assertThat(RawClient.outcome(client.next(MqttMessageType.PUBACK))).isEqualTo("00");
+  }
+
+  @Test
+  void aFetchQuotaDelaysASubscriberWithoutLosingMessages() throws Exception {
+    allow("fred", Operation.READ, TOPICS);
+    admin.security().alterQuota("fred", QuotaLimits.NONE.withFetchBytesPerSecond(1024));
+    RawClient slow = socket(certificate("fred")).connected(connect("")).subscribe(1, "f");
+    RawClient fast = socket(certificate("admin")).connected(connect("")).subscribe(1, "f");
+    fast.publish("f", "x".repeat(500_000));
+    assertThat(slow.bodies(1)).hasSize(1);
+
+    assertThat(fast.publish("f", "waits").bodies(2)).endsWith("waits");
+    assertThat(slow.ping()).isZero();
+
+    admin.security().alterQuota("fred", QuotaLimits.NONE.withFetchBytesPerSecond(1 << 30));
+    assertThat(slow.bodies(1)).containsExactly("waits");
+  }
+
+  @Test
+  void aWillEndsWithThePermissionToPublishIt() throws Exception {
+    allow("wilma", Operation.WRITE, TOPICS);
+    RawClient watcher = socket(certificate("admin")).connected(connect("")).subscribe(0, "w");
+    RawClient client = socket(certificate("wilma")).connected(withWill(connect(""), "w"));
+
+    admin.security().removeRules(List.of(AccessRuleFilter.ALL.withPrincipal("wilma")), false);
+    client.send(MqttMessageBuilders.disconnect().reasonCode((byte) 4).build()).rest();
+
+    assertThat(watcher.publish("w", "end").bodies(1)).containsExactly("end");
+  }
+
+  @Test
+  void aDisconnectWithdrawsTheWillEvenIfEarlierMessagesStillWait() throws Exception {
+    allow("dora", Operation.WRITE, TOPICS);
+    admin.security().alterQuota("dora", QuotaLimits.NONE.withProduceBytesPerSecond(1024));
+    RawClient watcher = socket(certificate("admin")).connected(connect("")).subscribe(0, "d");
+    RawClient client = socket(certificate("dora")).connected(withWill(connect("dora"), "d"));
+    client.publish("large", "x".repeat(500_000));
+    // One write, so that the response to the ping shows that the node has read both.
+    byte[] both =
+        ByteBufUtil.getBytes(
+            Unpooled.wrappedBuffer(
+                client.encode(MqttMessage.PINGREQ), client.encode(MqttMessage.DISCONNECT)));
+    client.send(both).next(MqttMessageType.PINGRESP);
+
+    socket(certificate("dora")).connected(connect("dora"));
+
+    assertThat(watcher.publish("d", "end").bodies(1)).containsExactly("end");
+    admin.security().alterQuota("dora", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
   }
 
   private static ConnectBuilder login(String password) {

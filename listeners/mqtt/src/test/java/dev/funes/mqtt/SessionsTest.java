@@ -10,7 +10,10 @@ import static io.netty.handler.codec.mqtt.MqttMessageType.PUBCOMP;
 import static io.netty.handler.codec.mqtt.MqttMessageType.PUBREC;
 import static io.netty.handler.codec.mqtt.MqttMessageType.PUBREL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.funes.client.Admin;
+import dev.funes.client.TopicSettings;
 import dev.funes.mqtt.RawClient.Got;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
@@ -39,6 +42,30 @@ class SessionsTest {
         .connected(withWill(connect(""), topic + "/asked"))
         .send(MqttMessageBuilders.disconnect().reasonCode((byte) 4).build());
     assertThat(watcher.receive().topic()).isEqualTo(topic + "/asked");
+  }
+
+  @Test
+  void aSessionThatRetentionHasPassedContinuesWithWhatIsLeft() {
+    String log = "exchange.amq.topic";
+    node.socket().connected(persistent(id)).subscribe(1, topic).disconnect();
+    RawClient publisher = node.client().publish(topic, "removed");
+    try (Admin admin = Admin.open(node.nativeConfig())) {
+      long before = admin.describeTopic(log).topic().settings().retentionMillis();
+      admin.alterTopic(log, TopicSettings.DEFAULTS.withRetentionMillis(1_000));
+      try {
+        await()
+            .atMost(RawClient.PATIENCE)
+            .until(
+                () -> admin.describeTopic(log).partitions().getFirst(),
+                found ->
+                    found.endOffset() != null && found.endOffset().equals(found.logStartOffset()));
+      } finally {
+        admin.alterTopic(log, TopicSettings.DEFAULTS.withRetentionMillis(before));
+      }
+    }
+    publisher.publish(topic, "kept");
+
+    assertThat(node.socket().connected(persistent(id)).bodies(1)).containsExactly("kept");
   }
 
   @Test

@@ -9,8 +9,13 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaType;
+import dev.funes.client.TopicSchema;
+import dev.funes.client.TopicSettings;
 import dev.funes.server.testing.FunesCluster;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -111,6 +116,48 @@ class StompSecurityTest {
     admin.security().alterQuota("quinn", QuotaLimits.NONE.withConnections(1));
     connect("quinn");
     assertThat(open("quinn").rejected(CONNECT)).contains("quinn");
+  }
+
+  @Test
+  void aByteRateQuotaDelaysOnlyItsUser() throws IOException {
+    admin
+        .security()
+        .addRules(
+            List.of(
+                AccessRule.allow(
+                    "rita", Operation.WRITE, ResourceType.TOPIC, "exchange.amq.topic")));
+    admin.security().alterQuota("rita", QuotaLimits.NONE.withProduceBytesPerSecond(1024));
+    TestClient watcher = connect("admin");
+    watcher.call("SUBSCRIBE id:0 destination:/topic/rate");
+    TestClient client = connect("rita");
+    client.call("SEND destination:/topic/large", "x".repeat(500_000));
+
+    client.write("SEND destination:/topic/rate", "waits");
+    watcher.call("SEND destination:/topic/rate", "passes");
+    admin.security().alterQuota("rita", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
+
+    assertThat(watcher.bodies(2)).containsExactly("passes", "waits");
+  }
+
+  @Test
+  void aBodyThatViolatesTheSchemaIsRejectedWithItsField() throws IOException {
+    TestClient reader = connect("admin");
+    reader.call("SUBSCRIBE id:0 destination:/queue/typed");
+    admin
+        .schemas()
+        .register(
+            "typed", Schema.of(SchemaType.JSON, "{\"properties\":{\"n\":{\"type\":\"integer\"}}}"));
+    admin.alterTopic(
+        "typed", TopicSettings.DEFAULTS, CleanupSettings.DEFAULTS, TopicSchema.of("typed"));
+
+    TestClient sender = connect("admin");
+    sender.write("SEND destination:/queue/typed", "{\"n\":\"x\"}");
+    TestClient.Reply error = sender.response();
+    reader.call("SEND destination:/queue/typed", "{\"n\":1}");
+
+    assertThat(error.header("code")).isEqualTo("INVALID");
+    assertThat(error.body()).contains("field n");
+    assertThat(reader.bodies(1)).containsExactly("{\"n\":1}");
   }
 
   @Test

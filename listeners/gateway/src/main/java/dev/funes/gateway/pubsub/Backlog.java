@@ -45,6 +45,15 @@ final class Backlog {
     follows = false;
   }
 
+  /** Counts other records of the subscriber against the node's memory; negative to undo it. */
+  void count(long otherBytes) {
+    nodeBytes.addAndGet(otherBytes);
+  }
+
+  boolean isNodeFull() {
+    return nodeBytes.get() >= NODE_BYTES_MAX;
+  }
+
   boolean follows() {
     return follows;
   }
@@ -110,7 +119,7 @@ final class Backlog {
       if (record.offset() < unread) {
         continue;
       }
-      boolean fits = bytes < BYTES_MAX && nodeBytes.get() < NODE_BYTES_MAX;
+      boolean fits = bytes < BYTES_MAX && !isNodeFull();
       if (!fits && !(isAwaited && records.isEmpty())) {
         unread = record.offset();
         return false;

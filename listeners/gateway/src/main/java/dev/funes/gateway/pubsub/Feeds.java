@@ -32,6 +32,7 @@ public final class Feeds implements AutoCloseable {
   final RetainedMessages retained;
   final TopicMeters meters;
   final AtomicLong bufferedBytes = new AtomicLong();
+  final AtomicLong patternWords = new AtomicLong();
   final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,

@@ -121,11 +121,9 @@ final class InFlight {
     return retainedResends.remove(id);
   }
 
-  /** Forgets the deliveries before an offset whose records the log no longer has. */
-  void dropResendsBefore(long offset) {
-    while (firstResendOffset() < offset) {
-      byId.remove(resends.pollFirstEntry().getValue());
-    }
+  /** Returns the ids of the deliveries that wait for records before an offset. */
+  List<Integer> resendsBefore(long offset) {
+    return firstResendOffset() < offset ? List.copyOf(resends.headMap(offset).values()) : List.of();
   }
 
   private void cancelResend(Delivery delivery) {

@@ -126,6 +126,7 @@ final class Outbox {
       page.records().stream()
           .filter(record -> record.offset() < scan.getUntilOffset())
           .forEach(retained::add);
+      backlog.count(retained.stream().mapToLong(TopicRecord::bytes).sum());
       retainedNext = page.next();
       continueScan(scan, scan.getFrom());
     }
@@ -137,7 +138,7 @@ final class Outbox {
       return;
     }
     if (found.records().isEmpty() || found.records().getFirst().offset() != delivery.getOffset()) {
-      inFlight.remove(delivery.getId());
+      abandon(delivery.getId());
     } else {
       TopicRecord record = found.records().getFirst();
       resend(delivery, record, subscriptions.matchRetained(record, _ -> true));
@@ -156,9 +157,27 @@ final class Outbox {
     return taken;
   }
 
+  /** Frees the page of retained messages. The scan reads what it has not sent again. */
+  void dropRetained() {
+    backlog.count(-retained.stream().mapToLong(TopicRecord::bytes).sum());
+    retained.clear();
+  }
+
+  /**
+   * Ends a delivery whose message no longer exists. With QoS 2 the client may hold its id, and
+   * would discard the next message with that id unless it is released.
+   */
+  private void abandon(int id) {
+    if (!received(id)) {
+      inFlight.remove(id);
+    }
+  }
+
   private boolean takeFromLog(long nowMillis) {
     TopicRecord record = backlog.peek();
-    inFlight.dropResendsBefore(record == null ? backlog.unread() : record.offset());
+    inFlight
+        .resendsBefore(record == null ? backlog.unread() : record.offset())
+        .forEach(this::abandon);
     if (record == null || !inFlight.hasRoom()) {
       return false;
     }
@@ -178,6 +197,7 @@ final class Outbox {
     }
     RetainedScan scan = scans.firstEntry().getValue();
     TopicRecord record = retained.remove();
+    backlog.count(-record.bytes());
     send(record, subscriptions.matchRetained(record, scan.getPattern()::equals), true, nowMillis);
     continueScan(scan, Rows.after(RetainedMessages.key(record.message().routingKey())));
     return true;
@@ -194,7 +214,7 @@ final class Outbox {
 
   private void removeScan(String pattern) {
     if (!scans.isEmpty() && scans.firstEntry().getKey().equals(pattern)) {
-      retained.clear();
+      dropRetained();
     }
     scans.remove(pattern);
   }

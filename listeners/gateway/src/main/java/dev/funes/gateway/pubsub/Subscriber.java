@@ -65,7 +65,7 @@ public final class Subscriber {
     this.owner = owner;
     this.outbox =
         new Outbox(
-            new Subscriptions(spec.dialect(), self),
+            new Subscriptions(spec.dialect(), self, node.patternWords),
             new InFlight(spec.inFlightMax()),
             new Backlog(node.bufferedBytes));
   }
@@ -86,6 +86,7 @@ public final class Subscriber {
                 outbox.restore(entries, progress, progress.getTopicId() == joined.topicId());
                 outbox.inFlight.receivedIds().forEach(outbox::received);
                 node.meters.subscriptions.addAndGet(entries.size());
+                outbox.subscriptions.requireRoom(0);
                 joined.add(this, entries.stream().map(each -> words(each.getPattern())).toList());
               }
             },
@@ -181,6 +182,8 @@ public final class Subscriber {
       node.meters.subscriptions.addAndGet(-outbox.subscriptions.size());
       node.thread.execute(() -> current.leave(this));
     }
+    outbox.dropRetained();
+    outbox.subscriptions.close();
     closed = true;
     pump.stop();
   }
@@ -192,8 +195,11 @@ public final class Subscriber {
       return null;
     }
     boolean takes = isReady && !subscribing;
-    List<Integer> released = outbox.takeReleases();
     List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
+    List<Integer> released = outbox.takeReleases();
+    if (outbox.backlog.isNodeFull()) {
+      outbox.dropRetained();
+    }
     if (!batch.isEmpty() || !released.isEmpty()) {
       changes++;
       return new Pump.Send(released, batch);
@@ -256,7 +262,7 @@ public final class Subscriber {
     RetainedScan scan;
     synchronized (this) {
       current = feed;
-      scan = outbox.dueScan();
+      scan = outbox.backlog.isNodeFull() ? null : outbox.dueScan();
     }
     return current == null || scan == null
         ? completedFuture(null)
@@ -267,7 +273,13 @@ public final class Subscriber {
     long offset = current.retainedEnd(scan.getUntilOffset());
     return node.retained
         .scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
-        .thenAccept(found -> change(() -> outbox.retainedRead(scan, found)));
+        .thenAccept(found -> retainedRead(scan, found));
+  }
+
+  private synchronized void retainedRead(RetainedScan scan, RetainedMessages.Found found) {
+    if (!closed) {
+      change(() -> outbox.retainedRead(scan, found));
+    }
   }
 
   private List<String> words(String pattern) {

@@ -10,11 +10,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The subscriptions of one session. Not thread-safe. */
 final class Subscriptions {
+  private static final int WORDS_MAX = 10_000;
+
+  /** A word of a pattern takes about 400 bytes in the tries of its session and of its feed. */
+  private static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
+
   /** How a record is delivered. */
   record Match(int qos, boolean retained, List<Integer> identifiers) {}
 
@@ -24,12 +30,17 @@ final class Subscriptions {
   private final String self;
   private final Map<String, Parsed> byPattern = new LinkedHashMap<>(2);
   private final PatternTrie<String> trie = new PatternTrie<>();
+  private final AtomicLong nodeWords;
+  private int wordCount;
   private int noLocalCount;
+  private boolean closed;
 
   /**
    * @param self the session, as {@link TopicRecord#publisher} names it
+   * @param nodeWords counts the words of all patterns on the node
    */
-  Subscriptions(SessionSpec.Dialect dialect, String self) {
+  Subscriptions(SessionSpec.Dialect dialect, String self, AtomicLong nodeWords) {
+    this.nodeWords = nodeWords;
     this.dialect = dialect;
     this.self = self;
   }
@@ -52,14 +63,35 @@ final class Subscriptions {
             GatewayException.Kind.INVALID, "qos must be 0, 1 or 2, was " + each.qos());
       }
     }
-    long more =
+    List<String> more =
         added.stream()
             .map(TopicSubscription::pattern)
             .distinct()
             .filter(pattern -> !has(pattern))
-            .count();
+            .toList();
     GatewayLimits.require(
-        "the subscriptions of a session", size() + more, SessionSpec.SUBSCRIPTIONS_MAX);
+        "the subscriptions of a session",
+        (long) size() + more.size(),
+        SessionSpec.SUBSCRIPTIONS_MAX);
+    if (!more.isEmpty()) {
+      requireRoom(more.stream().mapToLong(pattern -> words(pattern).size()).sum());
+    }
+  }
+
+  /** Throws if the session or the node cannot hold this many more words. */
+  void requireRoom(long moreWords) {
+    GatewayLimits.require(
+        "the levels of a session's subscriptions", wordCount + moreWords, WORDS_MAX);
+    GatewayLimits.require(
+        "the levels of all subscriptions on this node",
+        nodeWords.get() + moreWords,
+        NODE_WORDS_MAX);
+  }
+
+  /** Stops counting the patterns against the node's limit. They can still be stored. */
+  void close() {
+    count(-wordCount);
+    closed = true;
   }
 
   /** A subscription that replaces another keeps its start, so that no message is lost. */
@@ -81,6 +113,7 @@ final class Subscriptions {
     Parsed parsed = new Parsed(entry, words(entry.getPattern()));
     byPattern.put(entry.getPattern(), parsed);
     trie.add(parsed.words, entry.getPattern());
+    count(parsed.words.size());
     noLocalCount += entry.getNoLocal() ? 1 : 0;
   }
 
@@ -88,6 +121,7 @@ final class Subscriptions {
     Parsed removed = byPattern.remove(pattern);
     if (removed != null) {
       trie.remove(removed.words, pattern);
+      count(-removed.words.size());
       noLocalCount -= removed.entry.getNoLocal() ? 1 : 0;
     }
     return removed != null;
@@ -122,6 +156,13 @@ final class Subscriptions {
   /** Matches a retained message, for the subscriptions with these patterns. */
   @Nullable Match matchRetained(TopicRecord record, Predicate<String> patterns) {
     return match(record, true, entry -> patterns.test(entry.getPattern()));
+  }
+
+  private void count(int words) {
+    if (!closed) {
+      wordCount += words;
+      nodeWords.addAndGet(words);
+    }
   }
 
   private @Nullable Match match(TopicRecord record, boolean isRetained, Predicate<Entry> wants) {

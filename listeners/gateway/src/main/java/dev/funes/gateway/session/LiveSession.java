@@ -34,6 +34,7 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
   private final TopicSink sink;
   private final String self;
   private final boolean isPersistent;
+  private final Caller caller;
   private final Subscriber subscriber;
   private final SessionPublisher publisher;
   private final SessionState state;
@@ -48,6 +49,9 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
   private volatile boolean isResumed;
   private volatile boolean closing;
 
+  /** Null if the session has no will, or it was withdrawn. */
+  private volatile @Nullable Message will;
+
   /**
    * Completes when the opening and the changes of subscriptions so far have ended. Guarded by this.
    */
@@ -57,6 +61,8 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
       Sessions node, Caller caller, ClientPublisher client, SessionSpec spec, TopicSink sink) {
     this.node = node;
     this.sink = sink;
+    this.caller = caller;
+    this.will = spec.will().map(each -> TopicAddress.resolve(each.message())).orElse(null);
     // A hash, because the readers of the topic need not learn the names of sessions.
     UUID id =
         spec.name().isEmpty()
@@ -208,6 +214,11 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
   }
 
   @Override
+  public void discardWill() {
+    will = null;
+  }
+
+  @Override
   public CompletableFuture<Void> close(boolean publishWill) {
     end(publishWill, null);
     return closed;
@@ -255,8 +266,16 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
         operations
             .thenCompose(_ -> publisher.drain())
             // A connection that was never accepted has no will.
-            .thenCompose(_ -> writer == null ? DONE : writer.end(publishWill && isOpen))
+            .thenCompose(_ -> publishWill && isOpen ? keepsWill() : completedFuture(false))
+            .thenCompose(keepsWill -> writer == null ? DONE : writer.end(keepsWill))
             .whenComplete((_, _) -> closed.complete(null));
+  }
+
+  private CompletableFuture<Boolean> keepsWill() {
+    Message message = will;
+    return message == null
+        ? completedFuture(false)
+        : node.departures.wills().isStillAllowed(caller, message);
   }
 
   private List<TableRow> rows() {

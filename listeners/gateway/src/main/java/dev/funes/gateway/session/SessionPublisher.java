@@ -103,12 +103,15 @@ final class SessionPublisher {
   CompletableFuture<Void> publishOnce(int id, Message message) {
     CompletableFuture<Void> result = new CompletableFuture<>();
     Unreleased entry;
+    boolean deduplicates;
     synchronized (this) {
       CompletableFuture<Void> first = publishing.get(id);
       entry = unreleased.get(id);
       if (first != null || (entry != null && entry.getCommitted())) {
         return first == null ? DONE : first;
       }
+      // A session that is no longer persistent may have resumed an id whose outcome is unknown.
+      deduplicates = isPersistent || entry != null;
       if (entry == null) {
         GatewayLimits.require(
             "the unreleased messages of a session",
@@ -124,7 +127,7 @@ final class SessionPublisher {
       publishing.put(id, result);
     }
     Message once =
-        isPersistent
+        deduplicates
             ? with(
                 message, MessageHeaders.DEDUP_ID, "session:%d:%x".formatted(id, entry.getDedupId()))
             : message;

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * it is connected, and otherwise under the time of its next will or expiry. Thread-safe.
  */
 final class SessionRows {
-  /** No session is created in a larger shard. Those that exist may grow to four times this size. */
+  /**
+   * No persistent session is created in a larger shard. Those that exist, and those that end with
+   * their connection, may use four times this size.
+   */
   static final long SHARD_BYTES_MAX = 128 << 20;
 
   private static final char HEAD = 'h';
@@ -128,9 +131,9 @@ final class SessionRows {
     }
     // A disconnection must always fit, or a full shard could not expire its sessions.
     long bytesMax =
-        before == null
-            ? SHARD_BYTES_MAX
-            : after != null && after.hasNodeId() ? 4 * SHARD_BYTES_MAX : Long.MAX_VALUE;
+        after == null || !after.hasNodeId()
+            ? Long.MAX_VALUE
+            : before == null && after.getExpiryMillis() > 0 ? SHARD_BYTES_MAX : 4 * SHARD_BYTES_MAX;
     return rows.change(
             rows.api().shardOf(name),
             before == null ? null : before.toByteString(),

@@ -108,7 +108,10 @@ final class SessionSweeper {
         new GatewayException(
             GatewayException.Kind.IN_USE,
             "the session was taken over or ended while this node did not respond");
-    unlisted.values().forEach(session -> session.fail(lost));
+    for (LiveSession session : unlisted.values()) {
+      session.discardWill(); // The node that changed its rows has handled the will.
+      session.fail(lost);
+    }
     hasChecked = true;
   }
 

@@ -81,6 +81,18 @@ final class Wills {
                         }));
   }
 
+  /** False only if the client is known to have lost its permission or its credential. */
+  CompletableFuture<Boolean> isStillAllowed(Caller caller, Message message) {
+    return Futures.call(() -> authorize(caller, message))
+        .handle(
+            (_, failure) ->
+                failure == null
+                    || switch (GatewayException.from(failure).kind()) {
+                      case ACCESS_DENIED, UNAUTHENTICATED -> false;
+                      default -> true;
+                    });
+  }
+
   /** Stores the will once, also if several nodes publish it. Fails if it should be tried again. */
   CompletableFuture<Void> publish(String holder, StoredWill will) {
     Message message =

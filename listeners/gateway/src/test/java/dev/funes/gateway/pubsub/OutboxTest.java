@@ -2,6 +2,7 @@ package dev.funes.gateway.pubsub;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.gateway.SessionSpec.Dialect;
 import dev.funes.gateway.TopicDelivery;
@@ -20,11 +21,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
   private final AtomicLong memory = new AtomicLong();
+  private final AtomicLong words = new AtomicLong();
   private final List<TopicRecord> log = new ArrayList<>();
   private Outbox outbox = outbox(Dialect.MQTT, 10);
 
@@ -77,6 +80,59 @@ class OutboxTest {
 
     assertThat(drain()).extracting(TopicDelivery::id).containsExactly(id);
     assertThat(outbox.inFlight.all()).hasSize(1);
+  }
+
+  @Test
+  void theIdOfAQos2MessageThatCannotBeRepeatedIsReleased() {
+    outbox.subscribe(retained("a", 2), 1, true);
+    TopicRecord kept = append("a", MessageHeaders.QOS, "2");
+    outbox.retainedRead(outbox.dueScan(), new RetainedMessages.Found(List.of(kept), null));
+    append("a", MessageHeaders.QOS, "2");
+    List<Integer> ids = drain().stream().map(TopicDelivery::id).toList();
+    resume(outbox.subscriptions.entries(), outbox.progress().build());
+
+    outbox.retainedReread(
+        outbox.inFlight.nextRetainedResend(), new RetainedMessages.Found(List.of(), null));
+    outbox.backlog.catchUp(new Page(0, 2, List.of()), List.of(), 2);
+
+    assertThat(drain()).isEmpty();
+    assertThat(outbox.takeReleases()).hasSize(2).isEqualTo(ids);
+    assertThat(outbox.inFlight.receivedIds()).isEqualTo(ids);
+  }
+
+  @Test
+  void aPageOfRetainedMessagesIsCountedAndCanBeDropped() {
+    outbox = outbox(Dialect.MQTT, 1);
+    outbox.subscribe(retained("#", 1), 2, true);
+    var page = new RetainedMessages.Found(List.of(append("a"), append("c")), null);
+    outbox.retainedRead(outbox.dueScan(), page);
+    assertThat(outbox.take(1_000)).hasSize(1);
+    assertThat(memory).hasValue(log.getLast().bytes());
+
+    outbox.dropRetained();
+
+    assertThat(memory).hasValue(0);
+    assertThat(outbox.dueScan().getFrom()).isEqualTo(Rows.after(RetainedMessages.key("a")));
+  }
+
+  @Test
+  void theLevelsOfPatternsAreLimitedForASessionAndForTheNode() {
+    List<TopicSubscription> deep =
+        IntStream.range(0, 101).mapToObj(i -> retained(i + ".a".repeat(99), 0)).toList();
+    assertThatThrownBy(() -> outbox.subscriptions.validate(deep))
+        .hasMessageContaining("levels of a session");
+    outbox.subscribe(deep.getFirst(), 0, false);
+    outbox.subscribe(deep.getFirst(), 0, false);
+    assertThat(words).hasValue(100);
+
+    words.addAndGet(1L << 40);
+    outbox.subscriptions.validate(deep.subList(0, 1));
+    assertThatThrownBy(() -> outbox.subscriptions.validate(deep.subList(1, 2)))
+        .hasMessageContaining("on this node");
+
+    outbox.subscriptions.close();
+    outbox.subscribe(deep.getLast(), 0, false);
+    assertThat(words).hasValue(1L << 40);
   }
 
   @Test
@@ -183,7 +239,11 @@ class OutboxTest {
 
   private Outbox outbox(Dialect dialect, int inFlightMax) {
     return new Outbox(
-        new Subscriptions(dialect, "self"), new InFlight(inFlightMax), new Backlog(memory));
+        new Subscriptions(dialect, "self", words), new InFlight(inFlightMax), new Backlog(memory));
+  }
+
+  private static TopicSubscription retained(String pattern, int qos) {
+    return new TopicSubscription(pattern, qos, false, false, TopicSubscription.Retained.ALWAYS, 0);
   }
 
   private static TopicSubscription subscription(

@@ -219,6 +219,40 @@ class TopicSessionsTest {
   }
 
   @Test
+  void aConnectionThatHasLostItsRowsLeavesTheWillToTheirNewOwner() {
+    TestSession watcher = unnamed(2).subscribe("will.lost", 0);
+    TestSession lost =
+        open(1, spec("lost", true, Duration.ZERO, will("will.lost", "late", Duration.ZERO)));
+    var rows = new SessionRows(broker(2).rows());
+    StoredSession head = rows.read("lost").join().orElseThrow().head();
+    rows.change("lost", head, null, List.of()).join();
+
+    SessionSweeper sweeper = sweeper(1, Map.of(head.getHolder(), (LiveSession) lost.api));
+    eventually(
+        () -> {
+          sweeper.checkOwn();
+          return lost.failure.isDone();
+        });
+    lost.close();
+
+    watcher.publish("will.lost", "end");
+    assertThat(watcher.until("end")).containsExactly("end");
+  }
+
+  @Test
+  void qos2IsNotRepeatedByASessionThatResumesWithoutAnExpiry() {
+    TestSession watcher = unnamed(1).subscribe("last", 0);
+    persistent(1, "last").api.publishOnce(1, message("last", "once", 2, false)).join();
+    fence(new SessionRows(broker(2).rows()), "last");
+
+    TestSession resumed = open(2, spec("last", false, Duration.ZERO, Optional.empty()));
+    resumed.api.publishOnce(1, message("last", "once", 2, false)).join();
+    resumed.publish("last", "end");
+
+    assertThat(watcher.until("end")).containsExactly("once", "end");
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE) // The node stays down.
   void nothingIsLostOrRepeatedWithQos2WhenTheSessionsNodeAndTheLeaderAreKilled() throws Exception {
     unnamed(1).publish("crash", "creates the topic");
@@ -262,7 +296,8 @@ class TopicSessionsTest {
     var dead = StoredSession.newBuilder().setHolder("dead").setNodeId(killed).setWillDelayMillis(0);
     var will = Wills.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
     rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
-    List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
+    List<SessionSweeper> impatient =
+        List.of(sweeper(other, Map.of()), sweeper(other % 3 + 1, Map.of()));
     eventually(
         () -> {
           for (SessionSweeper sweeper : impatient) {
@@ -285,7 +320,7 @@ class TopicSessionsTest {
   }
 
   /** A sweeper for which a node is gone as soon as it does not respond. */
-  private static SessionSweeper sweeper(int node) {
+  private static SessionSweeper sweeper(int node, Map<String, LiveSession> held) {
     ListenerContext parts = NodeContexts.of(CLUSTER, node);
     Broker broker = parts.broker();
     RequestContext own = NodeContexts.anonymous(broker);
@@ -295,7 +330,7 @@ class TopicSessionsTest {
     var wills =
         new Wills(dispatcher.open(new Caller(broker, own, "/"), 0), routes, parts.clock(), unused);
     var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
-    return new SessionSweeper(broker, own, node, departures, Map.of(), 0);
+    return new SessionSweeper(broker, own, node, departures, held, 0);
   }
 
   private static int leaderOfTopic() {

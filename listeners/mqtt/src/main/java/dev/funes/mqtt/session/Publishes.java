@@ -2,6 +2,7 @@ package dev.funes.mqtt.session;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -28,6 +29,9 @@ import java.util.function.Supplier;
  * the event loop calls it.
  */
 final class Publishes {
+  /** Of each kind. The gateway counts neither releases nor messages that already have a result. */
+  static final int UNSENT_RESPONSES_MAX = 10_000;
+
   /** A message whose acknowledgement has not been sent. */
   private record Pending(int qos, int packetId, CompletableFuture<Void> stored) {}
 
@@ -36,6 +40,7 @@ final class Publishes {
   private final Map<Long, String> aliases = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>(1);
   private CompletableFuture<Void> idle = Link.DONE;
+  private int releasing;
 
   Publishes(Link link, TopicSession session) {
     this.link = link;
@@ -64,18 +69,20 @@ final class Publishes {
     } catch (MqttException e) {
       return () -> {
         add(new Pending(qos, packetId, failedFuture(e)));
-        return canReject(qos, e) ? Link.DONE : idle;
+        return canReject(qos, e) ? room() : idle;
       };
     }
   }
 
-  /** Handles a PUBREL. Later packets need not wait for it. */
+  /** Handles a PUBREL. Later packets wait for it only if too many are in flight. */
   CompletableFuture<?> release(int packetId) {
-    var _ =
+    releasing++;
+    CompletableFuture<?> responded =
         session
             .release(packetId)
             .whenCompleteAsync(
                 (known, failure) -> {
+                  releasing--;
                   if (failure == null) {
                     link.output().pubComp(packetId, known);
                   } else {
@@ -83,7 +90,7 @@ final class Publishes {
                   }
                 },
                 link.loop());
-    return Link.DONE;
+    return releasing < UNSENT_RESPONSES_MAX ? Link.DONE : responded;
   }
 
   /** Completes when every message so far has its response. */
@@ -122,7 +129,13 @@ final class Publishes {
             qos,
             packetId,
             message.exchange().isEmpty() ? explainMissing(stored, message.routingKey()) : stored));
-    return session.capacity();
+    return room().thenCompose(_ -> session.capacity());
+  }
+
+  private CompletableFuture<Void> room() {
+    return pending.size() < UNSENT_RESPONSES_MAX
+        ? Link.DONE
+        : Futures.ended(pending.element().stored);
   }
 
   /** A requester that has gone is no mistake of the client that responds to it. */

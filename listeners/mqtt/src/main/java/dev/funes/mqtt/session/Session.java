@@ -33,7 +33,7 @@ public final class Session {
   private final Commands commands;
   private final Publishes publishes;
   private final Subscriptions subscriptions;
-  private boolean publishesWill = true;
+
   private @Nullable CompletableFuture<Void> closed;
 
   private Session(
@@ -120,13 +120,13 @@ public final class Session {
   public CompletableFuture<Void> close() {
     if (closed == null) {
       link.meters().sessions.decrementAndGet();
-      boolean will = publishesWill;
+
       closed =
           commands
               .drain()
               .copy()
               .completeOnTimeout(null, DRAIN_SECONDS_MAX, TimeUnit.SECONDS)
-              .thenCompose(_ -> session.close(will))
+              .thenCompose(_ -> session.close(true))
               .thenCompose(_ -> link.gateway().close());
     }
     return closed;
@@ -146,7 +146,10 @@ public final class Session {
             Duration.ofSeconds(Math.min(seconds, MqttLimits.SESSION_EXPIRY_SECONDS_MAX)));
       }
     }
-    publishesWill = reason != 0;
+    if (reason == 0) {
+      // At once, because a takeover can end the session while earlier packets still wait.
+      session.discardWill();
+    }
   }
 
   private static int packetId(MqttMessage packet) {

@@ -18,11 +18,11 @@ public enum Reason {
   SESSION_TAKEN_OVER(0x8E),
   TOPIC_FILTER_INVALID(0x8F),
   TOPIC_NAME_INVALID(0x90),
-  RECEIVE_MAXIMUM_EXCEEDED(0x93),
+
   TOPIC_ALIAS_INVALID(0x94),
   PACKET_TOO_LARGE(0x95),
   QUOTA_EXCEEDED(0x97),
-  ADMINISTRATIVE_ACTION(0x98),
+
   PAYLOAD_FORMAT_INVALID(0x99);
 
   private final int code;
@@ -43,7 +43,7 @@ public enum Reason {
   int inConnAck() {
     return switch (this) {
       case SERVER_SHUTTING_DOWN, SERVER_BUSY, SESSION_TAKEN_OVER -> SERVER_UNAVAILABLE.code;
-      case ADMINISTRATIVE_ACTION, KEEP_ALIVE_TIMEOUT -> UNSPECIFIED_ERROR.code;
+      case KEEP_ALIVE_TIMEOUT -> UNSPECIFIED_ERROR.code;
       default -> code;
     };
   }
