@@ -12,6 +12,7 @@ import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
+import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,8 +92,10 @@ record Takeover(
             });
   }
 
+  /** An anonymous session passes to the first user, so that it survives turning security on. */
   private StoredSession requireOwn(Stored stored) {
-    if (!stored.head().getPrincipal().equals(head.getPrincipal())) {
+    String owner = stored.head().getPrincipal();
+    if (!owner.equals(head.getPrincipal()) && !owner.equals(Principal.ANONYMOUS.name())) {
       throw new GatewayException(
           GatewayException.Kind.ACCESS_DENIED,
           "session '%s' belongs to another user".formatted(GatewayException.shown(name)));

@@ -1,16 +1,17 @@
 package dev.funes.gateway.session;
 
+import static dev.funes.gateway.session.SessionFixtures.fence;
+import static dev.funes.gateway.session.SessionFixtures.leaderOfTopic;
+import static dev.funes.gateway.session.SessionFixtures.spec;
+import static dev.funes.gateway.session.SessionFixtures.sweeper;
+import static dev.funes.gateway.session.SessionFixtures.will;
 import static dev.funes.gateway.session.TestSession.eventually;
 import static dev.funes.gateway.session.TestSession.message;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
-import dev.funes.broker.ListenerContext;
-import dev.funes.broker.RequestContext;
-import dev.funes.cluster.RaftGroupId;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -19,23 +20,17 @@ import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.pubsub.Rows;
-import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.TableRow;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -227,7 +222,7 @@ class TopicSessionsTest {
     StoredSession head = rows.read("lost").join().orElseThrow().head();
     rows.change("lost", head, null, List.of()).join();
 
-    SessionSweeper sweeper = sweeper(1, Map.of(head.getHolder(), (LiveSession) lost.api));
+    SessionSweeper sweeper = sweeper(CLUSTER, 1, Map.of(head.getHolder(), (LiveSession) lost.api));
     eventually(
         () -> {
           sweeper.checkOwn();
@@ -253,10 +248,22 @@ class TopicSessionsTest {
   }
 
   @Test
+  void anAnonymousSessionPassesToItsFirstUserForGood() {
+    persistent(1, "adopted").api.storeNotes(Set.of("note")).join();
+    var user = new Principal("ada", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+
+    try (var adopted =
+        new TestSession(CLUSTER, 2, user, spec("adopted", false, HOUR, Optional.empty()))) {
+      assertThat(adopted.api.notes()).containsExactly("note");
+      assertThatThrownBy(() -> persistent(1, "adopted")).hasMessageContaining("another user");
+    }
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE) // The node stays down.
   void nothingIsLostOrRepeatedWithQos2WhenTheSessionsNodeAndTheLeaderAreKilled() throws Exception {
     unnamed(1).publish("crash", "creates the topic");
-    int killed = leaderOfTopic();
+    int killed = leaderOfTopic(CLUSTER);
     int other = killed % 3 + 1;
     TestSession watcher = unnamed(other).acknowledging().subscribe("will.crash", 1);
     TestSession lost = persistent(killed, "crash").subscribe("crash", 2);
@@ -297,7 +304,7 @@ class TopicSessionsTest {
     var will = Wills.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
     rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
     List<SessionSweeper> impatient =
-        List.of(sweeper(other, Map.of()), sweeper(other % 3 + 1, Map.of()));
+        List.of(sweeper(CLUSTER, other, Map.of()), sweeper(CLUSTER, other % 3 + 1, Map.of()));
     eventually(
         () -> {
           for (SessionSweeper sweeper : impatient) {
@@ -309,52 +316,8 @@ class TopicSessionsTest {
     assertThat(watcher.until("end")).containsExactly("died", "end");
   }
 
-  /** Changes a session's head without telling its connection. */
-  private static void fence(SessionRows rows, String name) {
-    eventually(
-        () -> {
-          StoredSession head = rows.read(name).join().orElseThrow().head();
-          return rows.change(name, head, head.toBuilder().setSequence(-1).build(), List.of())
-              .join();
-        });
-  }
-
-  /** A sweeper for which a node is gone as soon as it does not respond. */
-  private static SessionSweeper sweeper(int node, Map<String, LiveSession> held) {
-    ListenerContext parts = NodeContexts.of(CLUSTER, node);
-    Broker broker = parts.broker();
-    RequestContext own = NodeContexts.anonymous(broker);
-    var routes = new Routes(broker.catalog());
-    var dispatcher = new Dispatcher(parts, _ -> own, routes, new Definitions(broker, routes));
-    Counter unused = new SimpleMeterRegistry().counter("unused");
-    var wills =
-        new Wills(dispatcher.open(new Caller(broker, own, "/"), 0), routes, parts.clock(), unused);
-    var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
-    return new SessionSweeper(broker, own, node, departures, held, 0);
-  }
-
-  private static int leaderOfTopic() {
-    var replica = CLUSTER.node(1).replica();
-    RaftGroupId group =
-        replica.placement().raftGroupOf(replica.view().topic("exchange.amq.topic").partition(0));
-    return await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> replica.leader(group), Objects::nonNull)
-        .value();
-  }
-
   private static Broker broker(int node) {
     return NodeContexts.of(CLUSTER, node).broker();
-  }
-
-  private static Optional<SessionSpec.Will> will(String key, String value, Duration delay) {
-    return Optional.of(
-        new SessionSpec.Will(message(key, value, 1, false), delay, Optional.empty()));
-  }
-
-  private static SessionSpec spec(
-      String name, boolean clean, Duration expiry, Optional<SessionSpec.Will> will) {
-    return new SessionSpec(name, SessionSpec.Dialect.MQTT, clean, expiry, 20, will);
   }
 
   private TestSession unnamed(int node) {

@@ -27,7 +27,7 @@ class PublishesTest {
           new Link(
               null,
               new Output(socket, new Codec(), () -> {}),
-              Runnable::run,
+              socket.eventLoop(),
               InstantSource.system(),
               new MqttMeters(new SimpleMeterRegistry()),
               _ -> {}),
@@ -65,7 +65,9 @@ class PublishesTest {
     }
     CompletableFuture<?> last = command.get();
     assertThat(last).isNotDone();
+    var _ = socket.close(); // Saves encoding the responses.
     commit.complete(true);
+    socket.runPendingTasks();
     assertThat(last).isCompleted();
   }
 }
