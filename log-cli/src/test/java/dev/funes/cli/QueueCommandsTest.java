@@ -69,6 +69,9 @@ class QueueCommandsTest {
                 .succeeded()
                 .text())
         .contains("lease 2m, max-deliveries unlimited, dead-letters keep, ttl 1d");
+    assertThat(queue("alter", "--delay", "1h").succeeded().text()).contains("ttl 1d, delay 1h");
+    assertThat(queue("alter", "--delay", "0s", "-f", "json").succeeded().text())
+        .contains("\"delayMillis\":0");
     produce("a", "b");
     awaitDescription("\"ready\":2", "\"deliveriesMax\":-1");
     assertThat(cli.run("queue", "list", "--topic", name).succeeded().lines()).hasSize(2);

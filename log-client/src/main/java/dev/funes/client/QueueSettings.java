@@ -45,6 +45,14 @@ public final class QueueSettings {
   }
 
   /**
+   * Returns how long after its timestamp a record without a delay of its own is delivered, at most
+   * 7 days. The default is 0.
+   */
+  public @Nullable Long delayMillis() {
+    return message.hasDelayMillis() ? message.getDelayMillis() : null;
+  }
+
+  /**
    * Returns whether a record waits while an earlier one with its key is unsettled. The default is
    * false. It cannot be altered.
    */
@@ -93,6 +101,11 @@ public final class QueueSettings {
   /** Returns a copy with the given {@link #ttlMillis}. */
   public QueueSettings withTtlMillis(long value) {
     return new QueueSettings(message.toBuilder().setTtlMillis(value).build());
+  }
+
+  /** Returns a copy with the given {@link #delayMillis}. */
+  public QueueSettings withDelayMillis(long value) {
+    return new QueueSettings(message.toBuilder().setDelayMillis(value).build());
   }
 
   /** Returns a copy with the given {@link #orderedByKey}. */

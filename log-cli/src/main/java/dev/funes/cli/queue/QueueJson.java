@@ -36,6 +36,7 @@ final class QueueJson {
     json.writeObjectField("leaseMillis", settings.leaseMillis());
     json.writeObjectField("deliveriesMax", settings.deliveriesMax());
     json.writeObjectField("ttlMillis", settings.ttlMillis());
+    json.writeObjectField("delayMillis", settings.delayMillis());
     json.writeObjectField("lengthMax", settings.lengthMax());
     json.writeObjectField("orderedByKey", settings.orderedByKey());
     json.writeObjectField("singleActiveConsumer", settings.singleActiveConsumer());

@@ -41,6 +41,14 @@ final class SettingOptions {
   private @Nullable String ttl;
 
   @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "How long a record without a delay of its own waits, at most 7d. Default for a new queue: 0s.")
+  private @Nullable Duration delay;
+
+  @Option(
       names = "--max-length",
       paramLabel = "N",
       description =
@@ -83,6 +91,9 @@ final class SettingOptions {
               ttl.equals(FOREVER)
                   ? QueueSettings.UNLIMITED
                   : OptionValues.parse("--ttl", ttl, Times::parseDuration).toMillis());
+    }
+    if (delay != null) {
+      settings = settings.withDelayMillis(delay.toMillis());
     }
     if (lengthMax != null) {
       settings = settings.withLengthMax(limit("--max-length", lengthMax, Long.MAX_VALUE));
@@ -139,6 +150,10 @@ final class SettingOptions {
     Long ttlMillis = settings.ttlMillis();
     if (ttlMillis != null && isLimit(ttlMillis)) {
       words.add("ttl " + Times.printDuration(ttlMillis));
+    }
+    long delayMillis = Objects.requireNonNullElse(settings.delayMillis(), 0L);
+    if (delayMillis > 0) {
+      words.add("delay " + Times.printDuration(delayMillis));
     }
     if (isLimit(settings.lengthMax())) {
       words.add("max-length " + settings.lengthMax());

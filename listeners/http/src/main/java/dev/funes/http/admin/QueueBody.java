@@ -19,6 +19,7 @@ record QueueBody(
     @Nullable Long leaseMillis,
     @Nullable Integer deliveriesMax,
     @Nullable Long ttlMillis,
+    @Nullable Long delayMillis,
     @Nullable Long lengthMax,
     @Nullable Boolean singleActiveConsumer,
     @Nullable String filter,
@@ -77,6 +78,9 @@ record QueueBody(
     }
     if (ttlMillis != null) {
       settings.setTtlMillis(ttlMillis);
+    }
+    if (delayMillis != null) {
+      settings.setDelayMillis(delayMillis);
     }
     if (lengthMax != null) {
       settings.setLengthMax(lengthMax);

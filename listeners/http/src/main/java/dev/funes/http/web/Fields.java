@@ -19,6 +19,7 @@ public final class Fields {
           Map.entry("lease_millis", "leaseMillis"),
           Map.entry("deliveries_max", "deliveriesMax"),
           Map.entry("ttl_millis", "ttlMillis"),
+          Map.entry("delay_millis", "delayMillis"),
           Map.entry("length_max", "lengthMax"),
           Map.entry("ordered_by_key", "orderedByKey"),
           Map.entry("dead_letters.target", "deadLetters"),

@@ -108,7 +108,7 @@ components:
   schemas:
     QueueDefinition:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: "Never reused."}
@@ -119,6 +119,7 @@ components:
         leaseMillis: {type: integer, format: int64, description: "How long a consumer may hold a record, 100 ms to 12 hours. Default: 30 s."}
         deliveriesMax: {type: integer, description: "Deliveries after which a record becomes a dead letter; -1 for no limit. Default: 10."}
         ttlMillis: {type: integer, format: int64, description: "Age at which a record that is not leased becomes a dead letter; -1, the default, for no limit."}
+        delayMillis: {type: integer, format: int64, description: "How long a record without a delay of its own waits, at most 7 days. Default: 0."}
         lengthMax: {type: integer, format: int64, description: "Ready records in a partition beyond which the oldest become dead letters; -1, the default, for no limit."}
         singleActiveConsumer: {type: boolean, description: "Only the consumer that subscribed first gets records."}
         filter: {type: string, description: "The queue skips records that do not match this expression. Empty selects all."}
@@ -139,6 +140,7 @@ components:
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
@@ -150,6 +152,7 @@ components:
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
@@ -163,7 +166,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -174,6 +177,7 @@ components:
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
@@ -196,7 +200,7 @@ components:
         incomplete: {type: boolean, description: "True if the figures lack a partition that did not respond."}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -207,6 +211,7 @@ components:
         leaseMillis: {$ref: "#/components/schemas/QueueDefinition/properties/leaseMillis"}
         deliveriesMax: {$ref: "#/components/schemas/QueueDefinition/properties/deliveriesMax"}
         ttlMillis: {$ref: "#/components/schemas/QueueDefinition/properties/ttlMillis"}
+        delayMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayMillis"}
         lengthMax: {$ref: "#/components/schemas/QueueDefinition/properties/lengthMax"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}

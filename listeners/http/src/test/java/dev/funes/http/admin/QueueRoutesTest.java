@@ -52,7 +52,7 @@ class QueueRoutesTest {
     JsonNode created =
         api.post(
             "/queues",
-            "{'name':'life','topic':'lives','partitionCount':2,'orderedByKey':true,'ttlMillis':3600000,'deadLetters':'exchange:a:b','deadLetterRoutingKey':'k'}");
+            "{'name':'life','topic':'lives','partitionCount':2,'orderedByKey':true,'ttlMillis':3600000,'delayMillis':5000,'deadLetters':'exchange:a:b','deadLetterRoutingKey':'k'}");
     assertThat(
             row(
                 created,
@@ -60,15 +60,16 @@ class QueueRoutesTest {
                 "ownsTopic",
                 "orderedByKey",
                 "ttlMillis",
+                "delayMillis",
                 "deadLetters",
                 "deadLetterRoutingKey",
                 "amqpName"))
-        .isEqualTo("lives true true 3600000 exchange:a:b k null");
+        .isEqualTo("lives true true 3600000 5000 exchange:a:b k null");
 
     api.send(
             "PATCH",
             "/queues/life",
-            "{'ttlMillis':-1,'deadLetters':'keep','filter':'offset >= 0','lengthMax':9}")
+            "{'ttlMillis':-1,'delayMillis':0,'deadLetters':'keep','filter':'offset >= 0','lengthMax':9}")
         .ok();
     api.post("/topics/lives/records?partition=1", "{}");
     api.post("/queues", "{'name':'late-life','topic':'lives','startAtEnd':true}");
@@ -205,6 +206,7 @@ class QueueRoutesTest {
         POST /queues {'name':'q','leaseMillis':1} | 400 INVALID_ARGUMENT leaseMillis
         POST /queues {'name':'q','deliveriesMax':0} | 400 INVALID_ARGUMENT deliveriesMax
         POST /queues {'name':'q','ttlMillis':-2} | 400 INVALID_ARGUMENT ttlMillis
+        POST /queues {'name':'q','delayMillis':-1} | 400 INVALID_ARGUMENT delayMillis
         POST /queues {'name':'q','lengthMax':-2} | 400 INVALID_ARGUMENT lengthMax
         POST /queues {'name':'q','filter':'('} | 400 INVALID_ARGUMENT filter
         POST /queues {'name':'q','deadLetters':'drop'} | 400 INVALID_ARGUMENT deadLetters

@@ -101,6 +101,7 @@ function settings(page, queue) {
         ["Lease", duration(queue.leaseMillis)],
         ["Maximum deliveries", queue.deliveriesMax < 0 ? "unlimited" : count(queue.deliveriesMax)],
         ["Time to live", queue.ttlMillis < 0 ? "forever" : duration(queue.ttlMillis)],
+        ["Default delay", queue.delayMillis === 0 ? "none" : duration(queue.delayMillis)],
         ["Maximum length", queue.lengthMax < 0 ? "unlimited" : `${count(queue.lengthMax)} per partition`],
         [
           "Dead letters",
