@@ -1,5 +1,6 @@
 package dev.funes.fuzz;
 
+import dev.funes.aws.wire.AwsRequestTarget;
 import dev.funes.kafka.transport.KafkaRequestTarget;
 import dev.funes.log.SegmentTarget;
 import dev.funes.log.checkpoint.ManifestTarget;
@@ -25,6 +26,7 @@ public final class Parsers {
               new ManifestTarget(),
               new SegmentTarget(),
               new KafkaRequestTarget(),
+              new AwsRequestTarget(),
               new TokenTarget())
           .stream()
           .filter(Parsers::isSelected)

@@ -37,6 +37,11 @@ public interface AwsService extends AutoCloseable {
     return false;
   }
 
+  /** True for an action that is harmless if a page of another site makes a browser GET it. */
+  default boolean allowsPlainGet(String action) {
+    return action.startsWith("List") || action.startsWith("Get");
+  }
+
   @Override
   default void close() {}
 }

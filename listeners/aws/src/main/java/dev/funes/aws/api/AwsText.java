@@ -1,11 +1,9 @@
 package dev.funes.aws.api;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.GatewayException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,9 +35,7 @@ public final class AwsText {
 
   /** Returns the bytes as text; empty unless they are UTF-8 of allowed characters. */
   public static Optional<String> decode(byte[] bytes) {
-    String text = new String(bytes, UTF_8);
-    boolean exact = text.indexOf(0xFFFD) < 0 || Arrays.equals(text.getBytes(UTF_8), bytes);
-    return exact && firstForbidden(text) < 0 ? Optional.of(text) : Optional.empty();
+    return Utf8.decode(bytes, bytes.length).filter(text -> firstForbidden(text) < 0);
   }
 
   /** Empty unless the text is a decimal integer within the bounds. */

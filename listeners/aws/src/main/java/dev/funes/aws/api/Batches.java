@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The rules that the batch actions of SQS and SNS share. */
 public final class Batches {
@@ -48,6 +49,32 @@ public final class Batches {
             "BatchEntryIdsNotDistinct",
             "two entries have the Id " + AwsText.quoted(id));
       }
+    }
+  }
+
+  /** Returns a completed future for each entry, which has failed if the reader rejected it. */
+  public static <T> List<CompletableFuture<T>> read(
+      List<Params> entries, Function<Params, T> reader) {
+    return entries.stream()
+        .map(entry -> Futures.call(() -> CompletableFuture.completedFuture(reader.apply(entry))))
+        .toList();
+  }
+
+  /** Returns the entries that {@link #read} has accepted. */
+  public static <T> Stream<T> valid(List<CompletableFuture<T>> read) {
+    return read.stream()
+        .filter(each -> !each.isCompletedExceptionally())
+        .map(CompletableFuture::resultNow);
+  }
+
+  /** Checks the size of all messages of a batch together. */
+  public static void checkBytes(int bytes, int max, String codePrefix) {
+    if (bytes > max) {
+      throw error(
+          codePrefix,
+          "BatchRequestTooLong",
+          "the messages of a batch must have at most %d bytes together, had %d"
+              .formatted(max, bytes));
     }
   }
 

@@ -1,16 +1,13 @@
 package dev.funes.aws.sns;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.aws.api.AwsCall;
-import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.Batches;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.api.Shape;
 import dev.funes.aws.message.FifoIds;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.Published;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.security.Operation;
@@ -39,22 +36,9 @@ final class PublishActions {
     String name = SnsArns.topicName(call.params(), "TopicArn");
     List<Params> entries = call.params().structures(Shape.members("PublishBatchRequestEntries"));
     Batches.check(entries, "");
-    List<CompletableFuture<Publication>> messages =
-        entries.stream()
-            .map(entry -> Futures.call(() -> completedFuture(Publication.read(entry))))
-            .toList();
-    int bytes =
-        messages.stream()
-            .filter(each -> !each.isCompletedExceptionally())
-            .mapToInt(each -> each.resultNow().bytes())
-            .sum();
-    if (bytes > Publication.BYTES_MAX) {
-      throw new AwsException(
-          400,
-          "BatchRequestTooLong",
-          "the messages of a batch must have at most %d bytes together, had %d"
-              .formatted(Publication.BYTES_MAX, bytes));
-    }
+    List<CompletableFuture<Publication>> messages = Batches.read(entries, Publication::read);
+    Batches.checkBytes(
+        Batches.valid(messages).mapToInt(Publication::bytes).sum(), Publication.BYTES_MAX, "");
     return call.caller()
         .requireOnExchange(Operation.WRITE, name)
         .thenCompose(_ -> call.gateway().notifications().describe(name, false))

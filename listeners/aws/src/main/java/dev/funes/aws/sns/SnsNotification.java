@@ -1,13 +1,12 @@
 package dev.funes.aws.sns;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.funes.aws.api.AwsText;
+import dev.funes.aws.api.Utf8;
 import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
@@ -20,7 +19,6 @@ import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -124,13 +122,12 @@ final class SnsNotification implements Notification {
                 envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
     header(Publication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
     byte[] body = body(protocol);
-    String text = new String(body, UTF_8);
+    Optional<String> text = Utf8.decode(body, body.length);
     List<MessageAttribute> attributes = new ArrayList<>(attributes());
-    if (!Arrays.equals(text.getBytes(UTF_8), body)) {
-      text = Base64.getEncoder().encodeToString(body);
+    if (text.isEmpty()) {
       attributes.add(MessageAttribute.ofText("funes-encoding", "base64"));
     }
-    envelope.put("Message", text);
+    envelope.put("Message", text.orElseGet(() -> Base64.getEncoder().encodeToString(body)));
     for (MessageAttribute each : attributes) {
       envelope
           .withObjectProperty("MessageAttributes")

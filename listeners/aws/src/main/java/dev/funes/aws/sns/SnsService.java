@@ -54,4 +54,10 @@ public final class SnsService implements AwsService {
   public boolean allowsUnsigned(String action) {
     return action.equals("ConfirmSubscription");
   }
+
+  /** An UnsubscribeURL has the random id of its subscription, which another site cannot know. */
+  @Override
+  public boolean allowsPlainGet(String action) {
+    return action.equals("Unsubscribe") || AwsService.super.allowsPlainGet(action);
+  }
 }

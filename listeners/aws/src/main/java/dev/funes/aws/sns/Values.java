@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.Utf8;
 import dev.funes.gateway.policy.FilterPolicy;
 import java.util.List;
 
@@ -46,6 +47,6 @@ final class Values {
 
   /** Removes the byte order mark and the white space that a file may have. */
   static String stripped(String text) {
-    return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+    return Utf8.withoutBom(text).strip();
   }
 }

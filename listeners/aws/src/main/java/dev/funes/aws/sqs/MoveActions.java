@@ -94,7 +94,7 @@ final class MoveActions {
                                     Shape.list("Results", "ListMessageMoveTasksResultEntry"),
                                     all.stream()
                                         .limit(max)
-                                        .map(task -> describe(source, task))
+                                        .map(task -> describe(call.caller(), source, task))
                                         .toList())));
   }
 
@@ -157,7 +157,7 @@ final class MoveActions {
                     : failure));
   }
 
-  private static Result describe(SqsQueue source, Task task) {
+  private static Result describe(Caller caller, SqsQueue source, Task task) {
     Result result =
         new Result()
             .put("Status", task.getStatus().name())
@@ -168,7 +168,7 @@ final class MoveActions {
     if (task.getStatus() == Task.Status.RUNNING) {
       result.put("TaskHandle", handle(source, task.getId()));
     }
-    if (!task.getDestination().isEmpty()) {
+    if (!task.getDestination().isEmpty() && Queues.mayKnow(caller, task.getDestination())) {
       result.put("DestinationArn", Arns.of(SqsService.NAME, task.getDestination()));
     }
     if (task.getMessagesPerSecond() > 0) {

@@ -1,5 +1,7 @@
 package dev.funes.aws.sqs;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsException;
@@ -60,12 +62,29 @@ final class Queues {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(_ -> mayWrite(caller, topic) ? findToWrite(caller, name) : find(caller, name));
+        .thenCompose(
+            _ ->
+                mayWrite(caller, topic)
+                    ? findToWrite(caller, name)
+                    : find(caller, name)
+                        .exceptionallyCompose(
+                            // A denial brings this node's rules up to date.
+                            failure ->
+                                mayWrite(caller, topic)
+                                    ? findToWrite(caller, name)
+                                    : failedFuture(failure)));
   }
 
   static boolean mayWrite(Caller caller, String topic) {
     return !ResourceNames.isReserved(topic)
         && caller.allows(Operation.WRITE, Resource.topic(topic));
+  }
+
+  /** True if {@link #findToUse} would tell the caller whether the queue exists. */
+  static boolean mayKnow(Caller caller, String name) {
+    String resource = resource(caller, name);
+    String topic = topicOf(caller, resource);
+    return mayWrite(caller, topic) || mayDescribe(caller, resource, topic);
   }
 
   /** Returns the queues that the caller may describe, by resource name, after the given one. */
@@ -79,13 +98,14 @@ final class Queues {
         .thenApply(
             _ ->
                 lookup.all().tailMap(after, false).values().stream()
-                    .filter(
-                        queue ->
-                            caller.allows(Operation.DESCRIBE, Resource.group(queue.getName()))
-                                && caller.allows(
-                                    Operation.DESCRIBE, Resource.topic(queue.getTopic())))
+                    .filter(queue -> mayDescribe(caller, queue.getName(), queue.getTopic()))
                     .map(SqsQueue::new)
                     .filter(SqsQueue::isReachable));
+  }
+
+  private static boolean mayDescribe(Caller caller, String resource, String topic) {
+    return caller.allows(Operation.DESCRIBE, Resource.group(resource))
+        && caller.allows(Operation.DESCRIBE, Resource.topic(topic));
   }
 
   private static String resource(Caller caller, String name) {

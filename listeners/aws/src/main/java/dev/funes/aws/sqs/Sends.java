@@ -1,13 +1,11 @@
 package dev.funes.aws.sqs;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.Batches;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.api.Shape;
-import dev.funes.gateway.Futures;
 import dev.funes.gateway.Published;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,22 +37,11 @@ final class Sends {
         .thenCompose(
             queue -> {
               List<CompletableFuture<NewMessage>> messages =
-                  entries.stream()
-                      .map(
-                          entry ->
-                              Futures.call(() -> completedFuture(new NewMessage(queue, entry))))
-                      .toList();
-              int bytes =
-                  messages.stream()
-                      .filter(each -> !each.isCompletedExceptionally())
-                      .mapToInt(each -> each.resultNow().bytes())
-                      .sum();
-              if (bytes > SqsQueue.MESSAGE_BYTES_MAX) {
-                throw SqsErrors.prefixed(
-                    "BatchRequestTooLong",
-                    "the messages of a batch must have at most %d bytes together, had %d"
-                        .formatted(SqsQueue.MESSAGE_BYTES_MAX, bytes));
-              }
+                  Batches.read(entries, entry -> new NewMessage(queue, entry));
+              Batches.checkBytes(
+                  Batches.valid(messages).mapToInt(NewMessage::bytes).sum(),
+                  SqsQueue.MESSAGE_BYTES_MAX,
+                  SqsErrors.PREFIX);
               List<CompletableFuture<Result>> outcomes =
                   messages.stream()
                       .map(each -> each.thenCompose(message -> publish(call, message)))

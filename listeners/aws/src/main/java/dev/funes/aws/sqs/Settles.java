@@ -8,7 +8,6 @@ import dev.funes.aws.api.Batches;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.api.Shape;
-import dev.funes.gateway.Futures;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
@@ -97,23 +96,11 @@ final class Settles {
   private CompletableFuture<List<CompletableFuture<Result>>> outcomes(
       AwsCall call, SqsQueue queue, List<Params> entries, Reader reader) {
     List<CompletableFuture<Settlement>> read =
-        entries.stream()
-            .map(
-                entry ->
-                    Futures.call(
-                        () ->
-                            completedFuture(
-                                reader.read(
-                                    entry,
-                                    ReceiptHandles.decode(
-                                        entry.required("ReceiptHandle"), queue)))))
-            .toList();
-    List<Settlement> valid =
-        read.stream()
-            .filter(each -> !each.isCompletedExceptionally())
-            .map(CompletableFuture::resultNow)
-            .toList();
-    return settle(call, queue, valid)
+        Batches.read(
+            entries,
+            entry ->
+                reader.read(entry, ReceiptHandles.decode(entry.required("ReceiptHandle"), queue)));
+    return settle(call, queue, Batches.valid(read).toList())
         .thenApply(
             results -> {
               Iterator<SettleResponse.Result> next = results.iterator();

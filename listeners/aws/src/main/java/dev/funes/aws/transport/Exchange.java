@@ -159,8 +159,7 @@ final class Exchange {
           "a page of another site may not use this port, as the header %s shows it to be"
               .formatted(evidence.get().header()));
     }
-    boolean reads = action.startsWith("List") || action.startsWith("Get");
-    if (!reads
+    if (!service.allowsPlainGet(action)
         && client.tls() == null
         && request.method().name().equals("GET")
         && !request.headers().contains("Authorization")) {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.Utf8;
 import dev.funes.broker.PrintableText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

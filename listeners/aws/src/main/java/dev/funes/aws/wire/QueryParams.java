@@ -6,6 +6,7 @@ import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.Params;
 import dev.funes.aws.api.Shape;
+import dev.funes.aws.api.Utf8;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -6,19 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.funes.aws.Sdk;
 import dev.funes.aws.api.Arns;
 import dev.funes.gateway.policy.FilterPolicy;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.SnsException;
 import software.amazon.awssdk.services.sqs.SqsClient;
@@ -31,11 +27,9 @@ record Clients(SnsClient sns, SqsClient sqs) {
   static final Duration PATIENCE = Duration.ofSeconds(90);
 
   static Clients of(String endpoint, SdkHttpClient http, String keyId, String secret) {
-    System.setProperty("aws.disableEc2Metadata", "true");
-    var key = AwsBasicCredentials.create(keyId, secret);
     return new Clients(
-        build(SnsClient.builder().httpClient(http), endpoint, key),
-        build(SqsClient.builder().httpClient(http), endpoint, key));
+        Sdk.build(SnsClient.builder().httpClient(http), endpoint, keyId, secret),
+        Sdk.build(SqsClient.builder().httpClient(http), endpoint, keyId, secret));
   }
 
   /** Asserts the error's code and a part of its message. */
@@ -117,13 +111,5 @@ record Clients(SnsClient sns, SqsClient sqs) {
 
   List<String> bodies(String queue, int count) {
     return receive(queue, count).stream().map(Message::body).toList();
-  }
-
-  private static <C> C build(
-      AwsClientBuilder<?, C> builder, String endpoint, AwsBasicCredentials key) {
-    builder.region(Region.US_EAST_1);
-    builder.credentialsProvider(StaticCredentialsProvider.create(key));
-    builder.endpointOverride(URI.create(endpoint));
-    return builder.build();
   }
 }

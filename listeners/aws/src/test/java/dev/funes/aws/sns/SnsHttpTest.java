@@ -5,23 +5,16 @@ import static dev.funes.aws.sns.Clients.json;
 import static dev.funes.aws.sns.Clients.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.aws.Secured;
 import dev.funes.aws.api.Arns;
-import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
-import dev.funes.client.Admin;
-import dev.funes.client.ClientConfig;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.file.Files;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,7 +23,6 @@ import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /** HTTP subscriptions and access rules, on a node with TLS and access keys. */
 class SnsHttpTest {
@@ -43,37 +35,21 @@ class SnsHttpTest {
           .withListener("aws", Map.of("allowed-urls", List.of(endpoint.url("/hooks/"))));
 
   private static SdkHttpClient http;
-  private static Admin admin;
+  private static Secured secured;
   private static Clients aws;
 
   @BeforeAll
   static void connect() throws Exception {
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    try (InputStream ca = Files.newInputStream(cluster.caFile())) {
-      trusted.setCertificateEntry(
-          "ca", CertificateFactory.getInstance("X.509").generateCertificate(ca));
-    }
-    var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
-    http =
-        UrlConnectionHttpClient.builder().tlsTrustManagersProvider(trust::getTrustManagers).build();
-    admin =
-        Admin.open(
-            ClientConfig.builder()
-                .servers(cluster.addresses())
-                .tls(cluster.caFile())
-                .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
-                .requestTimeout(Clients.PATIENCE)
-                .build());
+    secured = Secured.of(cluster);
+    http = secured.http().build();
     aws = user("owner");
-    allow("owner", Operation.ALL, ResourceType.TOPIC, "*");
-    allow("owner", Operation.ALL, ResourceType.GROUP, "*");
+    secured.allow("owner", Operation.ALL, ResourceType.TOPIC, "*");
+    secured.allow("owner", Operation.ALL, ResourceType.GROUP, "*");
   }
 
   @AfterAll
   static void close() {
-    admin.close();
+    secured.admin().close();
     endpoint.close();
   }
 
@@ -88,7 +64,7 @@ class SnsHttpTest {
     assertThat(request.headers().getFirst("x-amz-sns-message-type"))
         .isEqualTo("SubscriptionConfirmation");
     String link = json(request.body()).path("SubscribeURL").asText();
-    assertThat(admin.exchanges().describe("/", "link").bindings().getFirst().arguments())
+    assertThat(secured.admin().exchanges().describe("/", "link").bindings().getFirst().arguments())
         .containsOnlyKeys("subscription", "delivery", "status");
     aws.publish(topic, "too early");
 
@@ -209,7 +185,7 @@ class SnsHttpTest {
     fails(denied, "carl", () -> carl.getTopicAttributes(r -> r.topicArn(topic + "-missing")));
     fails(denied, "CREATE", () -> carl.createTopic(r -> r.name("own")));
 
-    allow("carl", Operation.WRITE, ResourceType.TOPIC, "exchange.rules");
+    secured.allow("carl", Operation.WRITE, ResourceType.TOPIC, "exchange.rules");
     carl.publish(r -> r.topicArn(topic).message("x"));
     assertThat(carl.listSubscriptions().subscriptions()).isEmpty();
     assertThat(carl.getTopicAttributes(r -> r.topicArn(topic)).attributes())
@@ -227,8 +203,8 @@ class SnsHttpTest {
     fails(denied, "ALTER", () -> carl.untagResource(r -> r.resourceArn(topic).tagKeys("a")));
     fails(denied, "DELETE", () -> carl.deleteTopic(r -> r.topicArn(topic)));
 
-    allow("carl", Operation.READ, ResourceType.TOPIC, "exchange.rules");
-    allow("carl", Operation.DESCRIBE, ResourceType.GROUP, "secret");
+    secured.allow("carl", Operation.READ, ResourceType.TOPIC, "exchange.rules");
+    secured.allow("carl", Operation.DESCRIBE, ResourceType.GROUP, "secret");
     assertThat(carl.listSubscriptions().subscriptions()).hasSize(2);
     fails(denied, "ALTER", () -> carl.unsubscribe(r -> r.subscriptionArn(ofUrl)));
     fails(denied, "WRITE", () -> carl.unsubscribe(r -> r.subscriptionArn(ofQueue)));
@@ -271,13 +247,8 @@ class SnsHttpTest {
   }
 
   private static Clients user(String name) {
-    admin.security().createUser(name, "a long enough password");
-    var created = admin.security().createAccessKey(name);
+    var created = secured.user(name);
     return Clients.of(address(), http, created.key().id(), created.secret());
-  }
-
-  private static void allow(String user, Operation operation, ResourceType type, String name) {
-    admin.security().addRules(List.of(AccessRule.allow(user, operation, type, name)));
   }
 
   private static String address() {

@@ -12,12 +12,19 @@ import dev.funes.aws.api.Result;
 import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.sqs.SharedNode;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaMode;
+import dev.funes.client.SchemaType;
+import dev.funes.client.TopicSchema;
+import dev.funes.client.TopicSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,6 +37,7 @@ import software.amazon.awssdk.services.sns.model.PublishBatchRequestEntry;
 import software.amazon.awssdk.services.sns.model.PublishResponse;
 import software.amazon.awssdk.services.sns.model.Tag;
 import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** Topics and their queues, with the AWS SDK. */
 class SnsTest {
@@ -295,6 +303,67 @@ class SnsTest {
     assertThat(envelope.path("Message").asText()).isEqualTo("/w==");
     assertThat(envelope.at("/MessageAttributes/funes-encoding/Value").asText()).isEqualTo("base64");
     assertThat(envelope.at("/MessageAttributes/kind/Value").asText()).isEqualTo("wanted");
+  }
+
+  @Test
+  void aQueueWithASchemaRejectsWhatSqsAndSnsWouldWriteToIt() {
+    try (Admin admin =
+        Admin.open(
+            ClientConfig.builder()
+                .servers(node.cluster().addresses())
+                .requestTimeout(Clients.PATIENCE)
+                .build())) {
+      String schema = quoted("{'properties': {'total': {'type': 'integer'}}}");
+      admin.schemas().register("orders-value", Schema.of(SchemaType.JSON, schema));
+      admin.createTopic(
+          "typed",
+          1,
+          TopicSettings.DEFAULTS,
+          CleanupSettings.DEFAULTS,
+          TopicSchema.of("orders-value").withMode(SchemaMode.PLAIN));
+    }
+    String bad = quoted("{'total': 'many'}");
+    String good = quoted("{'total': 1}");
+    for (String name : List.of("checked", "checked.fifo")) {
+      String topic = aws.topic(name);
+      aws.subscribe(topic, "typed", RAW);
+      aws.subscribe(topic, "untyped", RAW);
+      Function<String, PublishResponse> publish =
+          body ->
+              sns.publish(
+                  r ->
+                      r.topicArn(topic)
+                          .message(body)
+                          .messageGroupId("g")
+                          .messageDeduplicationId(name.endsWith(".fifo") ? "same" : null));
+      fails("InvalidParameter", "total", () -> publish.apply(bad));
+      var _ = publish.apply(good);
+      assertThat(aws.bodies("typed", 1)).containsExactly(good);
+      assertThat(aws.bodies("untyped", 1)).containsExactly(good);
+    }
+
+    var batch =
+        aws.sqs()
+            .sendMessageBatch(
+                r ->
+                    r.queueUrl("typed")
+                        .entries(
+                            SendMessageBatchRequestEntry.builder()
+                                .id("bad")
+                                .messageBody(bad)
+                                .build(),
+                            SendMessageBatchRequestEntry.builder()
+                                .id("good")
+                                .messageBody(good)
+                                .build()));
+    assertThat(batch.failed())
+        .singleElement()
+        .satisfies(
+            entry ->
+                assertThat(entry.id() + " " + entry.code() + " " + entry.message())
+                    .startsWith("bad InvalidParameterValue")
+                    .contains("total"));
+    assertThat(aws.bodies("typed", 1)).containsExactly(good);
   }
 
   @Test

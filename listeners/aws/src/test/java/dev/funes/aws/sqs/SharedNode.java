@@ -1,6 +1,5 @@
 package dev.funes.aws.sqs;
 
-import dev.funes.server.NodeMetrics;
 import dev.funes.server.testing.FunesCluster;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -50,6 +49,6 @@ public final class SharedNode implements BeforeAllCallback {
   }
 
   int polls() {
-    return (int) NodeMetrics.of(cluster().node(1)).get("funes.sqs.polls").gauge().value();
+    return Sqs.polls(cluster());
   }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.aws.Sdk;
 import dev.funes.aws.api.Arns;
-import java.net.URI;
+import dev.funes.server.NodeMetrics;
+import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,10 +16,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.core.ConditionFactory;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.ListMessageMoveTasksResultEntry;
 import software.amazon.awssdk.services.sqs.model.Message;
@@ -32,23 +31,27 @@ record Sqs(SqsClient client) implements AutoCloseable {
   static Sqs open(
       String endpoint, String keyId, String secret, UrlConnectionHttpClient.Builder http) {
     return new Sqs(
-        SqsClient.builder()
-            .endpointOverride(URI.create(endpoint))
-            .region(Region.US_EAST_1)
-            .credentialsProvider(
-                StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, secret)))
-            .httpClientBuilder(
-                http.socketTimeout(PATIENCE)
-                    .proxyConfiguration(
-                        proxy ->
-                            proxy
-                                .useSystemPropertyValues(false)
-                                .useEnvironmentVariablesValues(false)))
-            .build());
+        Sdk.build(
+            SqsClient.builder()
+                .httpClientBuilder(
+                    http.socketTimeout(PATIENCE)
+                        .proxyConfiguration(
+                            proxy ->
+                                proxy
+                                    .useSystemPropertyValues(false)
+                                    .useEnvironmentVariablesValues(false))),
+            endpoint,
+            keyId,
+            secret));
   }
 
   static ConditionFactory eventually() {
     return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
+  }
+
+  /** Returns the number of ReceiveMessage requests that the first node is serving. */
+  static int polls(FunesCluster cluster) {
+    return (int) NodeMetrics.of(cluster.node(1)).get("funes.sqs.polls").gauge().value();
   }
 
   static Map<String, String> pairs(String... namesAndValues) {

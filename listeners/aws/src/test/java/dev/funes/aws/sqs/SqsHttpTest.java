@@ -4,6 +4,7 @@ import static dev.funes.aws.sqs.Sqs.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.aws.api.Arns;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -88,6 +89,25 @@ class SqsHttpTest {
     assertThat(sqs.counts(url)).containsExactly(0, 0, 0);
     assertThat(status("GET /?Action=ListQueues HTTP/1.1\r\nHost: localhost\r\n\r\n"))
         .isEqualTo("HTTP/1.1 200");
+  }
+
+  @Test
+  void anUnsubscribeUrlCanBeOpenedWithoutCredentials() throws IOException {
+    String topic = "&TopicArn=" + Arns.of("sns", "linked");
+    exchange(post("/", CLOSE, "Action=CreateTopic&Name=linked"));
+    String subscribed =
+        exchange(
+            post(
+                "/",
+                CLOSE,
+                "Action=Subscribe&Protocol=sqs&Endpoint=" + Sqs.arn(sqs.queue()) + topic));
+    String arn = subscribed.replaceAll("(?s).*<SubscriptionArn>|</SubscriptionArn>.*", "");
+    String link = "/?Action=Unsubscribe&Version=2010-03-31&SubscriptionArn=" + arn;
+
+    assertThat(status("GET " + link + " HTTP/1.1\r\nHost: localhost\r\n\r\n"))
+        .isEqualTo("HTTP/1.1 200");
+    assertThat(exchange(post("/", CLOSE, "Action=ListSubscriptionsByTopic" + topic)))
+        .contains("<Subscriptions></Subscriptions>");
   }
 
   @Test

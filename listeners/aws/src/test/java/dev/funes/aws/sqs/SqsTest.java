@@ -252,6 +252,17 @@ class SqsTest {
   }
 
   @Test
+  void queuesThatAreEachOthersDeadLetterQueueLoseNoMessage() {
+    String first = sqs.queue();
+    String second = sqs.queue("RedrivePolicy", redriveTo(first, 1));
+    sqs.set(first, "RedrivePolicy", redriveTo(second, 1));
+    sqs.send(first, "a");
+    sqs.hide(first, sqs.receive(first), 0);
+    sqs.hide(second, sqs.receive(second), 0);
+    assertThat(sqs.receive(first).body()).isEqualTo("a");
+  }
+
+  @Test
   void aMoveTaskFailsWithoutADestinationAndCanBeCancelled() {
     String dead = sqs.queue();
     String url = sqs.queue("RedrivePolicy", redriveTo(dead, 1));

@@ -8,6 +8,7 @@ import dev.funes.gateway.forward.DeathHistory.Death;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
@@ -58,7 +59,7 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
     headers.addAll(history.headers());
 
     Set<String> cycles = new HashSet<>();
-    for (String queue : history.cycles()) {
+    for (String queue : mayReturn(source, letter) ? List.<String>of() : history.cycles()) {
       cycles.add(ResourceNames.queue(source.virtualHost(), queue));
       if (source.isNative()) {
         cycles.add(queue);
@@ -90,6 +91,15 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
   /** Returns the headers of the record that is appended to the topic of another queue. */
   List<Header> recordHeaders() {
     return isRouted ? message.recordHeaders() : message.headers();
+  }
+
+  /**
+   * Consumers have seen a message that reached the delivery limit, so it cannot circle by itself.
+   * An exchange still drops it, as AMQP clients expect.
+   */
+  private static boolean mayReturn(DeclaredQueue source, DeadLetter letter) {
+    return letter.getReason() == DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT
+        && source.deadLetterExchange().isEmpty();
   }
 
   /** The key of a record stands in for its routing key, and can be as large as the record. */

@@ -1,7 +1,6 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.broker.Topology;
-import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import java.util.HashMap;
 import java.util.List;
@@ -39,10 +38,7 @@ public final class LeaderTasks implements Workers.Task {
     if (!all.isEmpty()) {
       Topology topology = Calls.await(node.broker().topology().describe(node.own()));
       for (Job job : all) {
-        // With security on, the view of the topology has no topics.
-        Topic topic = node.broker().view().topic(job.topic());
-        NodeId leader = topic == null ? null : topology.replicasOf(topic.partition(0)).leader();
-        if (topology.self().equals(leader)) {
+        if (leads(node, topology, job.topic())) {
           Future<?> task = running.get(job.id());
           led.put(
               job.id(),
@@ -59,5 +55,13 @@ public final class LeaderTasks implements Workers.Task {
           }
         });
     running = led;
+  }
+
+  /** True if this node leads the first partition of the topic. */
+  static boolean leads(ForwardContext node, Topology topology, String topicName) {
+    // With security on, the view of the topology has no topics.
+    Topic topic = node.broker().view().topic(topicName);
+    return topic != null
+        && topology.self().equals(topology.replicasOf(topic.partition(0)).leader());
   }
 }

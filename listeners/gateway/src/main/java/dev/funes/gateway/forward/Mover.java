@@ -15,7 +15,6 @@ import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.Header;
-import dev.funes.record.MessageHeaders;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,10 +172,7 @@ final class Mover implements Workers.Task {
             DeadMessage.isRouted(delivery.getRecord())
                 ? message.recordHeaders()
                 : message.headers());
-    headers.removeIf(
-        header ->
-            DeadMessage.endsWithQueue(header.name())
-                || header.name().equals(MessageHeaders.DEDUP_ID));
+    headers.removeIf(header -> DeadMessage.endsWithQueue(header.name()));
     return node.dispatcher()
         .append(destination.getTopic(), message.key(), message.value(), headers);
   }

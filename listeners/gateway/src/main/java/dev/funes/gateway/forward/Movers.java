@@ -1,7 +1,6 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.broker.Topology;
-import dev.funes.cluster.Topic;
 import dev.funes.gateway.move.MoveTasks;
 import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.Counter;
@@ -43,7 +42,10 @@ final class Movers implements Workers.Task {
       return;
     }
     Topology topology = Calls.await(node.broker().topology().describe(node.own()));
-    List<Queue> own = sources.stream().filter(source -> leads(topology, source)).toList();
+    List<Queue> own =
+        sources.stream()
+            .filter(source -> LeaderTasks.leads(node, topology, source.getTopic()))
+            .toList();
     led = own.stream().map(Queue::getQueueId).collect(Collectors.toUnmodifiableSet());
     for (Queue source : own) {
       running.computeIfAbsent(
@@ -53,11 +55,5 @@ final class Movers implements Workers.Task {
                   "move from " + source.getName(),
                   new Mover(node, tasks, source, moved, () -> led.contains(id))));
     }
-  }
-
-  private boolean leads(Topology topology, Queue source) {
-    Topic topic = node.broker().view().topic(source.getTopicId());
-    return topic != null
-        && topology.self().equals(topology.replicasOf(topic.partition(0)).leader());
   }
 }

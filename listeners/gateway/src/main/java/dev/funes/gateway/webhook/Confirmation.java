@@ -26,8 +26,9 @@ final class Confirmation {
     this.shared = shared;
   }
 
-  /** Does what is due now. */
-  void advance(Exchange exchange, Subscribed pending) throws InterruptedException {
+  /** Does what is due now, and returns the milliseconds until the next request. */
+  long advance(Exchange exchange, Subscribed pending, boolean isAllowed)
+      throws InterruptedException {
     Subscriber subscriber = pending.subscriber();
     if (subscriber.getRequestedMillis() != requestedMillis) {
       requestedMillis = subscriber.getRequestedMillis();
@@ -37,9 +38,12 @@ final class Confirmation {
     long now = shared.clock().millis();
     if (now - requestedMillis > Subscribers.PENDING_MAX.toMillis()) {
       Calls.await(shared.subscribers().remove(pending));
-    } else if (now >= dueMillis
-        && now - requestedMillis <= ASKING_MAX.toMillis()
-        && shared.poster().allows(subscriber.getUrl())) {
+      return 0;
+    }
+    if (!isAllowed || now - requestedMillis > ASKING_MAX.toMillis()) {
+      return Long.MAX_VALUE;
+    }
+    if (now >= dueMillis) {
       NotificationFormat format = shared.node().routes().format();
       Poster.Result result =
           shared.poster().post(subscriber.getUrl(), format.confirmation(exchange, subscriber));
@@ -50,5 +54,6 @@ final class Confirmation {
               : Long.MAX_VALUE;
       attempts++;
     }
+    return dueMillis - shared.clock().millis();
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.gateway.webhook;
 
 import static dev.funes.gateway.forward.Calls.await;
+import static java.util.Objects.requireNonNull;
 
 import dev.funes.gateway.AllowedUrls;
 import dev.funes.gateway.GatewayException;
@@ -24,7 +25,9 @@ import dev.funes.proto.v1.Subscriber;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,7 +48,9 @@ final class Webhook implements Workers.Task {
 
   private static final int CHARGED_BYTES_MAX = 4 << 20;
   private static final long WAIT_MILLIS = 20_000;
-  private static final long IDLE_MILLIS = 200;
+
+  /** A pending subscriber is deleted at most this late. */
+  private static final long IDLE_MILLIS_MAX = Duration.ofMinutes(10).toMillis();
 
   private final Webhooks.Shared shared;
   private final ForwardContext node;
@@ -70,20 +75,28 @@ final class Webhook implements Workers.Task {
   public void run() throws InterruptedException {
     await(node.routes().sync());
     var confirmation = new Confirmation(shared);
-    for (Current current = current(); current != null; current = current()) {
+    while (true) {
+      CountDownLatch change = requireNonNull(shared.nextChange().get());
+      await(node.routes().ready());
+      Current current = current();
+      if (current == null) {
+        return;
+      }
       boolean isAllowed = shared.poster().allows(current.subscriber().getUrl());
       if (!isAllowed) {
         warn(
             current,
             "is not called, because this node's " + AllowedUrls.SETTING + " does not allow it");
       }
-      if (current.subscriber().getPending()) {
-        confirmation.advance(current.exchange(), current.subscribed());
-      }
-      if (isAllowed && !current.subscriber().getPending()) {
+      boolean isPending = current.subscriber().getPending();
+      if (isAllowed && !isPending) {
         receive(current);
       } else {
-        Thread.sleep(IDLE_MILLIS);
+        long idleMillis =
+            isPending
+                ? confirmation.advance(current.exchange(), current.subscribed(), isAllowed)
+                : Long.MAX_VALUE;
+        var _ = change.await(Math.min(idleMillis, IDLE_MILLIS_MAX), TimeUnit.MILLISECONDS);
       }
     }
   }

@@ -8,7 +8,9 @@ import dev.funes.gateway.forward.LeaderTasks;
 import dev.funes.gateway.forward.Workers;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Runs a {@link Webhook} for each subscribed URL whose topic this node leads, until it is closed.
@@ -17,7 +19,11 @@ public final class Webhooks implements AutoCloseable {
   /** Of the records that all requests in flight were made from. */
   private static final int IN_FLIGHT_BYTES_MAX = 16 << 20;
 
-  /** What the webhooks of a node share. */
+  /**
+   * What the webhooks of a node share.
+   *
+   * @param nextChange its latch opens when a subscriber may have changed
+   */
   record Shared(
       ForwardContext node,
       InstantSource clock,
@@ -25,7 +31,8 @@ public final class Webhooks implements AutoCloseable {
       Poster poster,
       Workers workers,
       Semaphore bytes,
-      WebhookMeters meters) {}
+      WebhookMeters meters,
+      AtomicReference<CountDownLatch> nextChange) {}
 
   private final Workers workers = new Workers();
   private final Poster poster;
@@ -42,7 +49,8 @@ public final class Webhooks implements AutoCloseable {
             poster,
             workers,
             new Semaphore(IN_FLIGHT_BYTES_MAX, true),
-            meters);
+            meters,
+            new AtomicReference<>(new CountDownLatch(1)));
     Runnable assign =
         workers.repeat("assign URLs", new LeaderTasks(node, workers, () -> jobs(shared)));
     node.broker()
@@ -51,6 +59,7 @@ public final class Webhooks implements AutoCloseable {
             update -> {
               if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.BINDING)
                   && !node.routes().urls().isEmpty()) {
+                shared.nextChange().getAndSet(new CountDownLatch(1)).countDown();
                 assign.run();
               }
             });

@@ -1,4 +1,4 @@
-package dev.funes.aws.wire;
+package dev.funes.aws.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -6,14 +6,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** Decodes the text of requests strictly, so that no message is stored with replaced bytes. */
-final class Utf8 {
+public final class Utf8 {
   private static final char REPLACEMENT = 0xFFFD;
   private static final char BOM = 0xFEFF;
 
   private Utf8() {}
 
   /** Empty unless the first bytes are UTF-8. */
-  static Optional<String> decode(byte[] bytes, int length) {
+  public static Optional<String> decode(byte[] bytes, int length) {
     String text = new String(bytes, 0, length, UTF_8);
     return text.indexOf(REPLACEMENT) < 0
             || Arrays.equals(text.getBytes(UTF_8), Arrays.copyOf(bytes, length))
@@ -21,7 +21,7 @@ final class Utf8 {
         : Optional.empty();
   }
 
-  static String withoutBom(String text) {
+  public static String withoutBom(String text) {
     return !text.isEmpty() && text.charAt(0) == BOM ? text.substring(1) : text;
   }
 }
