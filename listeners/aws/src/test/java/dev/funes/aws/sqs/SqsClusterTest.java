@@ -20,7 +20,8 @@ import software.amazon.awssdk.services.sqs.model.Message;
 /** Three nodes, of which one is killed. */
 class SqsClusterTest {
   @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("aws");
+  static final FunesCluster cluster =
+      FunesCluster.ofNodes(3).withElectionMillis(600, 1_200).withListener("aws");
 
   @Test
   void receiptsDeduplicationAndMoveTasksSurviveTheLeader() {
