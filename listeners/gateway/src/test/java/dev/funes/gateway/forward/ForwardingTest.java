@@ -182,6 +182,7 @@ class ForwardingTest {
       Futures.all(Stream.generate(() -> producer.send(tooLarge)).limit(rejected).toList()).join();
     }
     produce("native", "k", "fits");
+    await(() -> assertThat(figures("small").getReady()).isPositive());
 
     var receive = ReceiveRequest.newBuilder().setQueue("small").setWaitMillis(20_000).build();
     var record =
