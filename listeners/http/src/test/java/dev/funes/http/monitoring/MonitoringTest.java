@@ -49,6 +49,9 @@ class MonitoringTest {
       FunesCluster.ofNodes(3)
           .withListener("http")
           .withListener("amqp")
+          .withListener("aws")
+          .withListener("mqtt")
+          .withListener("stomp")
           .withSecurity()
           .with(ReplicaLimits.DEFAULTS.withCheckpoints(256 << 10, 600_000));
 
