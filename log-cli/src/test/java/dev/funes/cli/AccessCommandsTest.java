@@ -107,6 +107,38 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aRoleMayDescribeItsSubjects() {
+    admin("acl add sue --producer --topic pay.in --subject-prefix pay-").succeeded();
+
+    assertThat(admin("acl list sue --subject pay-1").succeeded().text())
+        .contains("describe", "subject")
+        .doesNotContain("write");
+    admin("acl test sue describe --subject pay-1").succeeded();
+    assertThat(admin("acl test sue write --subject pay-1").exitCode())
+        .isEqualTo(ExitCode.NOT_ALLOWED);
+    admin("acl add sue -o create --subject s").failedWith(ExitCode.USAGE, "apply to a subject");
+    admin("acl remove sue --all").succeeded();
+  }
+
+  @Test
+  void onlyEncodingNeedsAccessToTheSubject() {
+    String[] wes = {
+      "--tls-cert=" + CLUSTER.certificateFile("wes"), "--tls-key=" + CLUSTER.keyFile("wes")
+    };
+    admin("schema register count - --type json", "{\"type\":\"integer\"}").succeeded();
+    admin("topic create counts --schema count").succeeded();
+    admin("acl add wes --producer --topic counts").succeeded();
+
+    run("produce counts 1", "", wes).succeeded();
+    run("produce counts true", "", wes).failedWith(ExitCode.FAILED, "integer expected");
+    admin("topic alter counts --schema-mode framed").succeeded();
+    run("produce counts 2", "", wes).failedWith(ExitCode.DENIED, "subject");
+    admin("acl add wes --producer --topic counts --subject count").succeeded();
+    run("produce counts 3", "", wes).succeeded();
+    admin("acl remove wes --all").succeeded();
+  }
+
+  @Test
   void aQueueStandsForItsGroupAndItsTopic() {
     assertThat(admin("acl add worker --consumer --queue jobs").succeeded().lines()).hasSize(3);
     admin("acl test worker read --group jobs").succeeded();

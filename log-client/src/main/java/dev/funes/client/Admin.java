@@ -31,6 +31,7 @@ public final class Admin implements AutoCloseable {
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
+  private final SchemaAdmin schemas;
   private final boolean ownsConnections;
 
   private Admin(Connections connections, ClientConfig config, boolean ownsConnections) {
@@ -47,6 +48,7 @@ public final class Admin implements AutoCloseable {
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
     this.exchanges = new ExchangeAdmin(calls);
+    this.schemas = new SchemaAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
 
@@ -91,23 +93,39 @@ public final class Admin implements AutoCloseable {
    */
   public TopicDetails createTopic(
       String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
-    return createTopic(name, partitionCount, settings, cleanup, LocalRetention.DEFAULTS);
+    return createTopic(name, partitionCount, settings, cleanup, TopicSchema.NONE);
   }
 
   /**
-   * Creates a topic that may keep its old segments in the object store only.
+   * Creates a topic that accepts only values that match a subject.
    *
-   * @throws FunesException as {@link #createTopic(String, int, TopicSettings, CleanupSettings)}
-   *     does; also INVALID_ARGUMENT if {@code local} has a limit and the topic is compacted, the
-   *     cluster has no object store, or it is below feature level 5
+   * @throws FunesException as the other overloads do; also if the subject does not exist, or if the
+   *     cluster is below feature level 4
    */
   public TopicDetails createTopic(
       String name,
       int partitionCount,
       TopicSettings settings,
       CleanupSettings cleanup,
+      TopicSchema schema) {
+    return createTopic(name, partitionCount, settings, cleanup, schema, LocalRetention.DEFAULTS);
+  }
+
+  /**
+   * Creates a topic that may keep its old segments in the object store only.
+   *
+   * @throws FunesException as the other overloads do; also INVALID_ARGUMENT if {@code local} has a
+   *     limit and the topic is compacted, the cluster has no object store, or it is below feature
+   *     level 5
+   */
+  public TopicDetails createTopic(
+      String name,
+      int partitionCount,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema,
       LocalRetention local) {
-    return topics.create(name, partitionCount, settings, cleanup, local);
+    return topics.create(name, partitionCount, settings, cleanup, schema, local);
   }
 
   /** Returns all topics, sorted by name. */
@@ -171,19 +189,29 @@ public final class Admin implements AutoCloseable {
    *     cleanup} has a value and the cluster is below feature level 3
    */
   public TopicDetails alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
-    return alterTopic(name, settings, cleanup, LocalRetention.DEFAULTS);
+    return alterTopic(name, settings, cleanup, TopicSchema.UNCHANGED);
+  }
+
+  /** Also sets, changes or removes the topic's schema. Stored records are not checked. */
+  public TopicDetails alterTopic(
+      String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema) {
+    return alterTopic(name, settings, cleanup, schema, LocalRetention.DEFAULTS);
   }
 
   /**
-   * Like {@link #alterTopic(String, TopicSettings, CleanupSettings)}, and also changes the local
-   * retention.
+   * Like {@link #alterTopic(String, TopicSettings, CleanupSettings, TopicSchema)}, and also changes
+   * the local retention.
    *
    * @throws FunesException also INVALID_ARGUMENT if {@code local} has a limit and the topic is
    *     compacted, the cluster has no object store, or it is below feature level 5
    */
   public TopicDetails alterTopic(
-      String name, TopicSettings settings, CleanupSettings cleanup, LocalRetention local) {
-    return topics.alter(name, settings, cleanup, local);
+      String name,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema,
+      LocalRetention local) {
+    return topics.alter(name, settings, cleanup, schema, local);
   }
 
   /**
@@ -633,6 +661,11 @@ public final class Admin implements AutoCloseable {
   /** Lists and describes the exchanges of AMQP clients. */
   public ExchangeAdmin exchanges() {
     return exchanges;
+  }
+
+  /** Returns the operations of the schema registry. */
+  public SchemaAdmin schemas() {
+    return schemas;
   }
 
   /** Closes the connections. Later requests fail with CLOSED. */

@@ -42,7 +42,11 @@ final class FromProto {
             topic.getPartitionCount(),
             settings(topic.getSettings()));
     return new TopicDetails(
-        info, topic.getConfigsMap(), CleanupMessages.of(topic), LocalRetention.of(topic));
+        info,
+        topic.getConfigsMap(),
+        CleanupMessages.of(topic),
+        SchemaMessages.of(topic),
+        LocalRetention.of(topic));
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {

@@ -24,6 +24,7 @@ import java.util.Map;
 /** What is asked about topics. Thread-safe; the caller blocks. */
 final class TopicCalls {
   private static final int COMPACTION_FEATURE_LEVEL = 3;
+  private static final int SCHEMAS_FEATURE_LEVEL = 4;
   private static final int TIERING_FEATURE_LEVEL = 5;
 
   private final UnaryCalls calls;
@@ -37,6 +38,7 @@ final class TopicCalls {
       int partitionCount,
       TopicSettings settings,
       CleanupSettings cleanup,
+      TopicSchema schema,
       LocalRetention local) {
     CreateTopicRequest.Builder request =
         CreateTopicRequest.newBuilder()
@@ -47,6 +49,10 @@ final class TopicCalls {
       require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
+    if (!schema.equals(TopicSchema.NONE) && !schema.equals(TopicSchema.UNCHANGED)) {
+      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      request.setSchema(SchemaMessages.toProto(schema));
+    }
     if (!local.equals(LocalRetention.DEFAULTS)) {
       require(TIERING_FEATURE_LEVEL, "tiered storage");
       request.setLocalRetention(local.toProto());
@@ -54,12 +60,17 @@ final class TopicCalls {
     UnaryCalls.Result<CreateTopicResponse> result =
         calls.ask(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
-      return changed(result.value().getTopic(), request.hasCleanup(), request.hasLocalRetention());
+      return changed(
+          result.value().getTopic(),
+          request.hasCleanup(),
+          request.getSchema().getSubject(),
+          request.hasLocalRetention());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // Most likely made by an earlier try of ours, whose answer was lost.
       TopicDetails existing = find(name).topic();
       if (existing.info().partitionCount() == partitionCount
+          && request.getSchema().getSubject().equals(existing.schema().subject())
           && (cleanup.policy() == null || cleanup.policy() == existing.cleanup().policy())) {
         return existing;
       }
@@ -93,12 +104,20 @@ final class TopicCalls {
   }
 
   TopicDetails alter(
-      String name, TopicSettings settings, CleanupSettings cleanup, LocalRetention local) {
+      String name,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema,
+      LocalRetention local) {
     AlterTopicRequest.Builder request =
         AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
       require(COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
+    }
+    if (!schema.equals(TopicSchema.UNCHANGED)) {
+      require(SCHEMAS_FEATURE_LEVEL, "schemas");
+      request.setSchema(SchemaMessages.toProto(schema));
     }
     if (!local.equals(LocalRetention.DEFAULTS)) {
       require(TIERING_FEATURE_LEVEL, "tiered storage");
@@ -107,6 +126,7 @@ final class TopicCalls {
     return changed(
         calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic(),
         request.hasCleanup(),
+        request.getSchema().getSubject(),
         request.hasLocalRetention());
   }
 
@@ -123,8 +143,15 @@ final class TopicCalls {
     }
   }
 
-  /** The request may have reached another node than the one that was asked. */
-  private static TopicDetails changed(Topic topic, boolean sentCleanup, boolean sentLocal) {
+  /** The request may have reached another node than the one that {@link #require} asked. */
+  private static TopicDetails changed(
+      Topic topic, boolean sentCleanup, String sentSubject, boolean sentLocal) {
+    if (!sentSubject.isEmpty() && !topic.hasSchema()) {
+      throw unsupported(
+          "a node that runs a release without schemas applied the request for topic "
+              + topic.getName()
+              + ", except for the schema");
+    }
     if (sentLocal && !topic.hasLocalRetention()) {
       throw unsupported(
           "a node that runs a release without tiered storage applied the request for topic "

@@ -9,13 +9,16 @@ public final class TopicDetails {
   private final TopicInfo info;
   private final Map<String, String> configs;
   private final CleanupSettings cleanup;
+  private final TopicSchema schema;
   private final LocalRetention localRetention;
 
   TopicDetails(
       TopicInfo info,
       Map<String, String> configs,
       CleanupSettings cleanup,
+      TopicSchema schema,
       LocalRetention localRetention) {
+    this.schema = schema;
     this.localRetention = localRetention;
     this.cleanup = cleanup;
     this.info = info;
@@ -34,6 +37,11 @@ public final class TopicDetails {
    */
   public CleanupSettings cleanup() {
     return cleanup;
+  }
+
+  /** Returns the topic's subject and mode, or {@link TopicSchema#NONE}. */
+  public TopicSchema schema() {
+    return schema;
   }
 
   /** Returns the limits of tiered storage. Both are set. */

@@ -26,6 +26,7 @@ class TopicLookupTest {
             new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS),
             Map.of(),
             CleanupSettings.DEFAULTS,
+            TopicSchema.NONE,
             LocalRetention.OFF),
         List.of(),
         Map.of());

@@ -1,8 +1,10 @@
 package dev.funes.cli.topic;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.console.Choices;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.client.CleanupSettings;
+import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
@@ -25,6 +27,13 @@ final class TopicJson {
     write(details.cleanup(), json);
     JsonOut.number("localRetentionMillis", details.localRetention().millis(), json);
     JsonOut.number("localRetentionBytes", details.localRetention().bytes(), json);
+    SchemaMode mode = details.schema().mode();
+    if (mode != null) {
+      json.writeObjectFieldStart("schema");
+      json.writeStringField("subject", details.schema().subject());
+      json.writeStringField("mode", Choices.word(mode));
+      json.writeEndObject();
+    }
     json.writeObjectFieldStart("configs");
     for (var config : details.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());

@@ -99,6 +99,8 @@ final class Exchange {
     operation.requests().increment();
     boolean isLink =
         service.allowsUnsigned(operation.name()) && !request.headers().contains("Authorization");
+    boolean publishes =
+        operation.name().startsWith("Send") || operation.name().startsWith("Publish");
     String endpoint = endpoint();
     if (!isLink) {
       requireOwnSite(operation.name());
@@ -110,7 +112,7 @@ final class Exchange {
     return origin
         .thenCompose(
             context ->
-                (isLink ? session.connect(context) : session.open(context))
+                (isLink ? session.connect(context) : session.open(context, publishes))
                     .thenCompose(
                         gateway -> {
                           Caller caller =
@@ -157,8 +159,7 @@ final class Exchange {
           "a page of another site may not use this port, as the header %s shows it to be"
               .formatted(evidence.get().header()));
     }
-    boolean reads = action.startsWith("List") || action.startsWith("Get");
-    if (!reads
+    if (!service.allowsPlainGet(action)
         && client.tls() == null
         && request.method().name().equals("GET")
         && !request.headers().contains("Authorization")) {

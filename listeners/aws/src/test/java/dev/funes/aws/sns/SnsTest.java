@@ -10,14 +10,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.Result;
 import dev.funes.aws.message.AwsHeaders;
+import dev.funes.aws.sqs.SharedNode;
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
-import dev.funes.server.testing.FunesCluster;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaMode;
+import dev.funes.client.SchemaType;
+import dev.funes.client.TopicSchema;
+import dev.funes.client.TopicSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -30,11 +37,11 @@ import software.amazon.awssdk.services.sns.model.PublishBatchRequestEntry;
 import software.amazon.awssdk.services.sns.model.PublishResponse;
 import software.amazon.awssdk.services.sns.model.Tag;
 import software.amazon.awssdk.services.sqs.model.Message;
+import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
 /** Topics and their queues, with the AWS SDK. */
 class SnsTest {
-  @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(1).withListener("aws");
+  @RegisterExtension static final SharedNode node = new SharedNode();
 
   private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
   private static Clients aws;
@@ -44,7 +51,7 @@ class SnsTest {
   static void connect() {
     aws =
         Clients.of(
-            "http://" + cluster.address("aws", 1),
+            "http://" + node.cluster().address("aws", 1),
             UrlConnectionHttpClient.create(),
             "key",
             "secret");
@@ -299,6 +306,67 @@ class SnsTest {
   }
 
   @Test
+  void aQueueWithASchemaRejectsWhatSqsAndSnsWouldWriteToIt() {
+    try (Admin admin =
+        Admin.open(
+            ClientConfig.builder()
+                .servers(node.cluster().addresses())
+                .requestTimeout(Clients.PATIENCE)
+                .build())) {
+      String schema = quoted("{'properties': {'total': {'type': 'integer'}}}");
+      admin.schemas().register("orders-value", Schema.of(SchemaType.JSON, schema));
+      admin.createTopic(
+          "typed",
+          1,
+          TopicSettings.DEFAULTS,
+          CleanupSettings.DEFAULTS,
+          TopicSchema.of("orders-value").withMode(SchemaMode.PLAIN));
+    }
+    String bad = quoted("{'total': 'many'}");
+    String good = quoted("{'total': 1}");
+    for (String name : List.of("checked", "checked.fifo")) {
+      String topic = aws.topic(name);
+      aws.subscribe(topic, "typed", RAW);
+      aws.subscribe(topic, "untyped", RAW);
+      Function<String, PublishResponse> publish =
+          body ->
+              sns.publish(
+                  r ->
+                      r.topicArn(topic)
+                          .message(body)
+                          .messageGroupId("g")
+                          .messageDeduplicationId(name.endsWith(".fifo") ? "same" : null));
+      fails("InvalidParameter", "total", () -> publish.apply(bad));
+      var _ = publish.apply(good);
+      assertThat(aws.bodies("typed", 1)).containsExactly(good);
+      assertThat(aws.bodies("untyped", 1)).containsExactly(good);
+    }
+
+    var batch =
+        aws.sqs()
+            .sendMessageBatch(
+                r ->
+                    r.queueUrl("typed")
+                        .entries(
+                            SendMessageBatchRequestEntry.builder()
+                                .id("bad")
+                                .messageBody(bad)
+                                .build(),
+                            SendMessageBatchRequestEntry.builder()
+                                .id("good")
+                                .messageBody(good)
+                                .build()));
+    assertThat(batch.failed())
+        .singleElement()
+        .satisfies(
+            entry ->
+                assertThat(entry.id() + " " + entry.code() + " " + entry.message())
+                    .startsWith("bad InvalidParameterValue")
+                    .contains("total"));
+    assertThat(aws.bodies("typed", 1)).containsExactly(good);
+  }
+
+  @Test
   void topicsHaveAttributesAndTagsUntilTheyAreDeleted() {
     Tag team = Tag.builder().key("team").value("<a&b>").build();
     String topic =
@@ -354,7 +422,7 @@ class SnsTest {
     fails(
         invalid,
         "nested object",
-        () -> aws.subscribe(topic, "bad", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
+        () -> aws.subscribe(topic, "unused", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
     fails(invalid, "262144 bytes", () -> aws.publish(topic, "x".repeat(262_145)));
     fails(invalid, "TopicArn must be an ARN", () -> aws.publish("bad", "x"));
     fails(
@@ -374,7 +442,7 @@ class SnsTest {
     fails(
         "AuthorizationError",
         "aws-allowed-urls",
-        () -> aws.subscribe(topic, "http://" + cluster.address("aws", 1) + "/", Map.of()));
+        () -> aws.subscribe(topic, "http://" + node.cluster().address("aws", 1) + "/", Map.of()));
     assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
   }
 
@@ -409,7 +477,7 @@ class SnsTest {
 
   private static ClientConfig config() {
     return ClientConfig.builder()
-        .servers(cluster.addresses())
+        .servers(node.cluster().addresses())
         .requestTimeout(Clients.PATIENCE)
         .build();
   }

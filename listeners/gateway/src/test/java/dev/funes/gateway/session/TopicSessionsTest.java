@@ -1,16 +1,17 @@
 package dev.funes.gateway.session;
 
+import static dev.funes.gateway.session.SessionFixtures.fence;
+import static dev.funes.gateway.session.SessionFixtures.leaderOfTopic;
+import static dev.funes.gateway.session.SessionFixtures.spec;
+import static dev.funes.gateway.session.SessionFixtures.sweeper;
+import static dev.funes.gateway.session.SessionFixtures.will;
 import static dev.funes.gateway.session.TestSession.eventually;
 import static dev.funes.gateway.session.TestSession.message;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
-import dev.funes.broker.ListenerContext;
-import dev.funes.broker.RequestContext;
-import dev.funes.cluster.RaftGroupId;
-import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
@@ -19,23 +20,17 @@ import dev.funes.gateway.NodeContexts;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
-import dev.funes.gateway.declare.Definitions;
-import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.pubsub.Rows;
-import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.TableRow;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
-import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -203,16 +198,7 @@ class TopicSessionsTest {
   void aConnectionThatMissedItsTakeoverCannotStoreAnything() {
     TestSession fenced = persistent(1, "fenced").subscribe("fenced", 1);
     var rows = new SessionRows(broker(2).rows());
-    eventually(
-        () -> {
-          StoredSession head = rows.read("fenced").join().orElseThrow().head();
-          return rows.change(
-                  "fenced",
-                  head,
-                  head.toBuilder().setHolder("new").setNodeId(99).build(),
-                  List.of())
-              .join();
-        });
+    fence(rows, "fenced");
 
     assertThat(
             fenced
@@ -228,20 +214,68 @@ class TopicSessionsTest {
   }
 
   @Test
+  void aConnectionThatHasLostItsRowsLeavesTheWillToTheirNewOwner() {
+    TestSession watcher = unnamed(2).subscribe("will.lost", 0);
+    TestSession lost =
+        open(1, spec("lost", true, Duration.ZERO, will("will.lost", "late", Duration.ZERO)));
+    var rows = new SessionRows(broker(2).rows());
+    StoredSession head = rows.read("lost").join().orElseThrow().head();
+    rows.change("lost", head, null, List.of()).join();
+
+    SessionSweeper sweeper = sweeper(CLUSTER, 1, Map.of(head.getHolder(), (LiveSession) lost.api));
+    eventually(
+        () -> {
+          sweeper.checkOwn();
+          return lost.failure.isDone();
+        });
+    lost.close();
+
+    watcher.publish("will.lost", "end");
+    assertThat(watcher.until("end")).containsExactly("end");
+  }
+
+  @Test
+  void qos2IsNotRepeatedByASessionThatResumesWithoutAnExpiry() {
+    TestSession watcher = unnamed(1).subscribe("last", 0);
+    persistent(1, "last").api.publishOnce(1, message("last", "once", 2, false)).join();
+    fence(new SessionRows(broker(2).rows()), "last");
+
+    TestSession resumed = open(2, spec("last", false, Duration.ZERO, Optional.empty()));
+    resumed.api.publishOnce(1, message("last", "once", 2, false)).join();
+    resumed.publish("last", "end");
+
+    assertThat(watcher.until("end")).containsExactly("once", "end");
+  }
+
+  @Test
+  void anAnonymousSessionPassesToItsFirstUserForGood() {
+    persistent(1, "adopted").api.storeNotes(Set.of("note")).join();
+    var user = new Principal("ada", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+
+    try (var adopted =
+        new TestSession(CLUSTER, 2, user, spec("adopted", false, HOUR, Optional.empty()))) {
+      assertThat(adopted.api.notes()).containsExactly("note");
+      assertThatThrownBy(() -> persistent(1, "adopted")).hasMessageContaining("another user");
+    }
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE) // The node stays down.
   void nothingIsLostOrRepeatedWithQos2WhenTheSessionsNodeAndTheLeaderAreKilled() throws Exception {
     unnamed(1).publish("crash", "creates the topic");
-    int killed = leaderOfTopic();
+    int killed = leaderOfTopic(CLUSTER);
     int other = killed % 3 + 1;
     TestSession watcher = unnamed(other).acknowledging().subscribe("will.crash", 1);
     TestSession lost = persistent(killed, "crash").subscribe("crash", 2);
-    open(killed, spec("dead", true, Duration.ZERO, will("will.crash", "died", Duration.ZERO)));
     lost.api.publishOnce(7, message("crash", "received", 2, false)).join();
     lost.api.publishOnce(8, message("crash", "sent", 2, false)).join();
     lost.until("sent");
     int received = lost.deliveries.getFirst().id();
     lost.api.received(received);
     eventually(() -> lost.released.contains(received));
+    // A node that is killed in this process still closes its sessions, unlike after kill -9.
+    var rows = new SessionRows(broker(other).rows());
+    fence(rows, "crash");
     TestSession publisher = unnamed(other);
     opened.retainAll(List.of(watcher, publisher));
     List<String> values = IntStream.range(0, 300).mapToObj(Integer::toString).toList();
@@ -266,7 +300,11 @@ class TopicSessionsTest {
     assertThat(resumed.deliveries.getFirst().id()).isEqualTo(lost.deliveries.get(1).id());
     assertThat(resumed.released).containsExactly(received);
 
-    List<SessionSweeper> impatient = List.of(sweeper(other), sweeper(other % 3 + 1));
+    var dead = StoredSession.newBuilder().setHolder("dead").setNodeId(killed).setWillDelayMillis(0);
+    var will = Wills.encode(will("will.crash", "died", Duration.ZERO).orElseThrow());
+    rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
+    List<SessionSweeper> impatient =
+        List.of(sweeper(CLUSTER, other, Map.of()), sweeper(CLUSTER, other % 3 + 1, Map.of()));
     eventually(
         () -> {
           for (SessionSweeper sweeper : impatient) {
@@ -278,42 +316,8 @@ class TopicSessionsTest {
     assertThat(watcher.until("end")).containsExactly("died", "end");
   }
 
-  /** A sweeper for which a node is gone as soon as it does not respond. */
-  private static SessionSweeper sweeper(int node) {
-    ListenerContext parts = NodeContexts.of(CLUSTER, node);
-    Broker broker = parts.broker();
-    RequestContext own = NodeContexts.anonymous(broker);
-    var routes = new Routes(broker.catalog());
-    var dispatcher = new Dispatcher(parts, _ -> own, routes, new Definitions(broker, routes));
-    Counter unused = new SimpleMeterRegistry().counter("unused");
-    var wills =
-        new Wills(dispatcher.open(new Caller(broker, own, "/"), 0), routes, parts.clock(), unused);
-    var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
-    return new SessionSweeper(broker, own, node, departures, Map.of(), 0);
-  }
-
-  private static int leaderOfTopic() {
-    var replica = CLUSTER.node(1).replica();
-    RaftGroupId group =
-        replica.placement().raftGroupOf(replica.view().topic("exchange.amq.topic").partition(0));
-    return await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> replica.leader(group), Objects::nonNull)
-        .value();
-  }
-
   private static Broker broker(int node) {
     return NodeContexts.of(CLUSTER, node).broker();
-  }
-
-  private static Optional<SessionSpec.Will> will(String key, String value, Duration delay) {
-    return Optional.of(
-        new SessionSpec.Will(message(key, value, 1, false), delay, Optional.empty()));
-  }
-
-  private static SessionSpec spec(
-      String name, boolean clean, Duration expiry, Optional<SessionSpec.Will> will) {
-    return new SessionSpec(name, SessionSpec.Dialect.MQTT, clean, expiry, 20, will);
   }
 
   private TestSession unnamed(int node) {
