@@ -61,6 +61,14 @@ class AlterTopicTest {
   }
 
   @Test
+  void localRetentionRequiresAnObjectStoreUnlessItIsGivenAsAConfig() {
+    cli.run("topic", "create", "tiered", "--local-retention", "1h")
+        .failedWith(ExitCode.USAGE, "has no object-store");
+    cli.run("topic", "create", "tiered").succeeded();
+    cli.run("topic", "alter", "tiered", "--config", "local.retention.ms=1000").succeeded();
+  }
+
+  @Test
   void setsAndDeletesConfigs() {
     cli.run("topic", "create", "tuned", "--retention", "1h").succeeded();
 

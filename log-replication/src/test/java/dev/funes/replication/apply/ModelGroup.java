@@ -50,7 +50,6 @@ final class ModelGroup {
 
   Applied apply(Command command, long timeMillis) {
     return switch (command) {
-      case TierCommand _ -> throw new IllegalArgumentException("the model has no object store");
       case Command.Append append -> append(append, timeMillis);
       case Command.DirectAppend direct ->
           throw new IllegalArgumentException("expected no " + direct);
@@ -72,7 +71,11 @@ final class ModelGroup {
         }
         yield new Done();
       }
-      case CompactionCommand _, TransactionCommand _, Command.OfSlots _, Command.AppendInTerm _ ->
+      case CompactionCommand _,
+          TierCommand _,
+          TransactionCommand _,
+          Command.OfSlots _,
+          Command.AppendInTerm _ ->
           throw new AssertionError("not modelled");
       case RowCommand change -> rows.apply(change);
       case GroupCommand ofGroup -> consumerGroups.apply(ofGroup, timeMillis);
