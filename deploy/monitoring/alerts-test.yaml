@@ -319,6 +319,21 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "Compaction keeps failing on a."}
 
+  - name: FunesObjectStoreFailing
+    interval: 1m
+    input_series:
+      - {series: 'funes_tier_upload_failures_total{job="funes", instance="a"}', values: 0+4x30}
+      - {series: 'funes_tier_download_failures_total{job="funes", instance="a"}', values: 0x30}
+      - {series: 'funes_tier_upload_failures_total{job="funes", instance="b"}', values: 0x10 3x20}
+      - {series: 'funes_tier_download_failures_total{job="funes", instance="b"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesObjectStoreFailing, eval_time: 10m, exp_alerts: []}
+      - alertname: FunesObjectStoreFailing
+        eval_time: 28m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "Calls of the object store keep failing on a."}
+
   - name: FunesCompactionBehind
     interval: 1m
     input_series:

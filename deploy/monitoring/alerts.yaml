@@ -162,6 +162,15 @@ groups:
         annotations:
           summary: "Compaction on {{ $labels.instance }} runs more than 90% of the time."
 
+  - name: funes-tiered-storage
+    rules:
+      - alert: FunesObjectStoreFailing
+        expr: rate(funes_tier_upload_failures_total[5m]) + rate(funes_tier_download_failures_total[5m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls of the object store keep failing on {{ $labels.instance }}."
+
   - name: funes-process
     rules:
       - alert: FunesOpenFilesNearLimit

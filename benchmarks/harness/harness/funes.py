@@ -23,6 +23,7 @@ class Funes(Cluster):
     """Nodes with the defaults of the product, but for what the disk of a test machine asks for."""
 
     system = "funes"
+    extra_config = ""
 
     def prepare(self) -> None:
         nodes = "".join(
@@ -37,6 +38,7 @@ class Funes(Cluster):
             f"nodes:\n{nodes}"
             f"raft-log-keep-bytes: {RAFT_LOG_KEEP_BYTES}\n"
             f"limits:\n  partitions-max: {PARTITIONS_MAX}\n"
+            f"{self.extra_config}"
         )
         (self.home / "data").mkdir()
         write_client_logging(self.home)

@@ -109,8 +109,10 @@ def prepare(options: argparse.Namespace) -> Places:
 
 
 @contextmanager
-def cluster_of(system: str, places: Places, heap: str) -> Iterator[KafkaNodes | FunesNodes]:
-    """Runs three nodes. Each system has its own ports."""
+def cluster_of(
+    system: str, places: Places, heap: str, funes_config: str = ""
+) -> Iterator[KafkaNodes | FunesNodes]:
+    """Runs three nodes. Each system has its own ports. funes_config is added to Funes's file."""
     settings = Settings(
         scenarios=(),
         pairs=1,
@@ -126,6 +128,8 @@ def cluster_of(system: str, places: Places, heap: str) -> Iterator[KafkaNodes | 
     end_leftovers(places.work / system / "run")
     machine.settle()
     cluster = (KafkaNodes if system == "kafka" else FunesNodes)(own, settings, NODES)
+    if isinstance(cluster, FunesNodes):
+        cluster.extra_config = funes_config
     with cluster:
         yield cluster
 

@@ -73,7 +73,7 @@ class TieredClusterTest {
       assertThat(restarted.keys("consume", "events", "-o", "start", "-e"))
           .isEqualTo(numbers(0, 320));
 
-      cli.run("topic", "trim", "events", "--before", "130", "--yes").succeeded();
+      cli.run("topic", "trim", "events", "--to", "130", "--yes").succeeded();
       cli.run("topic", "delete", "deleted", "--yes").succeeded();
       await()
           .atMost(PATIENCE)

@@ -100,7 +100,10 @@ public final class DevCluster implements AutoCloseable {
    * @param security null for a cluster without security
    */
   public static DevCluster start(
-      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) {
+      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) { return start(nodes, data, firstPort, addresses, security, null); }
+
+/** Like {@link #start(int, Path, int, DevAddresses, DevSecurity)}, with an object store unless it is null. */
+public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security, @Nullable StoreSettings objectStore) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       endpoints.add(
@@ -115,10 +118,7 @@ public final class DevCluster implements AutoCloseable {
             FatalHandler.halt(),
             addresses,
             UnaryOperator.identity(),
-            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
-            security,
-            null)
-        .started();
+            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS, security, objectStore).started();
   }
 
   /** Starts a cluster with the given nodes, limits and fatal error handler. */

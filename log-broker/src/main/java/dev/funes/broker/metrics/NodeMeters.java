@@ -62,9 +62,7 @@ public final class NodeMeters {
     scrub.update(replica.scrubber().status());
     compaction.update(replica.compactor().status());
     TieredStorage storage = replica.tieredStorage();
-    if (storage != null) {
-      tier.update(storage.status());
-    }
+    tier.update(storage == null ? TierStatus.NONE : storage.status());
     var copied = replica.monitor().checkpointCopies();
     copies.update(
         Map.of(

@@ -15,4 +15,6 @@ public record TierStatus(
     long downloadFailures,
     long cacheBytes,
     long deletedObjects,
-    long sweepFailures) {}
+    long sweepFailures) {
+/** Of a node without an object store. */
+public static final TierStatus NONE = new TierStatus(0, 0, 0, 0, 0, 0, 0, 0, 0); }

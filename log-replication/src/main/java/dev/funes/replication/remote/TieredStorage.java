@@ -170,7 +170,7 @@ public final class TieredStorage implements AutoCloseable {
             } catch (StateClosedException e) {
               LOG.debug("the replica is being replaced or the node is shutting down", e);
             } catch (RuntimeException e) {
-              LOG.error("the upload of a segment of partition {} failed", partition.id(), e);
+              if (!uploaders.isShutdown()) { LOG.error("the upload of a segment of partition {} failed", partition.id(), e); }
             }
             if (more) {
               enqueue(group, partition);
@@ -202,6 +202,7 @@ public final class TieredStorage implements AutoCloseable {
 
   private void sweep() {
     for (DataGroup group : groups.get()) {
+      
       long term = group.readyTerm();
       String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
       if (namespace == null) {
@@ -215,9 +216,9 @@ public final class TieredStorage implements AutoCloseable {
       }
       try {
         deletedObjects.add(sweep.runIfDue(version(group), uploads::inFlight, () -> tiers(group)));
-      } catch (StoreException e) {
-        sweepFailures.increment();
-        LOG.warn("cannot delete old segments from the object store: {}", e.getMessage());
+      } catch (StateClosedException e) { LOG.debug("the replica is being replaced or the node is shutting down", e); } catch (StoreException | RuntimeException e) { sweepFailures.increment(); if (!sweeper.isShutdown()) {
+          LOG.warn("cannot delete old segments from the object store: {}", e.getMessage());
+        }
       }
     }
   }
