@@ -100,10 +100,21 @@ public final class DevCluster implements AutoCloseable {
    * @param security null for a cluster without security
    */
   public static DevCluster start(
-      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) { return start(nodes, data, firstPort, addresses, security, null); }
+      int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security) {
+    return start(nodes, data, firstPort, addresses, security, null);
+  }
 
-/** Like {@link #start(int, Path, int, DevAddresses, DevSecurity)}, with an object store unless it is null. */
-public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses addresses, @Nullable DevSecurity security, @Nullable StoreSettings objectStore) {
+  /**
+   * Like {@link #start(int, Path, int, DevAddresses, DevSecurity)}, with an object store unless it
+   * is null.
+   */
+  public static DevCluster start(
+      int nodes,
+      Path data,
+      int firstPort,
+      DevAddresses addresses,
+      @Nullable DevSecurity security,
+      @Nullable StoreSettings objectStore) {
     List<NodeEndpoint> endpoints = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
       endpoints.add(
@@ -118,7 +129,10 @@ public static DevCluster start(int nodes, Path data, int firstPort, DevAddresses
             FatalHandler.halt(),
             addresses,
             UnaryOperator.identity(),
-            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS, security, objectStore).started();
+            NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS,
+            security,
+            objectStore)
+        .started();
   }
 
   /** Starts a cluster with the given nodes, limits and fatal error handler. */

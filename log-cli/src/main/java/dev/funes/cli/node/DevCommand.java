@@ -10,6 +10,7 @@ import dev.funes.security.tls.TlsMode;
 import dev.funes.server.DevCluster;
 import dev.funes.server.DevSecurity;
 import dev.funes.server.StartException;
+import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code funes dev}. */
@@ -60,12 +62,22 @@ public final class DevCommand implements Callable<Integer> {
           "Require TLS and authentication. Creates certificates and a profile for the user admin in the data directory.")
   private boolean secure;
 
+  @Option(
+      names = "--object-store",
+      paramLabel = "DIR",
+      description = "A directory to use as the object store, for topics with --local-retention.")
+  private @Nullable Path objectStore;
+
   private @Nullable DevSecurity security;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     NodeLog.quieten();
     network.validate();
+    if (objectStore != null && !Files.isDirectory(objectStore)) {
+      throw new ParameterException(
+          spec.commandLine(), "--object-store must be an existing directory, was " + objectStore);
+    }
     CountDownLatch ended = new CountDownLatch(1);
     // Listens before the start and until the folder is gone, so that Ctrl-C leaves none behind.
     try (Interruption interruption = Interruption.listen(ended::countDown)) {
@@ -107,7 +119,10 @@ public final class DevCommand implements Callable<Integer> {
     try {
       security =
           secure ? DevSecurity.in(directory.resolve("security"), TlsMode.REQUIRED, null) : null;
-      return network.start(directory, security);
+      return network.start(
+          directory,
+          security,
+          objectStore == null ? null : new StoreSettings.Directory(objectStore.toAbsolutePath()));
     } catch (StartException e) {
       throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }

@@ -7,6 +7,7 @@ import dev.funes.server.DevCluster;
 import dev.funes.server.DevListener;
 import dev.funes.server.DevSecurity;
 import dev.funes.server.StartException;
+import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -79,15 +80,17 @@ final class DevNetwork {
     return listeners.enabled();
   }
 
-  DevCluster start(Path directory, @Nullable DevSecurity security) throws IOException {
+  DevCluster start(
+      Path directory, @Nullable DevSecurity security, @Nullable StoreSettings objectStore)
+      throws IOException {
     try {
-      return DevCluster.start(nodes, directory, port, addresses(true), security);
+      return DevCluster.start(nodes, directory, port, addresses(true), security, objectStore);
     } catch (StartException e) {
       if (!isBindFailure(e) || listeners().stream().allMatch(each -> each.port() != null)) {
         throw e;
       }
       // A cluster that started at the same moment may have taken default ports since the check.
-      return DevCluster.start(nodes, directory, port, addresses(false), security);
+      return DevCluster.start(nodes, directory, port, addresses(false), security, objectStore);
     }
   }
 

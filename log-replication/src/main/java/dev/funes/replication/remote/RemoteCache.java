@@ -25,6 +25,9 @@ final class RemoteCache {
 
   static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
+  /** Longer, or slow readers of many partitions would evict each other's read-ahead. */
+  static final long PREFETCHED_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
   /** How long readers get a failure before the download is tried again. */
   static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -49,12 +52,14 @@ final class RemoteCache {
   private static final class Entry {
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private final int sizeBytes;
+    private final long unusedNanosMax;
     private @Nullable Object value;
     private @Nullable String failure;
     private long doneNanos;
     private boolean used;
 
-    Entry(int sizeBytes) {
+    Entry(int sizeBytes, long unusedNanosMax) {
+      this.unusedNanosMax = unusedNanosMax;
       this.sizeBytes = sizeBytes;
     }
   }
@@ -100,7 +105,7 @@ final class RemoteCache {
             new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, ROOM_RETRY_MILLIS, TimeUnit.MILLISECONDS));
       }
-      entry = start(item);
+      entry = start(item, UNUSED_NANOS_MAX);
     }
     if (entry.value == null) {
       throw new NotCachedException(entry.ready);
@@ -118,9 +123,13 @@ final class RemoteCache {
     if (entry == null
         && unusedBytes + item.sizeBytes() <= bytesMax / 2
         && makeRoom(item.sizeBytes())) {
-      entry = start(item);
+      entry = start(item, PREFETCHED_NANOS_MAX);
     }
     return entry == null ? null : item.type().cast(entry.value);
+  }
+
+  synchronized boolean contains(Object key) {
+    return entries.containsKey(key);
   }
 
   synchronized Figures figures() {
@@ -133,7 +142,7 @@ final class RemoteCache {
 
   private boolean isEvictable(Entry entry) {
     return entry.used
-        || (entry.ready.isDone() && nanos.getAsLong() - entry.doneNanos >= UNUSED_NANOS_MAX);
+        || (entry.ready.isDone() && nanos.getAsLong() - entry.doneNanos >= entry.unusedNanosMax);
   }
 
   private boolean makeRoom(int needed) {
@@ -160,8 +169,8 @@ final class RemoteCache {
     }
   }
 
-  private Entry start(Item<?> item) {
-    Entry entry = new Entry(item.sizeBytes());
+  private Entry start(Item<?> item, long unusedNanosMax) {
+    Entry entry = new Entry(item.sizeBytes(), unusedNanosMax);
     try {
       downloads.execute(() -> download(item, entry));
     } catch (RejectedExecutionException e) {

@@ -131,7 +131,17 @@ public final class RemoteReader {
       return batches(cache.get(chunk(key, manifest, chunk)), offset, bytesMax, tier.startOffset());
     } finally {
       if (bytesMax >= SEQUENTIAL_BYTES_MIN) {
-        readAhead(tier, tier.indexOf(log.localStartOffset()), number, chunk + 1);
+        // A reader that has only just arrived may want a single page of records.
+        boolean continues =
+            chunk > 0
+                ? cache.contains(new ChunkKey(key, chunk - 1))
+                : number > 0 && cache.contains(tier.key(tier.segments().get(number - 1)));
+        readAhead(
+            tier,
+            tier.indexOf(log.localStartOffset()),
+            number,
+            chunk + 1,
+            continues ? READ_AHEAD_CHUNKS : 1);
       }
     }
   }
@@ -158,8 +168,8 @@ public final class RemoteReader {
   }
 
   /** Prefetches the chunks from one on, across the segments before {@code end}. */
-  private void readAhead(Tier tier, int end, int firstSegment, int firstChunk) {
-    int left = READ_AHEAD_CHUNKS;
+  private void readAhead(Tier tier, int end, int firstSegment, int firstChunk, int chunks) {
+    int left = chunks;
     for (int number = firstSegment; number < end && left > 0; number++) {
       RemoteSegment segment = tier.segments().get(number);
       String key = tier.key(segment);

@@ -16,5 +16,6 @@ public record TierStatus(
     long cacheBytes,
     long deletedObjects,
     long sweepFailures) {
-/** Of a node without an object store. */
-public static final TierStatus NONE = new TierStatus(0, 0, 0, 0, 0, 0, 0, 0, 0); }
+  /** Of a node without an object store. */
+  public static final TierStatus NONE = new TierStatus(0, 0, 0, 0, 0, 0, 0, 0, 0);
+}

@@ -170,7 +170,9 @@ public final class TieredStorage implements AutoCloseable {
             } catch (StateClosedException e) {
               LOG.debug("the replica is being replaced or the node is shutting down", e);
             } catch (RuntimeException e) {
-              if (!uploaders.isShutdown()) { LOG.error("the upload of a segment of partition {} failed", partition.id(), e); }
+              if (!uploaders.isShutdown()) {
+                LOG.error("the upload of a segment of partition {} failed", partition.id(), e);
+              }
             }
             if (more) {
               enqueue(group, partition);
@@ -202,7 +204,7 @@ public final class TieredStorage implements AutoCloseable {
 
   private void sweep() {
     for (DataGroup group : groups.get()) {
-      
+
       long term = group.readyTerm();
       String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
       if (namespace == null) {
@@ -216,7 +218,11 @@ public final class TieredStorage implements AutoCloseable {
       }
       try {
         deletedObjects.add(sweep.runIfDue(version(group), uploads::inFlight, () -> tiers(group)));
-      } catch (StateClosedException e) { LOG.debug("the replica is being replaced or the node is shutting down", e); } catch (StoreException | RuntimeException e) { sweepFailures.increment(); if (!sweeper.isShutdown()) {
+      } catch (StateClosedException e) {
+        LOG.debug("the replica is being replaced or the node is shutting down", e);
+      } catch (StoreException | RuntimeException e) {
+        sweepFailures.increment();
+        if (!sweeper.isShutdown()) {
           LOG.warn("cannot delete old segments from the object store: {}", e.getMessage());
         }
       }

@@ -48,7 +48,7 @@ class RemoteCacheTest {
     assertThat(downloads).hasSize(2);
     finishDownloads();
 
-    nanos.addAndGet(RemoteCache.UNUSED_NANOS_MAX);
+    nanos.addAndGet(RemoteCache.PREFETCHED_NANOS_MAX);
     cache.prefetch(item("c"));
 
     assertThat(downloads).hasSize(1);
