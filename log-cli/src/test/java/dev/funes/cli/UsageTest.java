@@ -125,6 +125,7 @@ class UsageTest {
             "cluster drain",
             "cluster replace-node",
             "cluster balance",
+            "cluster add-raft-groups",
             "cluster scrub",
             "cluster transfer-leader",
             "cluster upgrade",

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Nodes that are to be emptied come first. When balancing is asked for, the replicas of each
  * raft group are then spread over zones, after that over nodes, and at last the leads, which moves
  * no data. Raft groups are added before the leads are spread, and after the replicas, so that new
- * nodes take their share of the existing data. Each step makes things strictly better, so it ends.
+ * nodes take their share of the existing data. Each step, or pair of steps, makes things strictly
+ * better, so it ends.
  */
 public final class PlacementPlan {
 
@@ -59,6 +60,7 @@ public final class PlacementPlan {
   private final ClusterMembers members;
   private final List<NodeEndpoint> active;
   private final List<RaftGroupId> groups;
+  private final Map<NodeId, List<RaftGroupId>> groupsOf = new HashMap<>();
   private final Map<NodeId, String> zoneOf = new HashMap<>();
 
   /** Replicas that each active node has. */
@@ -84,6 +86,7 @@ public final class PlacementPlan {
     for (RaftGroupId group : groups) {
       List<NodeId> replicas = placement.replicas(group);
       replicas.forEach(node -> loads.computeIfPresent(node, (_, count) -> count + 1));
+      replicas.forEach(node -> groupsOf.computeIfAbsent(node, _ -> new ArrayList<>()).add(group));
       leads.computeIfPresent(replicas.getFirst(), (_, count) -> count + 1);
     }
   }
@@ -234,17 +237,34 @@ public final class PlacementPlan {
         }
       }
     }
+    return relay(byLoad);
+  }
+
+  /**
+   * If the zones forbid a direct move, a node in between passes a replica to an emptier node, and
+   * can then take one from a fuller node.
+   */
+  private @Nullable Move relay(List<NodeId> byLoad) {
+    for (NodeId via : byLoad) {
+      if (load(via) > load(byLoad.getFirst())
+          && byLoad.stream().anyMatch(from -> load(from) > load(via) && shift(from, via) != null)) {
+        for (NodeId to : byLoad) {
+          Move move = load(to) < load(via) ? shift(via, to) : null;
+          if (move != null) {
+            return move;
+          }
+        }
+      }
+    }
     return null;
   }
 
   /** A raft group that may go from one node to the other, if possible one that it does not lead. */
   private @Nullable Move shift(NodeId from, NodeId to) {
     Move found = null;
-    for (RaftGroupId group : groups) {
+    for (RaftGroupId group : groupsOf.getOrDefault(from, List.of())) {
       List<NodeId> replicas = placement.replicas(group);
-      if (replicas.contains(from)
-          && !replicas.contains(to)
-          && zonesWith(group, from, to) >= zones(replicas).size()) {
+      if (!replicas.contains(to) && zonesWith(group, from, to) >= zones(replicas).size()) {
         Move move = replacing(group, from, to, true);
         if (!replicas.getFirst().equals(from)) {
           return move;

@@ -299,7 +299,9 @@ class FeatureLevelTest {
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
           .isEqualTo(new AccessDecision(true, rule, false, false));
-      assertThat(identityFile(1)).content().contains("\"featureLevel\" : 4");
+      assertThat(identityFile(1))
+          .content()
+          .contains("\"featureLevel\" : " + FeatureLevel.SUPPORTED);
     }
   }
 
@@ -355,7 +357,9 @@ class FeatureLevelTest {
         assertThat(queues.createQueue(create).getQueue().getOwnsTopic()).isTrue();
         assertThatThrownBy(() -> admin.security().createAccessKey("alice"))
             .hasMessageContaining("only over TLS");
-        assertThat(identityFile(1)).content().contains("\"featureLevel\" : 4");
+        assertThat(identityFile(1))
+            .content()
+            .contains("\"featureLevel\" : " + FeatureLevel.SUPPORTED);
       } finally {
         channel.shutdownNow();
       }

@@ -10,6 +10,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.PlacementPlan;
+import dev.funes.cluster.RemainingMoves;
 import dev.funes.proto.v1.ClusterMember;
 import dev.funes.proto.v1.ClusterNode;
 import dev.funes.proto.v1.DescribeClusterResponse;
@@ -74,7 +75,8 @@ final class ClusterNodes {
   }
 
   /** What the metadata says of the nodes. */
-  static void describe(ClusterView view, DescribeClusterResponse.Builder response) {
+  static void describe(
+      ClusterView view, RemainingMoves moves, DescribeClusterResponse.Builder response) {
     Placement placement = view.placement();
     ClusterMembers members = view.members();
     for (NodeEndpoint node : placement.nodes()) {
@@ -101,7 +103,7 @@ final class ClusterNodes {
         .setFoundingRaftGroupCount(placement.partitions().hashedCount())
         .setBalancing(members.balancing())
         .setFeatureLevel(view.featureLevel())
-        .setMovesLeft(PlacementPlan.of(placement, members).size());
+        .setMovesLeft(moves.count(placement, members));
   }
 
   private static BrokerException invalid(String field, String message) {

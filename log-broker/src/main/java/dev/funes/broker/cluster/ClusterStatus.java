@@ -95,7 +95,7 @@ final class ClusterStatus {
     for (RaftGroupId group : replica.placement().raftGroups()) {
       merged.addRaftGroups(merge(group, responses, problems));
     }
-    ClusterNodes.describe(replica.view(), merged);
+    self.describeMetadata(merged);
     merged.setMovesLeft(merged.getMovesLeft() + moving(merged.getRaftGroupsList()));
     return merged.setHealthy(problems.isEmpty()).addAllProblems(problems).build();
   }

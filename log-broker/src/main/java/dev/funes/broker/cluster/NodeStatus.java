@@ -6,6 +6,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.RemainingMoves;
 import dev.funes.proto.v1.CheckpointCopy;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.Node;
@@ -34,6 +35,7 @@ final class NodeStatus {
   private final Map<String, String> listeners;
   private final IntSupplier initialFeatureLevel;
   private final SecurityStatus security;
+  private final RemainingMoves moves = new RemainingMoves();
 
   NodeStatus(
       Replica replica,
@@ -77,8 +79,13 @@ final class NodeStatus {
             .addProblems("raft group " + group + " has no leader known to this node");
       }
     }
-    ClusterNodes.describe(replica.view(), response);
+    describeMetadata(response);
     return response.build();
+  }
+
+  /** Adds the cluster metadata as this node has applied it. */
+  void describeMetadata(DescribeClusterResponse.Builder response) {
+    ClusterNodes.describe(replica.view(), moves, response);
   }
 
   /** The problem line for a stalled replica. */

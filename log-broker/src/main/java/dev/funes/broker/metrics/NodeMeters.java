@@ -73,6 +73,10 @@ public final class NodeMeters {
   private static MeterRows<ClusterView> clusterColumns(MeterRows<ClusterView> rows) {
     return rows.gauge(
             "cluster.nodes", "Nodes in the cluster", row -> row.placement().nodes().size())
+        .gauge(
+            "cluster.raft.groups",
+            "Data Raft groups in the cluster",
+            row -> row.placement().dataRaftGroupCount())
         .gauge("cluster.topics", "Topics in the cluster", row -> row.topics().size())
         .gauge("cluster.partitions", "Partitions in the cluster", ClusterView::partitionCount)
         .gauge("feature.level", "The feature level of the cluster", ClusterView::featureLevel)

@@ -4,6 +4,7 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
@@ -66,8 +67,10 @@ public final class DataGroups {
     this.maintenance = maintenance;
     this.background = background;
     this.directory = config.data().resolve("groups");
-    // Some more than there are now may come.
-    int raftGroups = 2 + views.get().placement().dataRaftGroupsOf(config.self()).size();
+    // Some more than there are now may come, and a node that joins has none yet.
+    Placement placement = views.get().placement();
+    int placed = placement.dataRaftGroupsOf(config.self()).size();
+    int raftGroups = 2 + (placed > 0 ? placed : placement.partitions().hashedCount());
     this.context =
         new DataGroupState.Context(
             config.limits(),

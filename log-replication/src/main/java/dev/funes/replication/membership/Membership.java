@@ -2,7 +2,6 @@ package dev.funes.replication.membership;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,14 +63,12 @@ public final class Membership implements AutoCloseable {
   /** What the raft group is being asked before a replica may come or go. */
   private static final class Question {
     private final String doing;
+    private final LeaderSearch search = new LeaderSearch();
     private final long sinceNanos = System.nanoTime();
     private long linesAtNanos = sinceNanos;
     private @Nullable CompletableFuture<VoterRemovalOutcome> answer;
     private int asked;
-    private int othersAsked;
     private boolean stopped;
-    private @Nullable NodeId hint;
-    private @Nullable NodeId lastAsked;
 
     Question(String doing) {
       this.doing = doing;
@@ -277,12 +273,7 @@ public final class Membership implements AutoCloseable {
     if (outcome instanceof VoterRemovalOutcome.Removed) {
       return outcome;
     }
-    if (outcome instanceof VoterRemovalOutcome.NotLeader(NodeId leader)) {
-      question.hint = leader;
-    }
-    if (outcome instanceof VoterRemovalOutcome.NotYet && question.asked % 4 != 0) {
-      question.hint = question.lastAsked; // Probably the leader, unless it is cut off.
-    }
+    question.search.answered(outcome);
     if (outcome instanceof VoterRemovalOutcome.NotYet && question.stopped) {
       restart(id, question);
       return outcome;
@@ -320,31 +311,16 @@ public final class Membership implements AutoCloseable {
   private @Nullable CompletableFuture<VoterRemovalOutcome> ask(
       RaftGroupId id, Question question, boolean onlyAsk) {
     ReplicaPeers reached = peers;
-    Placement placement = metadata.view().placement();
-    List<NodeEndpoint> others =
-        placement.nodes().stream().filter(node -> !node.id().equals(config.self())).toList();
-    if (reached == null || others.isEmpty()) {
+    NodeEndpoint to =
+        reached == null
+            ? null
+            : question.search.next(metadata.view().placement(), id, config.self());
+    if (reached == null || to == null) {
       return null;
     }
-    if (question.asked == 0) {
+    if (question.asked++ == 0) {
       LOG.info("raft group {}: {}, requesting the leader's approval", id, question.doing);
     }
-    // The replicas know the leader. The other nodes are asked too, in case the placement is old.
-    List<NodeEndpoint> replicas =
-        others.stream().filter(node -> placement.replicas(id).contains(node.id())).toList();
-    NodeEndpoint to =
-        question.asked % 2 == 0 && !replicas.isEmpty()
-            ? replicas.get(ThreadLocalRandom.current().nextInt(replicas.size()))
-            : others.get(question.othersAsked++ % others.size());
-    NodeId hint = question.hint;
-    for (NodeEndpoint node : others) {
-      if (node.id().equals(hint)) {
-        to = node;
-      }
-    }
-    question.hint = null;
-    question.asked++;
-    question.lastAsked = to.id();
     try {
       return reached.forget(to, id, config.self(), onlyAsk);
     } catch (RuntimeException e) {

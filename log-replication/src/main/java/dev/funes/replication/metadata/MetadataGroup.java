@@ -161,7 +161,7 @@ public final class MetadataGroup {
   }
 
   private CompletableFuture<TopicOutcome> change(MetadataCommand command) {
-    return change(command, MetadataGroup::topicOutcome, failure -> failure);
+    return change(command, ReplyOutcomes::topicOutcome, failure -> failure);
   }
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. */
@@ -169,7 +169,7 @@ public final class MetadataGroup {
     return change(
         new MetadataCommand.ChangeCatalog(
             change, limits.partitionsMax(), Catalog.QUEUES_MAX, Catalog.BYTES_MAX),
-        MetadataGroup::catalogOutcome,
+        ReplyOutcomes::catalogOutcome,
         CatalogOutcome.Failed::new);
   }
 
@@ -191,18 +191,6 @@ public final class MetadataGroup {
                   case Rejected _ -> failed.apply(new TopicOutcome.Busy(Batcher.BUSY_RETRY_MILLIS));
                   case Unknown(String why) -> failed.apply(new TopicOutcome.UnknownOutcome(why));
                 });
-  }
-
-  private static CatalogOutcome catalogOutcome(ByteBuffer reply) {
-    return MetadataReply.decode(reply.duplicate()) instanceof MetadataReply.OfCatalog(var outcome)
-        ? outcome
-        : new CatalogOutcome.Failed(topicOutcome(reply));
-  }
-
-  private static TopicOutcome topicOutcome(ByteBuffer reply) {
-    return MetadataReply.decode(reply) instanceof MetadataReply.OfTopic(TopicOutcome outcome)
-        ? outcome
-        : new TopicOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** A producer id that nobody was given before. */
@@ -231,17 +219,11 @@ public final class MetadataGroup {
         .thenApply(
             submission ->
                 switch (submission) {
-                  case Committed(ByteBuffer reply) -> producerIdOutcome(reply);
+                  case Committed(ByteBuffer reply) -> ReplyOutcomes.producerIdOutcome(reply);
                   case NotLeader(var leader, _) -> new ProducerIdOutcome.NotLeader(leader);
                   case Rejected _ -> new ProducerIdOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new ProducerIdOutcome.UnknownOutcome(why);
                 });
-  }
-
-  private static ProducerIdOutcome producerIdOutcome(ByteBuffer reply) {
-    return MetadataReply.decode(reply) instanceof MetadataReply.ProducerId(long producerId)
-        ? new ProducerIdOutcome.Allocated(producerId)
-        : new ProducerIdOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
@@ -253,7 +235,7 @@ public final class MetadataGroup {
         .thenApply(
             submission ->
                 switch (submission) {
-                  case Committed(ByteBuffer reply) -> securityOutcome(reply);
+                  case Committed(ByteBuffer reply) -> ReplyOutcomes.securityOutcome(reply);
                   case NotLeader(var leader, boolean unknown) ->
                       unknown
                           ? new SecurityOutcome.UnknownOutcome("leadership was lost")
@@ -261,12 +243,6 @@ public final class MetadataGroup {
                   case Rejected _ -> new SecurityOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new SecurityOutcome.UnknownOutcome(why);
                 });
-  }
-
-  private static SecurityOutcome securityOutcome(ByteBuffer reply) {
-    return MetadataReply.decode(reply) instanceof MetadataReply.OfSecurity(var outcome)
-        ? outcome
-        : new SecurityOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   /** Stores the placement that the founding nodes have from their configuration, once. */
@@ -340,7 +316,7 @@ public final class MetadataGroup {
         .thenApply(
             submission ->
                 switch (submission) {
-                  case Committed(ByteBuffer reply) -> placementOutcome(reply);
+                  case Committed(ByteBuffer reply) -> ReplyOutcomes.placementOutcome(reply);
                   case NotLeader(var leader, boolean unknown) ->
                       unknown
                           ? new PlacementOutcome.UnknownOutcome("leadership was lost")
@@ -348,12 +324,6 @@ public final class MetadataGroup {
                   case Rejected _ -> new PlacementOutcome.Busy(Batcher.BUSY_RETRY_MILLIS);
                   case Unknown(String why) -> new PlacementOutcome.UnknownOutcome(why);
                 });
-  }
-
-  private static PlacementOutcome placementOutcome(ByteBuffer reply) {
-    return MetadataReply.decode(reply) instanceof MetadataReply.OfPlacement(var outcome)
-        ? outcome
-        : new PlacementOutcome.UnknownOutcome("the response belongs to a different command");
   }
 
   private CompletableFuture<Submission> submit(MetadataCommand command) {

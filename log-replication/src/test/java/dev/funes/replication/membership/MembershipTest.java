@@ -3,6 +3,7 @@ package dev.funes.replication.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -10,6 +11,8 @@ import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.TestCommands;
+import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.ReplicaMarks;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.PlacementOutcome;
 import dev.funes.replication.node.Replica;
@@ -118,6 +121,58 @@ class MembershipTest {
       trio.heldBack = null;
 
       await().atMost(ReplicaTrio.PATIENCE).until(() -> gone.contains(partition));
+    }
+  }
+
+  /** No placement driver runs here, so the Raft group stays in its founding state. */
+  @Test
+  void anAddedRaftGroupIsFoundedOnceWhateverHappensToItsFounders() throws Exception {
+    RaftGroupId added = new RaftGroupId(3);
+    NodeId late = new NodeId(3);
+    try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
+      change(trio, metadata -> metadata.setFeatureLevel(FeatureLevel.GROWTH, trio.ids()));
+      change(trio, metadata -> metadata.setRaftGroupTarget(3, false));
+      trio.stop(late);
+      trio.onAny(
+          replica -> {
+            replica.metadata().addRaftGroup(added, trio.ids()).join();
+            return replica.isHere(added) ? replica.leader(added) : null;
+          });
+      trio.start(late);
+      await().atMost(ReplicaTrio.PATIENCE).until(() -> trio.replica(late).isHere(added));
+      ReplicaMarks marks = new ReplicaMarks(trio.replica(late).raftDirectory(), "trio");
+      assertThat(marks.hasJoined(added)).isFalse();
+
+      // A founder that has lost its votes must not found again.
+      Path raftLog = trio.raft(late).directory(added).path();
+      trio.stop(late);
+      Disk.deleteTree(raftLog);
+      trio.start(late);
+      await().atMost(ReplicaTrio.PATIENCE).until(() -> marks.hasJoined(added));
+      awaitVoters(trio, added);
+
+      change(trio, metadata -> metadata.raftGroupFounded(added));
+      Topic topic = trio.createTopic("orders", 3, TestCommands.SMALL);
+      Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();
+      try (ReplicaLoad load = new ReplicaLoad(trio, topic, acknowledged)) {
+        load.awaitAcknowledged(30);
+      }
+      trio.awaitEqualReplicas();
+      assertThat(trio.replica(late).view().partitionsOf(added)).hasSize(1);
+
+      // After a power loss, no metadata snapshot may know the Raft group yet.
+      trio.ids().forEach(trio::stop);
+      for (NodeId id : trio.ids()) {
+        Files.delete(trio.data(id).resolve("groups/0/metadata"));
+        trio.start(id);
+      }
+      await()
+          .atMost(ReplicaTrio.PATIENCE)
+          .until(
+              () -> trio.replicas().values().stream().allMatch(each -> each.partitionCount() == 3));
+      trio.awaitEqualReplicas();
+      ReplicaLoad.assertHolds(trio, topic, acknowledged);
+      assertThat(trio.data(new NodeId(1)).resolve("set-aside")).doesNotExist();
     }
   }
 
