@@ -35,4 +35,4 @@ nodes:
 #   - {id: 1, host: funes-1.example.net, port: 7070, raft-port: 7080, kafka-port: 9092,
 #      advertised-host: funes.example.com, advertised-port: 17071, kafka-advertised-port: 19091}
 #
-# "funes server --config cluster.yaml --check" validates this file.
+# "funes server --check-config cluster.yaml" validates this file.

@@ -64,7 +64,8 @@ public final class ConfigAddition {
    * @throws StartException if the file would be invalid
    */
   public List<NodeConfig> nodes() {
-    return NodeConfig.readAll(file, ConfigFile.parse(file, content), false);
+    ConfigVariables variables = new ConfigVariables(System.getenv(), null);
+    return NodeConfig.readAll(file, ConfigFile.parse(file, content, variables), false);
   }
 
   /** Writes in place, so the file keeps its owner, permissions and links. */

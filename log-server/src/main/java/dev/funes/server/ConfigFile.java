@@ -25,15 +25,15 @@ final class ConfigFile {
 
   private ConfigFile() {}
 
-  static ConfigSection read(Path file) {
-    return parse(file, bytes(file));
+  static ConfigSection read(Path file, ConfigVariables variables) {
+    return parse(file, bytes(file), variables);
   }
 
-  static ConfigSection parse(Path file, byte[] content) {
+  static ConfigSection parse(Path file, byte[] content, ConfigVariables variables) {
     if (!(YamlTree.parse(file, decode(file, content)) instanceof YamlValue.Mapping top)) {
       throw new StartException(file + ": must be a mapping with the keys cluster, data and nodes");
     }
-    return new ConfigSection(file, top);
+    return new ConfigSection(file, variables, variables.applyTo(top));
   }
 
   /** An error at a line, counted from 1. */

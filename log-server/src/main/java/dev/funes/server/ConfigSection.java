@@ -18,15 +18,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One mapping of the configuration file, read key by key. Every error names the file, the line, the
- * key with its path, and what is allowed. The valid keys are those that were read, so call {@link
- * #rejectUnknownKeys()} last.
+ * One mapping of the configuration file, read key by key. Every error names the file and the line
+ * or the environment variable, the key with its path, and what is allowed. The valid keys are those
+ * that were read, so call {@link #rejectUnknownKeys()} last.
  */
 final class ConfigSection {
   /** Top-level keys with this prefix are ignored; they are a place for anchors. */
   private static final String EXTENSION_PREFIX = "x-";
 
   private final Path file;
+  private final ConfigVariables variables;
   private final String path;
   private final Mapping mapping;
   private final Set<String> known = new LinkedHashSet<>();
@@ -34,12 +35,18 @@ final class ConfigSection {
   /** The section in which each key of the file was first read; shared by all sections. */
   private final Map<String, String> sectionOfKey;
 
-  ConfigSection(Path file, Mapping top) {
-    this(file, "", top, new HashMap<>());
+  ConfigSection(Path file, ConfigVariables variables, Mapping top) {
+    this(file, variables, "", top, new HashMap<>());
   }
 
-  private ConfigSection(Path file, String path, Mapping mapping, Map<String, String> sectionOfKey) {
+  private ConfigSection(
+      Path file,
+      ConfigVariables variables,
+      String path,
+      Mapping mapping,
+      Map<String, String> sectionOfKey) {
     this.file = file;
+    this.variables = variables;
     this.path = path;
     this.mapping = mapping;
     this.sectionOfKey = sectionOfKey;
@@ -191,12 +198,12 @@ final class ConfigSection {
 
   private ConfigSection child(String key, YamlValue value, int line) {
     if (!(value instanceof Mapping child)) {
-      throw ConfigFile.problem(
-          file,
+      throw at(
+          key,
           line,
           "'" + name(key) + "' must be a mapping of keys to values, was " + value.shown());
     }
-    return new ConfigSection(file, name(key), child, sectionOfKey);
+    return new ConfigSection(file, variables, name(key), child, sectionOfKey);
   }
 
   void rejectUnknownKeys() {
@@ -207,6 +214,10 @@ final class ConfigSection {
             section.isEmpty() ? "at the top level" : "under '" + section.replace("[0]", "") + "'";
         throw unknown(key, "it belongs " + place);
       }
+      if (variables.originOf(name(key)) != null
+          && sectionOfKey.containsValue(name(key.replaceFirst("-.*", "")))) {
+        throw unknown(key, "write '__' between a section and its key");
+      }
       throw unknown(
           key,
           Spelling.closest(key, known)
@@ -216,7 +227,7 @@ final class ConfigSection {
   }
 
   StartException problem(String key, String problem) {
-    return ConfigFile.problem(file, line(key), "'" + name(key) + "' " + problem);
+    return at(key, line(key), "'" + name(key) + "' " + problem);
   }
 
   /** The value of a key, for an error message. */
@@ -241,11 +252,18 @@ final class ConfigSection {
             () ->
                 path.isEmpty()
                     ? new StartException(file + ": " + missing)
-                    : ConfigFile.problem(file, mapping.line(), missing));
+                    : at(key, mapping.line(), missing));
   }
 
   private StartException unknown(String key, String hint) {
-    return ConfigFile.problem(file, line(key), "unknown key '" + name(visible(key)) + "'; " + hint);
+    return at(key, line(key), "unknown key '" + name(visible(key)) + "'; " + hint);
+  }
+
+  private StartException at(String key, int line, String problem) {
+    String variable = variables.originOf(name(key));
+    return variable == null
+        ? ConfigFile.problem(file, line, problem)
+        : ConfigVariables.problem(variable, problem);
   }
 
   private static String suggestion(String key) {

@@ -16,13 +16,15 @@ import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The configuration of one node: the configuration file as read for one node id.
  *
  * <p>The file is the same on every node. It must set {@code cluster}, {@code data} (in which {@code
- * {id}} is replaced by the node id) and {@code nodes}. Every other key has a default.
+ * {id}} is replaced by the node id) and {@code nodes}. Every other key has a default. {@linkplain
+ * ConfigVariables Environment variables} override the file.
  *
  * @param self the id of the node; one of the nodes in {@code placement}
  * @param placement the cluster as the file describes it
@@ -191,12 +193,17 @@ public record NodeConfig(
    * @throws StartException if the file cannot be read, is invalid or does not list the node
    */
   public static NodeConfig load(Path file, int nodeId, boolean join) {
-    return read(file, ConfigFile.read(file), nodeId, join);
+    return load(file, nodeId, join, System.getenv());
+  }
+
+  static NodeConfig load(Path file, int nodeId, boolean join, Map<String, String> environment) {
+    return read(
+        file, ConfigFile.read(file, new ConfigVariables(environment, nodeId)), nodeId, join);
   }
 
   /** Reads the configuration of every node, in the order of the file. */
   public static List<NodeConfig> loadAll(Path file, boolean join) {
-    return readAll(file, ConfigFile.read(file), join);
+    return readAll(file, ConfigFile.read(file, new ConfigVariables(System.getenv(), null)), join);
   }
 
   static List<NodeConfig> readAll(Path file, ConfigSection top, boolean join) {

@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -199,7 +200,8 @@ class ConfigSyntaxTest {
     ConfigPaths paths = new ConfigPaths(directory, directory.resolve("home"));
     ConfigSection section =
         ConfigFile.read(
-            Files.writeString(directory.resolve("paths.yaml"), "a: ~/funes/{id}\nb: ./data/"));
+            Files.writeString(directory.resolve("paths.yaml"), "a: ~/funes/{id}\nb: ./data/"),
+            new ConfigVariables(Map.of(), null));
 
     assertThat(paths.directory(section, "a", 1)).isEqualTo(directory.resolve("home/funes/1"));
     assertThat(paths.directory(section, "b", 1).normalize()).isEqualTo(directory.resolve("data"));

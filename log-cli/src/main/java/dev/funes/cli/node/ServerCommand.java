@@ -10,6 +10,7 @@ import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.raft.FatalErrors;
 import dev.funes.raft.FatalHandler;
+import dev.funes.server.ConfigVariables;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.SecurityConfig;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -34,14 +36,16 @@ import picocli.CommandLine.Spec;
     description = {
       "Run one node of a cluster until it is stopped.",
       "All nodes use the same configuration file. See conf/cluster.yaml in the"
-          + " distribution for an example."
+          + " distribution for an example.",
+      "Environment variables override its keys: FUNES_CONFIG_DATA sets 'data', and"
+          + " FUNES_CONFIG_LIMITS__CONNECTIONS_MAX sets 'connections-max' under 'limits'."
     },
     footer = {
       "%nExamples:",
       "  funes server --config cluster.yaml --node 1",
       "  funes server --config cluster.yaml --node 4 --join",
       "  funes server --config cluster.yaml --node 1 --log-format json",
-      "  funes server --config cluster.yaml --check",
+      "  funes server --check-config cluster.yaml",
       "  FUNES_JAVA_OPTS=-Xmx4g funes server --config /etc/funes/cluster.yaml --node 2"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -50,18 +54,33 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--config",
-      required = true,
       paramLabel = "FILE",
       description = "The cluster configuration file (YAML).")
-  private Path config;
+  private @Nullable Path config;
 
   @Option(
       names = "--node",
       paramLabel = "ID",
-      description = "ID of the node to run. Required unless --check is given.")
+      description = "ID of the node to run. A node needs this option or --node-host.")
   private @Nullable Integer node;
 
-  @Option(names = "--check", description = "Validate FILE, list its nodes and exit.")
+  @Option(
+      names = "--node-host",
+      paramLabel = "HOST",
+      description = "Run the node that has this 'host' in FILE.")
+  private @Nullable String nodeHost;
+
+  @Option(
+      names = "--check-config",
+      arity = "0..1",
+      fallbackValue = "",
+      paramLabel = "FILE",
+      description =
+          "Validate the file, its overrides and its certificates, list the nodes and exit."
+              + " Default: the file of --config.")
+  private @Nullable Path checkedConfig;
+
+  @Option(names = "--check", description = "The same as --check-config without a file.")
   private boolean check;
 
   @Option(
@@ -83,31 +102,73 @@ public final class ServerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     NodeLog.quieten();
-    if (node == null && !check) {
-      throw new ParameterException(
-          spec.commandLine(), "--node is required unless --check is given");
+    boolean onlyChecks = check || checkedConfig != null;
+    if (node != null && nodeHost != null) {
+      throw usage("--node and --node-host cannot be used together");
     }
-    if (!Files.exists(config)) {
-      throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + config);
+    if (node == null && nodeHost == null && !onlyChecks) {
+      throw usage("--node is required unless --node-host or --check-config is given");
     }
+    Path file = file();
     try {
+      Integer id = nodeHost == null ? node : idOfHost(file, nodeHost);
       List<NodeConfig> nodes =
-          node == null
-              ? NodeConfig.loadAll(config, join)
-              : List.of(NodeConfig.load(config, node, join));
-      if (check) {
+          id == null ? NodeConfig.loadAll(file, join) : List.of(NodeConfig.load(file, id, join));
+      List<String> variables = ConfigVariables.names(System.getenv());
+      String overrides = "overrides from the environment: " + String.join(", ", variables);
+      if (onlyChecks) {
         nodes.stream()
             .map(NodeConfig::security)
             .filter(Objects::nonNull)
             .forEach(SecurityConfig::load);
         print(nodes);
+        if (!variables.isEmpty()) {
+          spec.commandLine().getErr().println(overrides);
+        }
       } else {
+        if (!variables.isEmpty()) {
+          LoggerFactory.getLogger(ServerCommand.class).info(overrides);
+        }
         run(nodes.getFirst());
       }
     } catch (StartException e) {
       throw new CommandFailure(ExitCode.FAILED, String.valueOf(e.getMessage()), null, e);
     }
     return ExitCode.OK;
+  }
+
+  private Path file() {
+    boolean isNamed = checkedConfig != null && !checkedConfig.toString().isEmpty();
+    if (isNamed && config != null) {
+      throw usage("name the file after --config or after --check-config, not after both");
+    }
+    Path file = isNamed ? checkedConfig : config;
+    if (file == null) {
+      throw usage("Missing required option: '--config=FILE'");
+    }
+    if (!Files.exists(file)) {
+      String option = isNamed ? "--check-config" : "--config";
+      throw new CommandFailure(ExitCode.NOT_FOUND, option + ": no such file: " + file);
+    }
+    return file;
+  }
+
+  private Integer idOfHost(Path file, String host) {
+    List<NodeConfig> nodes =
+        NodeConfig.loadAll(file, join).stream()
+            .filter(each -> each.endpoint().host().equalsIgnoreCase(host))
+            .toList();
+    if (nodes.size() != 1) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "--node-host: exactly one node in %s must have the host %s, but %d have it"
+              .formatted(file, host, nodes.size()));
+    }
+    return nodes.getFirst().self().value();
+  }
+
+  private ParameterException usage(String message) {
+    return new ParameterException(spec.commandLine(), message);
   }
 
   /** The script deploy/cluster/cluster reads the first two columns. */
