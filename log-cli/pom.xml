@@ -15,6 +15,12 @@
   <properties>
     <funes.test.forks>3</funes.test.forks>
     <funes.distribution>${project.build.directory}/funes-${project.version}</funes.distribution>
+    <!-- The platform in the names of the release files. The profiles below correct it. -->
+    <funes.os>linux</funes.os>
+    <funes.arch>${os.arch}</funes.arch>
+    <funes.archive>funes-${project.version}-${funes.os}-${funes.arch}</funes.archive>
+    <funes.deb>funes_${project.version}_${funes.arch}.deb</funes.deb>
+    <funes.deb.compression>gzip</funes.deb.compression>
   </properties>
 
   <dependencies>
@@ -143,6 +149,7 @@
                     <include>lib/**</include>
                     <include>docs/**</include>
                     <include>THIRD-PARTY.txt</include>
+                    <include>sbom.cdx.json</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -195,7 +202,30 @@
   </build>
 
   <profiles>
-    <!-- Adds the start-up caches (a training run of about a minute), THIRD-PARTY.txt and the .tar.gz. -->
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <funes.arch>arm64</funes.arch>
+      </properties>
+    </profile>
+    <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <funes.os>macos</funes.os>
+        <jdeb.skip>true</jdeb.skip>
+      </properties>
+    </profile>
+    <!-- Adds the start-up caches (a training run of about a minute), THIRD-PARTY.txt, the SBOM, the .tar.gz, the .deb and SHA256SUMS. -->
     <profile>
       <id>release</id>
       <build>
@@ -221,6 +251,116 @@
             </executions>
           </plugin>
           <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputDirectory>${funes.distribution}</outputDirectory>
+                  <outputName>sbom.cdx</outputName>
+                  <outputFormat>json</outputFormat>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <executions>
+              <execution>
+                <id>deb</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${project.build.directory}/${funes.deb}</deb>
+                  <compression>${funes.deb.compression}</compression>
+                  <controlDir>${project.basedir}/src/deb</controlDir>
+                  <attach>false</attach>
+                  <dataSet>
+                    <data>
+                      <type>directory</type>
+                      <src>${funes.distribution}</src>
+                      <excludes>bin/**,deploy/monitoring/check</excludes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/opt/funes</prefix>
+                        <filemode>644</filemode>
+                        <dirmode>755</dirmode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${funes.distribution}</src>
+                      <includes>bin/**,deploy/monitoring/check</includes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/opt/funes</prefix>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${funes.distribution}/deploy/systemd/funes@.service</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/lib/systemd/system</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${funes.distribution}/deploy/systemd/funes.sysusers</src>
+                      <dst>/usr/lib/sysusers.d/funes.conf</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${funes.distribution}/deploy/systemd/funes.default</src>
+                      <dst>/etc/default/funes</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${funes.distribution}/LICENSE</src>
+                      <dst>/usr/share/doc/funes/copyright</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>template</type>
+                      <paths>
+                        <path>/etc/funes</path>
+                      </paths>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/funes</linkName>
+                      <linkTarget>/opt/funes/bin/funes</linkTarget>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
@@ -234,7 +374,7 @@
                   <descriptors>
                     <descriptor>src/main/assembly/archive.xml</descriptor>
                   </descriptors>
-                  <finalName>funes-${project.version}</finalName>
+                  <finalName>${funes.archive}</finalName>
                   <appendAssemblyId>false</appendAssemblyId>
                   <attach>false</attach>
                 </configuration>
@@ -260,6 +400,21 @@
                 </configuration>
               </execution>
               <execution>
+                <id>make-checksums</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/build/make-checksums</executable>
+                  <arguments>
+                    <argument>${funes.distribution}</argument>
+                    <argument>${funes.archive}.tar.gz</argument>
+                    <argument>${funes.deb}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>check-archive</id>
                 <phase>verify</phase>
                 <goals>
@@ -268,7 +423,8 @@
                 <configuration>
                   <executable>${project.basedir}/src/build/check-archive</executable>
                   <arguments>
-                    <argument>${funes.distribution}.tar.gz</argument>
+                    <argument>${project.build.directory}/${funes.archive}.tar.gz</argument>
+                    <argument>${project.build.directory}/${funes.deb}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -3,6 +3,7 @@ Third-party libraries in lib/ and their licenses, as declared in their Maven met
 Some jars bundle further libraries or native code; their projects list those licenses.
 RocksDB and Logback each offer a choice between the two licenses listed.
 ratis-common and ratis-server are modified versions of Apache Ratis; see NOTICE.
+The native libraries of other platforms were removed from the jars that bundle them.
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()>
 <#if library.groupId != "dev.funes" || library.artifactId?starts_with("ratis-")>

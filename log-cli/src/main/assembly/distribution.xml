@@ -27,16 +27,23 @@
         <include>LICENSE</include>
         <include>NOTICE</include>
         <include>README.md</include>
+        <include>CHANGELOG.md</include>
         <include>ARCHITECTURE.md</include>
         <include>CONTRIBUTING.md</include>
         <include>docs/**</include>
         <include>deploy/README.md</include>
+        <include>deploy/kubernetes/*.md</include>
+        <include>deploy/kubernetes/*.yaml</include>
         <include>deploy/mirror-maker/**</include>
         <include>deploy/monitoring/**</include>
         <include>deploy/systemd/**</include>
         <include>proto/src/main/proto/**</include>
         <include>third-party/README.md</include>
       </includes>
+      <!-- Keys that were created by following a README. -->
+      <excludes>
+        <exclude>deploy/*/security*/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <dependencySets>

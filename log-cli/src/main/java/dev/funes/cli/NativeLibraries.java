@@ -8,40 +8,49 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Locale;
+import java.util.Set;
 import org.xerial.snappy.OSInfo;
 
 /**
  * Build step that copies this platform's native libraries out of their jars, into the directory
  * that {@code bin/funes} passes as {@code java.library.path}. Without these copies each library
  * unpacks itself into the temporary directory at run time, which fails if that is mounted noexec.
+ * It then removes the libraries of other platforms from the jars.
  */
 final class NativeLibraries {
   private NativeLibraries() {}
 
   public static void main(String[] args) throws IOException {
     Path directory = Files.createDirectories(Path.of(System.getProperty("java.library.path")));
-    String os = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    String platform = (os.startsWith("mac") ? "darwin" : os) + "/" + System.getProperty("os.arch");
+    String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+    String os = system.startsWith("mac") ? "darwin" : system;
+    String arch = System.getProperty("os.arch");
+    String platform = os + "/" + arch;
 
-    NativeLibrary.unpack(directory);
-    unpack(platform, "zstd-jni-" + ZstdVersion.VERSION, directory);
-    unpack("net/jpountz/util/" + platform, "lz4-java", directory);
-    unpack(
-        "org/xerial/snappy/native/" + OSInfo.getNativeLibFolderPathForCurrentOS(),
-        "snappyjava",
-        directory);
+    Set<String> unpacked =
+        Set.of(
+            NativeLibrary.unpack(directory),
+            unpack(platform, "zstd-jni-" + ZstdVersion.VERSION, directory),
+            unpack("net/jpountz/util/" + platform, "lz4-java", directory),
+            unpack(
+                "org/xerial/snappy/native/" + OSInfo.getNativeLibFolderPathForCurrentOS(),
+                "snappyjava",
+                directory));
+    new ForeignLibraries(os, arch, unpacked).removeFromJarsIn(directory.resolve("../.."));
   }
 
-  private static void unpack(String resourceDirectory, String library, Path directory)
+  /** Returns the library's path in its jar. */
+  private static String unpack(String resourceDirectory, String library, Path directory)
       throws IOException {
     String name = System.mapLibraryName(library);
-    try (InputStream bytes =
-        ClassLoader.getSystemResourceAsStream(resourceDirectory + "/" + name)) {
+    String resource = resourceDirectory + "/" + name;
+    try (InputStream bytes = ClassLoader.getSystemResourceAsStream(resource)) {
       if (bytes == null) {
         System.err.println("skipping " + name + ": not available for this platform");
-        return;
+      } else {
+        Files.copy(bytes, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
       }
-      Files.copy(bytes, directory.resolve(name), StandardCopyOption.REPLACE_EXISTING);
     }
+    return resource;
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
@@ -52,6 +53,44 @@ class LauncherTest {
     assertThat(launch("25.0.3", line)).contains(flag).endsWith(line.split(" "));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "memory.max, 4294967296, 1638m, 819m",
+    "memory/memory.limit_in_bytes, 1073741824, 409m, 204m",
+    "memory.max, 137438953472, 8192m, 4096m",
+    "memory.max, max, 1g, 512m",
+    "memory/memory.limit_in_bytes, 9223372036854771712, 1g, 512m",
+  })
+  void sizesANodeByTheMemoryLimit(String file, String limit, String heap, String direct)
+      throws Exception {
+    Files.createDirectories(directory.resolve("cgroup/memory"));
+    Files.writeString(directory.resolve("cgroup").resolve(file), limit + "\n");
+
+    assertThat(launch("25.0.3", "server"))
+        .contains("-Xmx" + heap, "-XX:MaxDirectMemorySize=" + direct);
+  }
+
+  @Test
+  void leavesTheHeapToAPercentageThatTheUserSets() throws Exception {
+    try (Distribution funes = withJavaHome("25.0.3")) {
+      funes.setEnvironment("FUNES_JAVA_OPTS", "-XX:MaxRAMPercentage=60");
+
+      assertThat(funes.run("server")).noneMatch(flag -> flag.isEmpty() || flag.startsWith("-Xmx"));
+    }
+  }
+
+  @Test
+  void startsNoNodeOnAnotherPlatform() throws Exception {
+    try (Distribution funes = withJavaHome("25.0.3")) {
+      Files.writeString(
+          directory.resolve("jdk/release"),
+          "JAVA_VERSION=\"25\"\nOS_NAME=\"AIX\"\nOS_ARCH=\"ppc64\"\n");
+
+      assertThatThrownBy(() -> funes.run("server")).hasMessageContaining("Java is for AIX-ppc64");
+    }
+    assertThat(directory.resolve("started")).doesNotExist();
+  }
+
   /** A directory that does not exist rules out unpacking as noexec does, and needs no root. */
   @Test
   @Tag("slow")
@@ -94,6 +133,7 @@ class LauncherTest {
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     Distribution funes = new Distribution(directory);
     funes.setEnvironment("JAVA_HOME", home.toString());
+    funes.setEnvironment("FUNES_CGROUP_ROOT", directory.resolve("cgroup").toString());
     return funes;
   }
 }
