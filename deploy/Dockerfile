@@ -3,7 +3,7 @@
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -Prelease -Dmaven.test.skip=true -pl log-cli -am package \
+RUN mvn -B -ntp -Prelease -Dmaven.test.skip=true -Djdeb.skip=true -pl log-cli -am package \
  && mkdir /dist \
  && tar -xzf log-cli/target/funes-*.tar.gz -C /dist --strip-components=1
 
@@ -12,9 +12,11 @@ RUN groupadd --system --gid 10001 funes \
  && useradd --system --uid 10001 --gid funes --home-dir /var/lib/funes --create-home funes
 COPY --from=build /dist /opt/funes
 ENV PATH=/opt/funes/bin:$PATH
-USER funes
+# By number, so that Kubernetes can verify that it is not root.
+USER 10001:10001
 VOLUME /var/lib/funes
-EXPOSE 7070 7080 7090 9092
+# gRPC, Raft, Raft entries, HTTP, Kafka, AMQP, SQS and SNS, MQTT, STOMP
+EXPOSE 7070 7080 7081 7090 9092 5672 9324 1883 61613
 # Checks that the client port is open at the container's own address. That holds for a node whose
 # `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
 # The funes command is not used because it would start a JVM and need credentials for every check.

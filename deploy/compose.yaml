@@ -10,6 +10,10 @@ x-node: &node
     dockerfile: deploy/Dockerfile
   restart: on-failure
   stop_grace_period: 60s
+  # The heap is 40% of this limit.
+  mem_limit: 2g
+  # gRPC, HTTP, Kafka, AMQP, SQS and SNS, MQTT, STOMP
+  expose: ["7070", "7090", "9092", "5672", "9324", "1883", "61613"]
   ulimits:
     nofile: 1048576
   configs: [cluster.yaml]
@@ -47,6 +51,13 @@ services:
   node-1:
     <<: *node
     command: [server, --config, /cluster.yaml, --node, "1"]
+    # The protocols whose clients need only one node, for this machine.
+    ports:
+      - 127.0.0.1:7090:7090
+      - 127.0.0.1:5672:5672
+      - 127.0.0.1:9324:9324
+      - 127.0.0.1:1883:1883
+      - 127.0.0.1:61613:61613
     volumes:
       - node-1:/var/lib/funes
       - ca:/security/ca:ro
@@ -84,10 +95,19 @@ configs:
       cluster: compose
       data: /var/lib/funes/node-{id}
       bind: 0.0.0.0
+      x-node: &ports
+        port: 7070
+        raft-port: 7080
+        http-port: 7090
+        kafka-port: 9092
+        amqp-port: 5672
+        aws-port: 9324
+        mqtt-port: 1883
+        stomp-port: 61613
       nodes:
-        - {id: 1, host: node-1, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
-        - {id: 2, host: node-2, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
-        - {id: 3, host: node-3, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}
+        - {<<: *ports, id: 1, host: node-1}
+        - {<<: *ports, id: 2, host: node-2}
+        - {<<: *ports, id: 3, host: node-3}
       security:
         ca: /security/ca/ca.pem
         certificate: /security/node-{id}/node.pem

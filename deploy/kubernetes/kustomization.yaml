@@ -1,0 +1,34 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+
+# The hosts in cluster.yaml contain the namespace.
+namespace: funes
+
+resources:
+  - namespace.yaml
+  - services.yaml
+  - statefulset.yaml
+  - disruption-budget.yaml
+
+images:
+  - name: funes
+    newName: funes
+    newTag: 0.1.0
+
+# The name gets a hash, so a changed file restarts the nodes one at a time.
+configMapGenerator:
+  - name: funes-config
+    files: [cluster.yaml]
+
+# `funes security init` creates these files. Running nodes reload them, so the name has no hash.
+secretGenerator:
+  - name: funes-tls
+    options: {disableNameSuffixHash: true}
+    files:
+      - security/ca.pem
+      - security/node-1.pem
+      - security/node-1.key
+      - security/node-2.pem
+      - security/node-2.key
+      - security/node-3.pem
+      - security/node-3.key
