@@ -46,7 +46,8 @@ export class Cluster {
       const [port, raft, http, amqp] = [await freePort(), await freePort(), await freePort(), await freePort()];
       this.#nodes.push({ id, host: "127.0.0.1", port, "raft-port": raft, "http-port": http, "amqp-port": amqp });
     }
-    const config = { cluster: this.#name, data: join(this.directory, "node-{id}"), nodes: this.#nodes, ...settings };
+    const data = join(this.directory, "node-{id}");
+    const config = { cluster: this.#name, data, "raft-groups": 3, nodes: this.#nodes, ...settings };
     writeFileSync(join(this.directory, "cluster.yaml"), stringify(config));
     await Promise.all(this.#nodes.map(({ id }) => this.startNode(id)));
     return this;

@@ -107,7 +107,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(4, 4));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(5, 5));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
@@ -129,7 +129,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 4");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 5");
       } finally {
         channel.shutdownNow();
       }
@@ -224,11 +224,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 4));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 5));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(4);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(5);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(PATIENCE).until(() -> Files.readString(file).contains("\"format\" : 4"));
@@ -294,7 +294,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 4));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 5));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
@@ -321,6 +321,8 @@ class FeatureLevelTest {
         String message = "requires feature level 4, but the cluster is at level 3";
 
         assertThatThrownBy(() -> queues.createQueue(create)).hasMessageContaining(message);
+        assertThatThrownBy(() -> admin.addRaftGroups(4, false))
+            .hasMessageContaining("adding raft groups requires feature level 5");
         var schemas = SchemaServiceGrpc.newBlockingStub(channel);
         var topic =
             CreateTopicRequest.newBuilder().setName("t").putConfigs("schema.subject", "s").build();

@@ -48,6 +48,9 @@ public final class RealNodes implements AutoCloseable {
     }
     StringBuilder yaml = new StringBuilder();
     yaml.append("cluster: faults\n").append(settings);
+    if (!settings.contains("raft-groups:")) {
+      yaml.append("raft-groups: 3\n");
+    }
     yaml.append("data: ").append(directory).append("/data-{id}\n").append("nodes:\n");
     List<Integer> free = FreePorts.pick(2 * data.size());
     for (int i = 0; i < data.size(); i++) {
