@@ -154,7 +154,9 @@ public final class TieredStorage implements AutoCloseable {
     if (plan.offloadOffset() > 0) {
       var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
     }
-    if (plan.upload() != null && !uploads.isPaused() && uploading.add(partition.id())) {
+    if (plan.upload() != null
+        && !uploads.isPaused(partition.id())
+        && uploading.add(partition.id())) {
       enqueue(group, partition);
     }
   }
@@ -190,7 +192,7 @@ public final class TieredStorage implements AutoCloseable {
     long term = group.readyTerm();
     TierPlan plan = plan(partition);
     SegmentInfo segment = plan == null ? null : plan.upload();
-    if (term < 0 || segment == null || uploads.isPaused()) {
+    if (term < 0 || segment == null || uploads.isPaused(partition.id())) {
       return false;
     }
     String namespace = TierRows.namespace(group.state().rows());

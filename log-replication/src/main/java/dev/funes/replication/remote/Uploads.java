@@ -32,6 +32,7 @@ final class Uploads {
 
   private static final long PAUSE_MILLIS_MIN = 500;
   private static final long PAUSE_MILLIS_MAX = 15_000;
+  private static final long REPAIR_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /** A segment to upload while this node leads in a term. */
   record Job(
@@ -47,6 +48,11 @@ final class Uploads {
 
   /** The keys that may yet be added to a tier. One whose outcome is unknown stays for its term. */
   private final Map<String, Job> inFlight = new ConcurrentHashMap<>();
+
+  /**
+   * When a partition's next segment was found corrupt. Checking it again at once would be wasted.
+   */
+  private final Map<PartitionId, Long> corruptNanos = new ConcurrentHashMap<>();
 
   private final LongAdder uploadedBytes = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -73,8 +79,13 @@ final class Uploads {
     return failures.sum();
   }
 
-  /** True for a while after the store has failed. */
-  synchronized boolean isPaused() {
+  /** True for a while after the store has failed, or the partition needed a repair. */
+  boolean isPaused(PartitionId id) {
+    corruptNanos.values().removeIf(found -> System.nanoTime() - found > REPAIR_NANOS);
+    return corruptNanos.containsKey(id) || isPaused();
+  }
+
+  private synchronized boolean isPaused() {
     return pauseMillis > 0
         && System.nanoTime() - failedNanos < TimeUnit.MILLISECONDS.toNanos(pauseMillis);
   }
@@ -127,6 +138,8 @@ final class Uploads {
       return OptionalLong.of(contents.recordCount());
     } catch (CorruptSegmentException e) {
       failures.increment();
+      corruptNanos.put(job.id(), System.nanoTime());
+      LOG.warn("cannot upload a segment until it is repaired: {}", e.corruption());
       scrubber.suspect(job.id(), job.log(), e.corruption().offset());
     } catch (IllegalStateException e) {
       LOG.debug("segment {} was deleted during its upload", key, e);
