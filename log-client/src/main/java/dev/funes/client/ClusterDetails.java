@@ -7,12 +7,22 @@ public final class ClusterDetails {
   private final ClusterDescription description;
   private final int featureLevel;
   private final List<NodeDetails> nodes;
+  private final List<Integer> metadataListeners;
 
   /** Copies the list. */
   public ClusterDetails(ClusterDescription description, int featureLevel, List<NodeDetails> nodes) {
+    this(description, featureLevel, nodes, List.of());
+  }
+
+  ClusterDetails(
+      ClusterDescription description,
+      int featureLevel,
+      List<NodeDetails> nodes,
+      List<Integer> metadataListeners) {
     this.description = description;
     this.featureLevel = featureLevel;
     this.nodes = List.copyOf(nodes);
+    this.metadataListeners = List.copyOf(metadataListeners);
   }
 
   /** Returns the cluster's nodes, Raft groups and health. */
@@ -23,6 +33,14 @@ public final class ClusterDetails {
   /** Returns the cluster's feature level; see {@link Admin#upgradeCluster}. */
   public int featureLevel() {
     return featureLevel;
+  }
+
+  /**
+   * Returns the ids of the nodes that replicate the metadata without voting on it. Empty if the
+   * metadata Raft group has no leader.
+   */
+  public List<Integer> metadataListeners() {
+    return metadataListeners;
   }
 
   /** Returns the details of each node, in the order of {@link ClusterDescription#nodes}. */

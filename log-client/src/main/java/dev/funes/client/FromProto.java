@@ -93,7 +93,11 @@ final class FromProto {
     return new ClusterDetails(
         cluster(response),
         response.getFeatureLevel(),
-        response.getNodesList().stream().map(FromProto::nodeDetails).toList());
+        response.getNodesList().stream().map(FromProto::nodeDetails).toList(),
+        response.getRaftGroupsList().stream()
+            .filter(group -> group.getRaftGroup() == 0)
+            .flatMap(group -> group.getListenersList().stream())
+            .toList());
   }
 
   private static NodeDetails nodeDetails(Node node) {

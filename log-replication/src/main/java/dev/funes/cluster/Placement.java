@@ -36,8 +36,10 @@ public record Placement(
 
   public static final int REPLICATION_FACTOR_DEFAULT = 3;
 
-  /** All of them vote in the metadata raft group: with more, each commit waits for more disks. */
-  public static final int NODES_MAX = 7;
+  /** Every node samples every other one, so idle work grows with the square of this number. */
+  public static final int NODES_MAX = 128;
+
+  public static final int REPLICATION_FACTOR_MAX = 7;
 
   public Placement {
     if (clusterId.isBlank()) {

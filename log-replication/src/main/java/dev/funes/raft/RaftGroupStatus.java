@@ -31,8 +31,13 @@ public record RaftGroupStatus(
    *
    * @param matchIndex Raft index up to which its log is known to be the leader's
    * @param silentMillis time since its last answer
+   * @param listener true if it does not vote, and therefore cannot lead
    */
-  public record Follower(NodeId node, long matchIndex, long silentMillis) {}
+  public record Follower(NodeId node, long matchIndex, long silentMillis, boolean listener) {
+    public Follower(NodeId node, long matchIndex, long silentMillis) {
+      this(node, matchIndex, silentMillis, false);
+    }
+  }
 
   /** Entries that a follower may be behind while it counts as keeping up. */
   private static final long LAG_ENTRIES_MAX = 256;
@@ -47,6 +52,12 @@ public record RaftGroupStatus(
    * @param silentMillisMax one that has not answered for this long does not count
    */
   public boolean keepsUp(NodeId node, long silentMillisMax) {
+    return isCaughtUp(node, silentMillisMax)
+        && followers.stream().noneMatch(each -> each.listener() && each.node().equals(node));
+  }
+
+  /** As {@link #keepsUp}, but also true for a listener. */
+  public boolean isCaughtUp(NodeId node, long silentMillisMax) {
     for (Follower follower : followers) {
       if (follower.node().equals(node)) {
         return lastIndex - follower.matchIndex() <= LAG_ENTRIES_MAX

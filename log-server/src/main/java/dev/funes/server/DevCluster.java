@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DevCluster implements AutoCloseable {
   /** The maximum number of nodes in a cluster. */
-  public static final int NODES_MAX = Placement.NODES_MAX;
+  public static final int NODES_MAX = 7;
 
   private static final String CLUSTER_ID = "dev";
   private static final String HOST = "127.0.0.1";

@@ -234,7 +234,7 @@ public record NodeConfig(
         top.integer(
             "replication-factor",
             1,
-            Placement.NODES_MAX,
+            Placement.REPLICATION_FACTOR_MAX,
             Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodes.size()));
     boolean joins = top.flag("join", false) || join;
     if (joins && nodes.size() == 1) {

@@ -87,7 +87,8 @@ public final class ClusterAdmin implements ClusterApi {
   public CompletableFuture<DescribeClusterResponse> describe(
       RequestContext context, DescribeClusterRequest request) {
     return request.getLocalOnly()
-        ? CompletableFuture.completedFuture(node.describe())
+        ? CompletableFuture.completedFuture(
+            request.getStatusOnly() ? node.status() : node.describe())
         : cluster.describe();
   }
 

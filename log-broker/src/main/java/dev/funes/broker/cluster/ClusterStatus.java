@@ -3,6 +3,7 @@ package dev.funes.broker.cluster;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the status of every node and merges it into the health of the cluster. */
@@ -45,7 +47,7 @@ final class ClusterStatus {
       responses.put(
           node.id(),
           node.id().equals(replica.self())
-              ? CompletableFuture.completedFuture(Optional.of(self.describe()))
+              ? CompletableFuture.completedFuture(Optional.of(self.status()))
               : ask(node.id()));
     }
     return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
@@ -53,7 +55,8 @@ final class ClusterStatus {
   }
 
   private CompletableFuture<Optional<DescribeClusterResponse>> ask(NodeId node) {
-    DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
+    DescribeClusterRequest request =
+        DescribeClusterRequest.newBuilder().setLocalOnly(true).setStatusOnly(true).build();
     return peers
         .call(
             node, request, DescribeClusterResponse.class, RESPONSE_MILLIS_MAX, Errors::unavailable)
@@ -113,7 +116,10 @@ final class ClusterStatus {
       }
     }
     RaftGroup.Builder merged = RaftGroup.newBuilder().setRaftGroup(group.value());
-    List<NodeId> desired = replica.placement().replicas(group);
+    List<NodeId> desired =
+        group.isMetadata()
+            ? MetadataVoters.of(replica.view())
+            : replica.placement().replicas(group);
     NodeId leader = leader(desired, seen);
     RaftGroup leading = leader == null ? null : seen.get(leader);
     NodeAddress address = NodeAddresses.of(replica.placement(), leader);
@@ -132,15 +138,22 @@ final class ClusterStatus {
     behind.removeIf(node -> !stays(new NodeId(node)));
     merged.addAllWished(ClusterNodes.values(desired));
     if (leading != null) {
-      merged.addAllVoters(leading.getVotersList());
+      merged.addAllVoters(leading.getVotersList()).addAllListeners(leading.getListenersList());
       List<Integer> missing = new ArrayList<>(merged.getWishedList());
       missing.removeAll(leading.getVotersList());
       if (!missing.isEmpty()) {
         problems.add(
             "raft group " + group + " is waiting for these nodes to become voters: " + missing);
       }
+      List<Integer> unheard = new ArrayList<>(desiredListeners(merged));
+      unheard.removeAll(leading.getVotersList());
+      unheard.removeAll(leading.getListenersList());
+      if (!unheard.isEmpty()) {
+        problems.add(
+            "raft group " + group + " is waiting for these nodes to become listeners: " + unheard);
+      }
       List<Integer> without =
-          leading.getVotersList().stream()
+          Stream.concat(leading.getVotersList().stream(), leading.getListenersList().stream())
               .filter(voter -> isWithout(seen, responses, new NodeId(voter)))
               .toList();
       if (!without.isEmpty()) {
@@ -148,6 +161,14 @@ final class ClusterStatus {
       }
     }
     return merged.setState(state(merged, leader, behind, seen)).build();
+  }
+
+  private List<Integer> desiredListeners(RaftGroup.Builder group) {
+    List<Integer> nodes =
+        ClusterNodes.values(replica.placement().replicas(new RaftGroupId(group.getRaftGroup())));
+    return nodes.stream()
+        .filter(node -> group.getRaftGroup() == 0 && !group.getWishedList().contains(node))
+        .toList();
   }
 
   /** Whether a node answers and has no replica, as after it was found damaged. */
@@ -190,7 +211,7 @@ final class ClusterStatus {
       states.add("being added");
     }
     if (merged.getVotersCount() > 0) {
-      String moving = RaftGroupState.of(merged.getWishedList(), merged.getVotersList(), behind);
+      String moving = RaftGroupState.of(merged, desiredListeners(merged), behind);
       RaftGroup leading = leader == null ? null : seen.get(leader);
       states.add(moving.isEmpty() && leading != null ? leading.getState() : moving);
     }

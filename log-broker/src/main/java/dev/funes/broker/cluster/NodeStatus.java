@@ -55,6 +55,13 @@ final class NodeStatus {
 
   /** This node alone, and the raft groups that it replicates with this replica of each. */
   DescribeClusterResponse describe() {
+    DescribeClusterResponse.Builder response = status().toBuilder();
+    describeMetadata(response);
+    return response.build();
+  }
+
+  /** The same without the members and the placement. */
+  DescribeClusterResponse status() {
     Placement placement = replica.placement();
     DescribeClusterResponse.Builder response =
         DescribeClusterResponse.newBuilder()
@@ -79,7 +86,7 @@ final class NodeStatus {
             .addProblems("raft group " + group + " has no leader known to this node");
       }
     }
-    describeMetadata(response);
+
     return response.build();
   }
 
@@ -179,6 +186,7 @@ final class NodeStatus {
         .addReplicas(here);
     if (status.leaderReady()) {
       described.addAllVoters(ClusterNodes.values(movement.voters()));
+      described.addAllListeners(ClusterNodes.values(movement.listeners()));
       if (!movement.settled() && movement.doing().isEmpty()) {
         described.setState("changing voters");
       }

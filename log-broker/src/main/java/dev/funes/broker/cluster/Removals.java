@@ -30,13 +30,14 @@ final class Removals {
         return;
       }
     }
+
     for (RaftGroup group : now.getRaftGroupsList()) {
       if (group.getVotersCount() == 0) {
         throw notYet(
             "raft group %d: its voters are currently unknown, so node %s cannot be removed yet"
                 .formatted(group.getRaftGroup(), node));
       }
-      if (isMetadata(group) && !group.getWishedList().containsAll(group.getVotersList())) {
+      if (isMetadata(group) && !nodes(group).containsAll(group.getVotersList())) {
         throw notYet(
             "raft group 0: a previously removed node is still a voter, so node %s cannot be removed yet"
                 .formatted(node));
@@ -52,7 +53,7 @@ final class Removals {
     }
   }
 
-  /** Every node is a voter of the metadata: without a quorum there nothing can be mended. */
+  /** Nothing can be repaired without a quorum of the metadata voters. */
   private static void demandQuorumWithout(NodeId node, RaftGroup metadata) {
     List<Integer> staying =
         metadata.getVotersList().stream().filter(voter -> voter != node.value()).toList();
@@ -66,6 +67,11 @@ final class Removals {
           "raft group 0: the remaining nodes %s would have no majority (%d reachable), so node %s cannot be removed yet"
               .formatted(staying, reachable, node));
     }
+  }
+
+  /** The metadata Raft group lists a replica for each node of the cluster. */
+  private static List<Integer> nodes(RaftGroup metadata) {
+    return metadata.getReplicasList().stream().map(each -> each.getAddress().getNodeId()).toList();
   }
 
   private static boolean isMetadata(RaftGroup group) {

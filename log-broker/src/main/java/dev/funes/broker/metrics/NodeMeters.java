@@ -2,6 +2,7 @@ package dev.funes.broker.metrics;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.replication.compaction.CompactionStatus;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.node.Replica;
@@ -77,6 +78,10 @@ public final class NodeMeters {
             "cluster.raft.groups",
             "Data Raft groups in the cluster",
             row -> row.placement().dataRaftGroupCount())
+        .gauge(
+            "cluster.metadata.voters",
+            "Nodes that should vote on the metadata",
+            row -> MetadataVoters.of(row).size())
         .gauge("cluster.topics", "Topics in the cluster", row -> row.topics().size())
         .gauge("cluster.partitions", "Partitions in the cluster", ClusterView::partitionCount)
         .gauge("feature.level", "The feature level of the cluster", ClusterView::featureLevel)

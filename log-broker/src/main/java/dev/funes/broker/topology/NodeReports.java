@@ -18,6 +18,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
+import dev.funes.cluster.PollRounds;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
@@ -75,10 +76,11 @@ public final class NodeReports implements TopologyApi {
   /** Starts the periodic polls. A node without optional listeners has no use for them. */
   public void start(ScheduledExecutorService timer) {
     if (hasListeners) {
+      PollRounds rounds = new PollRounds(replica.self());
       var _ =
           timer.scheduleWithFixedDelay(
               () -> {
-                var _ = refresh();
+                var _ = refresh(rounds.next(replica.placement()));
               },
               0,
               POLL_MILLIS,
@@ -142,15 +144,20 @@ public final class NodeReports implements TopologyApi {
   }
 
   private CompletableFuture<Void> refresh() {
+    return refresh(replica.placement().nodes().stream().map(NodeEndpoint::id).toList());
+  }
+
+  private CompletableFuture<Void> refresh(List<NodeId> nodes) {
     Placement placement = replica.placement();
     others.keySet().removeIf(node -> placement.node(node) == null);
     return CompletableFuture.allOf(
-        placement.nodes().stream()
-            .map(NodeEndpoint::id)
+        nodes.stream()
             .filter(node -> !node.equals(replica.self()))
             .map(
                 node ->
-                    others.computeIfAbsent(node, _ -> new PeerReport(() -> poll(node))).refresh())
+                    others
+                        .computeIfAbsent(node, _ -> new PeerReport(() -> poll(node)))
+                        .refresh(placement.nodes().size()))
             .toArray(CompletableFuture<?>[]::new));
   }
 

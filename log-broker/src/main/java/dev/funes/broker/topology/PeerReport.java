@@ -14,6 +14,9 @@ final class PeerReport {
   /** Polls start at most this often, however many clients ask. */
   private static final int INTERVAL_MILLIS_MIN = 50;
 
+  /** Stretches the interval in a large cluster, so a node makes at most 200 polls per second. */
+  private static final int INTERVAL_MILLIS_PER_NODE = 5;
+
   /** How long a request waits for a poll before it uses the previous report. */
   private static final int WAIT_MILLIS_MAX = 500;
 
@@ -21,7 +24,7 @@ final class PeerReport {
   private volatile @Nullable NodeReportResponse latest;
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private CompletableFuture<?> wait = inFlight;
-  private long startNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS_MIN);
+  private long dueNanos = System.nanoTime();
 
   PeerReport(Supplier<CompletableFuture<NodeReportResponse>> poll) {
     this.poll = poll;
@@ -33,11 +36,13 @@ final class PeerReport {
   }
 
   /** Polls the node unless that was just done. The future never fails. */
-  synchronized CompletableFuture<?> refresh() {
+  synchronized CompletableFuture<?> refresh(int nodeCount) {
     long now = System.nanoTime();
-    if (inFlight.isDone()
-        && now - startNanos >= TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS_MIN)) {
-      startNanos = now;
+    if (inFlight.isDone() && now - dueNanos >= 0) {
+      dueNanos =
+          now
+              + TimeUnit.MILLISECONDS.toNanos(
+                  Math.max(INTERVAL_MILLIS_MIN, INTERVAL_MILLIS_PER_NODE * nodeCount));
       inFlight = poll.get().handle((report, _) -> latest = report);
       wait = inFlight.copy().completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }

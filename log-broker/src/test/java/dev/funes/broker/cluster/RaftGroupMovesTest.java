@@ -45,6 +45,22 @@ class RaftGroupMovesTest {
   }
 
   @Test
+  void theStateNamesTheNextChangeOfRoles() {
+    RaftGroup.Builder group = raftGroup(0, List.of(1, 2, 4), List.of(1, 2, 3)).toBuilder();
+    List<Integer> listeners = List.of(3);
+
+    assertThat(RaftGroupState.of(group, listeners, List.of())).isEqualTo("adding node 4");
+    group.addListeners(4).addListeners(5);
+    assertThat(RaftGroupState.of(group, listeners, List.of())).isEqualTo("promoting node 4");
+    group.addVoters(4).clearListeners().addListeners(5);
+    assertThat(RaftGroupState.of(group, listeners, List.of())).isEqualTo("removing node 5");
+    group.clearListeners();
+    assertThat(RaftGroupState.of(group, listeners, List.of())).isEqualTo("demoting node 3");
+    group.clearVoters().addAllVoters(group.getWishedList()).addListeners(3);
+    assertThat(RaftGroupState.of(group, listeners, List.of())).isEmpty();
+  }
+
+  @Test
   void aRaftGroupThatMovesIsAMoveLeft() {
     assertThat(ClusterStatus.moving(List.of(METADATA, SETTLED))).isZero();
     assertThat(

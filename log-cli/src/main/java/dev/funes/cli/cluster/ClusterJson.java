@@ -131,7 +131,8 @@ final class ClusterJson {
     json.writeEndArray();
   }
 
-  static void writeRaftGroups(ClusterDescription cluster, JsonGenerator json) throws IOException {
+  static void writeRaftGroups(ClusterDetails details, JsonGenerator json) throws IOException {
+    ClusterDescription cluster = details.description();
     json.writeArrayFieldStart("raftGroupList");
     for (RaftGroupDescription group : cluster.raftGroups()) {
       json.writeStartObject();
@@ -141,6 +142,7 @@ final class ClusterJson {
       json.writeNumberField("partitions", group.partitionCount());
       writeIds("wished", group.placement().wished(), json);
       writeIds("voters", group.placement().voters(), json);
+      writeIds("listeners", group.raftGroup() == 0 ? details.metadataListeners() : List.of(), json);
       json.writeStringField("state", group.placement().state());
       json.writeArrayFieldStart("replicas");
       for (RaftReplicaDescription replica : group.replicas()) {

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Show the nodes and Raft groups, with leaders and replica lag.",
       "NODES is the desired placement, with the preferred leader first. VOTERS is the"
-          + " current Raft membership.",
+          + " current Raft membership. At most five nodes vote on the metadata; the others are listeners.",
       "LAG shows node:entries, the number of Raft entries by which each replica trails"
           + " the leader's commit index. If a replica needs entries that the Raft log no"
           + " longer has, it copies a checkpoint, and LAG shows the progress.",
@@ -68,14 +69,15 @@ final class DescribeCommand implements Callable<Integer> {
                 ClusterJson.writeStatus(cluster, json);
                 ClusterJson.writeNodes(cluster, json);
                 ClusterJson.writeMembers(cluster.description(), json);
-                ClusterJson.writeRaftGroups(cluster.description(), json);
+                ClusterJson.writeRaftGroups(cluster, json);
               });
       case TABLE -> {
         StatusCommand.print(cluster, out);
         out.println();
         nodes(cluster).print(out);
         out.println();
-        raftGroups(cluster.description()).print(out);
+        raftGroups(cluster).print(out);
+        printListeners(cluster, out);
       }
     }
     return health.exitCode(cluster.description());
@@ -151,10 +153,29 @@ final class DescribeCommand implements Callable<Integer> {
     return state + ", " + member.duty().name().toLowerCase(Locale.ROOT);
   }
 
-  private static Table raftGroups(ClusterDescription cluster) {
+  /** Listeners are not in the table, where a hundred of them would widen every row. */
+  private static void printListeners(ClusterDetails cluster, PrintWriter out) {
+    if (!cluster.metadataListeners().isEmpty()) {
+      out.println();
+      out.println(
+          "metadata listeners: "
+              + lags(
+                  cluster.description().raftGroups().getFirst(),
+                  cluster.metadataListeners()::contains));
+    }
+  }
+
+  private static String lags(RaftGroupDescription group, Predicate<Integer> nodes) {
+    return group.replicas().stream()
+        .filter(replica -> nodes.test(replica.address().nodeId()))
+        .map(DescribeCommand::lag)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Table raftGroups(ClusterDetails cluster) {
     Table table =
         new Table("RAFT GROUP", "LEADER", "TERM", "PARTITIONS", "NODES", "VOTERS", "LAG", "STATE");
-    for (RaftGroupDescription group : cluster.raftGroups()) {
+    for (RaftGroupDescription group : cluster.description().raftGroups()) {
       NodeAddress leader = group.leader();
       table.row(
           group.raftGroup() == 0 ? "metadata" : Integer.toString(group.raftGroup()),
@@ -163,7 +184,8 @@ final class DescribeCommand implements Callable<Integer> {
           group.partitionCount(),
           Moves.ids(group.placement().wished()),
           Moves.ids(group.placement().voters()),
-          group.replicas().stream().map(DescribeCommand::lag).collect(Collectors.joining(" ")),
+          lags(
+              group, node -> group.raftGroup() != 0 || !cluster.metadataListeners().contains(node)),
           group.placement().state().isEmpty() ? "-" : group.placement().state());
     }
     return table;

@@ -16,15 +16,14 @@ final class Placed {
         .orElse(null);
   }
 
-  /** It runs, is known, and votes in the metadata raft group. */
+  /** It runs, is known, and has a replica of the metadata Raft group. */
   static boolean isIn(ClusterDescription cluster, int node) {
     ClusterMember member = member(cluster, node);
     return member != null
         && !member.dataId().isEmpty()
         && cluster.raftGroups().stream()
             .filter(group -> group.raftGroup() == 0)
-            .allMatch(
-                group -> group.placement().isDone() && group.placement().voters().contains(node));
+            .allMatch(group -> group.placement().isDone() && hasReplica(group, node));
   }
 
   /** No data raft group is on it, nor should be. */
@@ -45,6 +44,11 @@ final class Placed {
     return !cluster.balancing()
         && cluster.movesLeft() == 0
         && cluster.raftGroups().stream().allMatch(group -> group.placement().isDone());
+  }
+
+  private static boolean hasReplica(RaftGroupDescription group, int node) {
+    return group.replicas().stream()
+        .anyMatch(replica -> replica.address().nodeId() == node && replica.appliedIndex() != null);
   }
 
   private static boolean isOff(RaftGroupDescription group, int node) {

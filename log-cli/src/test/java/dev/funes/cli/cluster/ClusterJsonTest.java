@@ -67,7 +67,7 @@ class ClusterJsonTest {
           ClusterJson.writeStatus(details, json);
           ClusterJson.writeNodes(details, json);
           ClusterJson.writeMembers(cluster, json);
-          ClusterJson.writeRaftGroups(cluster, json);
+          ClusterJson.writeRaftGroups(details, json);
         });
     return new ObjectMapper().readTree(text.toString());
   }

@@ -119,6 +119,9 @@ final class FastFailover {
     StateMachineAdapter adapter = (StateMachineAdapter) division.getStateMachine();
     adapter.turn().lock();
     try {
+      if (RatisIds.isListener(division, server.getId())) {
+        return false; // Ratis closes a candidate that is not a voter.
+      }
       return ((RaftServerProtocol) division)
           .startLeaderElection(request)
           .getServerReply()

@@ -125,6 +125,11 @@ final class LeaderLoss implements AutoCloseable {
   private void elect(LocalRaftGroup group, NodeId gone) {
     // The replica after the lost one is the first; so the raft groups of one node are spread.
     List<NodeId> order = new ArrayList<>(placements.get().replicas(group.id()));
+    List<NodeId> listeners = group.voters().listeners();
+    if (listeners.contains(self)) {
+      return;
+    }
+    order.removeAll(listeners);
     Collections.rotate(order, -1 - order.indexOf(gone));
     order.remove(gone);
     // One that is to leave the raft group comes last.

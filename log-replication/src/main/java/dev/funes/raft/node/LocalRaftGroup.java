@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
@@ -189,36 +190,23 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   }
 
   RaftVoters voters() {
-    RaftConfiguration configuration = division.getRaftConf();
-    List<NodeId> nodes = new ArrayList<>();
-    configuration
-        .getCurrentPeers()
-        .forEach(peer -> nodes.add(RatisIds.node(peer.getId().toString())));
-    Collection<RaftPeer> leaving = configuration.getPreviousPeers();
-    leaving.forEach(peer -> nodes.add(RatisIds.node(peer.getId().toString())));
-    return new RaftVoters(
-        nodes,
-        !nodes.isEmpty()
-            && leaving.isEmpty()
-            && configuration.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex());
+    return Configurations.voters(
+        division.getRaftConf(), division.getRaftLog().getLastCommittedIndex());
   }
 
   CompletableFuture<Void> addVoter(NodeEndpoint node) {
-    List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
-    List<RaftPeer> next = new ArrayList<>(current);
-    next.removeIf(peer -> peer.getId().equals(RatisIds.peerId(node.id())));
-    next.add(RatisIds.peer(node));
-    return changeVoters(current, next);
+    return reconfigure(Configurations.withVoter(division.getRaftConf(), node));
+  }
+
+  CompletableFuture<Void> addListener(NodeEndpoint node) {
+    return reconfigure(Configurations.withListener(division.getRaftConf(), node));
   }
 
   CompletableFuture<Void> removeVoter(NodeId node) {
-    List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
-    List<RaftPeer> next = new ArrayList<>(current);
-    next.removeIf(peer -> peer.getId().equals(RatisIds.peerId(node)));
-    return changeVoters(current, next);
+    return reconfigure(Configurations.without(division.getRaftConf(), node));
   }
 
-  private CompletableFuture<Void> changeVoters(List<RaftPeer> current, List<RaftPeer> next) {
+  private CompletableFuture<Void> reconfigure(SetConfigurationRequest.Arguments change) {
     return ratis.make(
         "voter change",
         VOTERS_MILLIS_MAX,
@@ -229,11 +217,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
                     server.getId(),
                     division.getMemberId().getGroupId(),
                     calls.incrementAndGet(),
-                    SetConfigurationRequest.Arguments.newBuilder()
-                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .setServersInCurrentConf(current)
-                        .setServersInNewConf(next)
-                        .build())));
+                    change)));
   }
 
   FastFailover failover() {
@@ -272,10 +256,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     return RatisIds.node(info().getLeaderId());
   }
 
-  /** The voters, also those that are just leaving, and this node. */
+  /** The voters, also those that are just leaving, and on the leader the listeners too. */
   Set<RaftPeerId> peers() {
     RaftConfiguration voters = division.getRaftConf();
-    return Stream.concat(voters.getCurrentPeers().stream(), voters.getPreviousPeers().stream())
+    Collection<RaftPeer> listeners =
+        isLeader() ? voters.getAllPeers(RaftPeerRole.LISTENER) : List.of();
+    return Stream.concat(voters.getAllPeers().stream(), listeners.stream())
         .map(RaftPeer::getId)
         .collect(Collectors.toSet());
   }
@@ -328,7 +314,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
         followers(info));
   }
 
-  private static List<RaftGroupStatus.Follower> followers(DivisionInfo info) {
+  private List<RaftGroupStatus.Follower> followers(DivisionInfo info) {
     long[] matchIndices = info.getFollowerMatchIndices();
     RoleInfoProto role = info.getRoleInfoProto();
     // Both lists are in the order of the leader's appenders; a change of role between the two
@@ -345,7 +331,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
           new RaftGroupStatus.Follower(
               RatisIds.node(follower.getId().getId().toStringUtf8()),
               matchIndices[i],
-              follower.getLastRpcElapsedTimeMs()));
+              follower.getLastRpcElapsedTimeMs(),
+              RatisIds.isListener(division, RaftPeerId.valueOf(follower.getId().getId()))));
     }
     return followers;
   }

@@ -163,6 +163,16 @@ public final class RaftNode implements AutoCloseable {
    */
   public CompletableFuture<Void> addRaftGroup(
       RaftGroupId id, GroupStateMachine state, List<NodeEndpoint> founders) throws IOException {
+    return addRaftGroup(id, state, founders, List.of());
+  }
+
+  /** The same for a new Raft group that has listeners from the start; this node may be one. */
+  public CompletableFuture<Void> addRaftGroup(
+      RaftGroupId id,
+      GroupStateMachine state,
+      List<NodeEndpoint> founders,
+      List<NodeEndpoint> listeners)
+      throws IOException {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     StateMachineAdapter adapter =
@@ -175,7 +185,7 @@ public final class RaftNode implements AutoCloseable {
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
         throw new IllegalStateException("raft group " + id + " already exists on this node");
       }
-      RaftGroup group = RaftGroup.valueOf(ratisId, founders.stream().map(RatisIds::peer).toList());
+      RaftGroup group = RaftGroup.valueOf(ratisId, Configurations.founding(founders, listeners));
       CompletableFuture<Void> added =
           server
               .groupManagementAsync(
@@ -306,13 +316,18 @@ public final class RaftNode implements AutoCloseable {
    * Adds a voter to a raft group that this node leads, if nobody has changed the voters meanwhile.
    * It is first given what the others have, however long that takes; it is given up when it is
    * silent for a while. Fails with {@link RaftUnavailableException}; what the voters are is then to
-   * be looked up.
+   * be looked up. A listener is promoted at once, even if it is behind.
    */
   public CompletableFuture<Void> addVoter(RaftGroupId id, NodeEndpoint node) {
     return local(id).addVoter(node);
   }
 
-  /** As {@link #addVoter}. This node must not remove itself: it gives the lead away before. */
+  /** As {@link #addVoter}. Demotes the node if it is a voter, which must not be this node. */
+  public CompletableFuture<Void> addListener(RaftGroupId id, NodeEndpoint node) {
+    return local(id).addListener(node);
+  }
+
+  /** As {@link #addVoter}. Also removes a listener. This node must not remove itself. */
   public CompletableFuture<Void> removeVoter(RaftGroupId id, NodeId node) {
     return local(id).removeVoter(node);
   }

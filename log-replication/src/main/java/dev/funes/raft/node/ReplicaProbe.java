@@ -9,8 +9,10 @@ import dev.funes.raft.ratis.RetryingAppender;
 import dev.funes.raft.ratis.StateMachineAdapter;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
@@ -68,8 +70,11 @@ public final class ReplicaProbe {
     adapter.appenders().values().removeIf(appender -> appender.term() < term);
     List<ReplicaProgress.Follower> followers = new ArrayList<>();
     if (info.isLeader()) {
-      for (RaftPeer voter : division.getRaftConf().getCurrentPeers()) {
-        RetryingAppender appender = adapter.appenders().get(voter.getId());
+      RaftConfiguration configuration = division.getRaftConf();
+      List<RaftPeer> peers = new ArrayList<>(configuration.getCurrentPeers());
+      peers.addAll(configuration.getCurrentPeers(RaftPeerRole.LISTENER));
+      for (RaftPeer peer : peers) {
+        RetryingAppender appender = adapter.appenders().get(peer.getId());
         if (appender != null) {
           followers.add(appender.follower());
         }

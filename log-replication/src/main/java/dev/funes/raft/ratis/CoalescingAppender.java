@@ -133,9 +133,14 @@ final class CoalescingAppender extends RetryingAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    AddedListeners.endBootstrap(this);
     AppendEntriesRequestProto request = next(callId, heartbeat);
     if (request != null) {
       timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());
+      if (!data) {
+        // Ratis lists every replica's commit index in every request, which is quadratic in nodes.
+        return request.toBuilder().clearCommitInfos().build();
+      }
     }
     return request;
   }

@@ -12,8 +12,11 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -61,6 +64,9 @@ final class EntryIntake implements InvocationHandler {
       if (arguments[0] instanceof StartLeaderElectionRequestProto request) {
         return inTurn(request.getServerRequest(), () -> server.startLeaderElection(request));
       }
+      if (arguments[0] instanceof RequestVoteRequestProto request) {
+        return vote(request);
+      }
       if (arguments[0] instanceof InstallSnapshotRequestProto request) {
         return inTurn(request.getServerRequest(), () -> server.installSnapshot(request));
       }
@@ -70,6 +76,19 @@ final class EntryIntake implements InvocationHandler {
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
+  }
+
+  /**
+   * Ratis tells every candidate that is not a voter to shut down. A node that was demoted while it
+   * was down must keep running instead, and learn its new role from the log.
+   */
+  private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+    RequestVoteReplyProto reply = server.requestVote(request);
+    RaftRpcRequestProto header = request.getServerRequest();
+    return reply.getShouldShutdown()
+            && RatisIds.isListener(division(header), RaftPeerId.valueOf(header.getRequestorId()))
+        ? reply.toBuilder().setShouldShutdown(false).build()
+        : reply;
   }
 
   private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {

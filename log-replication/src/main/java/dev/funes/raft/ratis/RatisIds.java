@@ -3,8 +3,10 @@ package dev.funes.raft.ratis;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /** Our names as Ratis writes them, and back. */
@@ -31,6 +33,11 @@ public final class RatisIds {
 
   public static org.apache.ratis.protocol.RaftGroupId groupId(String clusterId, RaftGroupId group) {
     return org.apache.ratis.protocol.RaftGroupId.valueOf(group.uuid(clusterId));
+  }
+
+  /** True if a replica's configuration has the peer as a listener, or is making it one. */
+  public static boolean isListener(RaftServer.Division division, RaftPeerId peer) {
+    return division.getRaftConf().getPeer(peer, RaftPeerRole.LISTENER) != null;
   }
 
   /** All have the same priority: who should lead is the balancer's business, not an election's. */

@@ -8,12 +8,14 @@ import java.util.List;
  *
  * @param voters as the Raft log of this node has them; empty when it has no replica, or one that
  *     waits to be added
+ * @param listeners the replicas that do not vote
  * @param settled the voters are committed and not about to change
  * @param doing such as {@code adding node 4} or {@code rejoining}; empty when nothing is done here
  */
-public record Movement(List<NodeId> voters, boolean settled, String doing) {
+public record Movement(List<NodeId> voters, List<NodeId> listeners, boolean settled, String doing) {
 
   public Movement {
     voters = List.copyOf(voters);
+    listeners = List.copyOf(listeners);
   }
 }

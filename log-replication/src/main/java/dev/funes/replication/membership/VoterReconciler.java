@@ -1,8 +1,10 @@
 package dev.funes.replication.membership;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftVoters;
@@ -10,6 +12,7 @@ import dev.funes.raft.ReplicaBehindException;
 import dev.funes.raft.node.RaftNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Changes the voters of the Raft groups that this node leads to match the placement, one voter at a
  * time. It adds missing voters first and then removes surplus ones; it removes this node last,
- * after transferring leadership. Each check starts from the current state, so the current leader
- * retries a failed change. Checks run on one thread; the other methods are thread-safe.
+ * after transferring leadership. {@link MetadataChange} decides for the metadata Raft group, which
+ * also has listeners. Each check starts from the current state, so the current leader retries a
+ * failed change. Checks run on one thread; the other methods are thread-safe.
  */
 public final class VoterReconciler {
 
@@ -42,6 +46,8 @@ public final class VoterReconciler {
     private volatile String doing = "";
     private String announced = "";
     private int failures;
+    // The node that last asked to join. Unlike the others that are missing, it is known to run.
+    private volatile @Nullable NodeId joining;
     private long waitUntilNanos = System.nanoTime();
   }
 
@@ -75,14 +81,52 @@ public final class VoterReconciler {
     RaftVoters voters = raft.voters(id);
     Steps known = steps.computeIfAbsent(id, _ -> new Steps());
     synchronized (known) {
-      if (!voters.settled() || voters.are(wished) || !known.doing.isEmpty()) {
+      if (!voters.settled() || !known.doing.isEmpty()) {
         return;
       }
       if (System.nanoTime() - known.waitUntilNanos < 0) {
         return;
       }
-      step(view, id, known, voters, wished);
+      if (id.isMetadata()) {
+        stepMetadata(view, known, voters);
+      } else if (!voters.are(wished)) {
+        step(view, id, known, voters, wished);
+      }
     }
+  }
+
+  private void stepMetadata(ClusterView view, Steps known, RaftVoters voters) {
+    RaftGroupId id = RaftGroupId.METADATA;
+    RaftGroupStatus status = raft.status(id);
+    List<NodeId> desired = MetadataVoters.of(view);
+    List<MetadataChange> options =
+        MetadataChange.options(
+            self,
+            voters,
+            view.placement().replicas(id),
+            desired,
+            node -> status.isCaughtUp(node, SILENT_MILLIS_MAX));
+    if (options.isEmpty()) {
+      return;
+    }
+    MetadataChange change =
+        options.stream()
+            .filter(each -> each.node().equals(known.joining))
+            .findFirst()
+            .orElse(options.get(known.failures % options.size()));
+    known.joining = null;
+    var _ = begin(id, known, change.describe(voters), () -> make(change, view.placement()));
+  }
+
+  private CompletableFuture<Void> make(MetadataChange change, Placement placement) {
+    RaftGroupId id = RaftGroupId.METADATA;
+    NodeId node = change.node();
+    return switch (change.kind()) {
+      case VOTE -> raft.addVoter(id, Objects.requireNonNull(placement.node(node)));
+      case LISTEN -> raft.addListener(id, Objects.requireNonNull(placement.node(node)));
+      case REMOVE -> raft.removeVoter(id, node);
+      case LEAD -> raft.transferLeadership(id, node);
+    };
   }
 
   private void step(
@@ -192,13 +236,16 @@ public final class VoterReconciler {
   private CompletableFuture<VoterRemovalOutcome> forgetAsLeader(
       RaftGroupId id, NodeId lost, boolean onlyAsk) {
     RaftVoters voters = raft.voters(id);
-    if (voters.settled() && !voters.contains(lost)) {
+    Steps known = steps.computeIfAbsent(id, _ -> new Steps());
+    if (voters.settled() && !voters.hasReplica(lost)) {
+      known.joining = lost;
       return CompletableFuture.completedFuture(new VoterRemovalOutcome.Removed());
     }
-    if (onlyAsk || lost.equals(self) || voters.nodes().size() < 2) {
+    if (onlyAsk
+        || lost.equals(self)
+        || (voters.nodes().size() < 2 && !voters.listeners().contains(lost))) {
       return notYet("node " + lost + " is one of the voters " + voters.nodes());
     }
-    Steps known = steps.computeIfAbsent(id, _ -> new Steps());
     synchronized (known) {
       if (!voters.settled() || !known.doing.isEmpty()) {
         return notYet("a voter change is in progress: " + known.doing);

@@ -2,6 +2,8 @@ package dev.funes.replication.metadata;
 
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -114,6 +116,15 @@ final class PlacementApplier {
           view,
           "node",
           "node id " + endpoint.id() + " belonged to a node that was removed; use a different id");
+    }
+    // Earlier versions reject this command, and their log must replay with the same result.
+    int limit = MetadataVoters.NODES_WITHOUT_LISTENERS_MAX;
+    if (placement.nodes().size() == limit && view.featureLevel() < FeatureLevel.GROWTH) {
+      return invalid(
+          view,
+          "placement",
+          "a cluster has at most %d nodes below feature level %d; run 'funes cluster upgrade' first"
+              .formatted(limit, FeatureLevel.GROWTH));
     }
     return changed(view, placement.with(endpoint), view.members());
   }

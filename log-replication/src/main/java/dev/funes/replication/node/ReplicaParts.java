@@ -206,7 +206,7 @@ final class ReplicaParts {
 
   Movement movement(RaftGroupId id) {
     RaftVoters voters = raft.voters(id);
-    return new Movement(voters.nodes(), voters.settled(), membership.doing(id));
+    return new Movement(voters.nodes(), voters.listeners(), voters.settled(), membership.doing(id));
   }
 
   void close() {

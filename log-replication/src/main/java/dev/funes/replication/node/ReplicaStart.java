@@ -1,5 +1,6 @@
 package dev.funes.replication.node;
 
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -158,7 +159,14 @@ final class ReplicaStart {
     }
     try {
       MetadataState state = restoreMetadata();
-      raft.addRaftGroup(id, state, founders(id)).join();
+      List<NodeId> voters = MetadataVoters.founders(config.placement());
+      List<NodeEndpoint> all = founders(id);
+      raft.addRaftGroup(
+              id,
+              state,
+              all.stream().filter(node -> voters.contains(node.id())).toList(),
+              all.stream().filter(node -> !voters.contains(node.id())).toList())
+          .join();
       return state;
     } catch (IOException | CompletionException e) {
       heal(id, config.placement(), e);

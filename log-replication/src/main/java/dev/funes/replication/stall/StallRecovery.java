@@ -5,6 +5,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.AppliedIndexes;
 import dev.funes.raft.FatalHandler;
+import dev.funes.raft.RaftVoters;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
 import dev.funes.replication.membership.Membership;
@@ -108,7 +109,10 @@ public final class StallRecovery implements AutoCloseable {
   boolean exitIfSafe(RaftGroupId id, String reason) {
     List<RaftGroupId> needed = new ArrayList<>();
     for (RaftGroupId group : raft.raftGroups()) {
-      if (raft.voters(group).nodes().size() >= TOLERANT_VOTERS_MIN && !othersHaveQuorum(group)) {
+      RaftVoters voters = raft.voters(group);
+      if (voters.nodes().size() >= TOLERANT_VOTERS_MIN
+          && !voters.listeners().contains(self)
+          && !othersHaveQuorum(group)) {
         needed.add(group);
       }
     }

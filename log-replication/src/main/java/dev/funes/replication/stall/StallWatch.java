@@ -85,10 +85,12 @@ public final class StallWatch implements AutoCloseable {
         watched.computeIfAbsent(
             id, _ -> new Watched(new ReplicaStall(!id.isMetadata()), new FollowerStalls()));
     ReplicaProgress progress = probe.progress();
-    long earlierNodes =
-        placement.nodes().stream().filter(node -> node.id().compareTo(self) < 0).count();
+    int turn =
+        group.own.reason() == null
+            ? 0
+            : ExitTurns.of(self, placement, raft.voters(RaftGroupId.METADATA).nodes());
     ReplicaStall.Remedy remedy =
-        group.own.check(progress, copies.apply(id), earlierNodes * BETWEEN_NODES_MILLIS);
+        group.own.check(progress, copies.apply(id), turn * BETWEEN_NODES_MILLIS);
     for (NodeId follower : group.followers.check(progress)) {
       recovery.restartSending(id, probe, follower);
     }

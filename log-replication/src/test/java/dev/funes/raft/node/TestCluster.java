@@ -42,6 +42,8 @@ public final class TestCluster implements AutoCloseable {
   private final List<String> fatals = new CopyOnWriteArrayList<>();
   private final List<String> left = new CopyOnWriteArrayList<>();
 
+  private boolean oneMetadataVoter;
+
   private TestCluster(Path directory, Placement placement, UnaryOperator<RaftSettings> adjust) {
     this.directory = directory;
     this.placement = placement;
@@ -65,6 +67,18 @@ public final class TestCluster implements AutoCloseable {
 
   public static TestCluster start(Path directory, int nodeCount) throws IOException {
     return start(directory, nodeCount, 1, settings -> settings);
+  }
+
+  /** Node 1 is the only voter of the metadata Raft group, and the others are its listeners. */
+  static TestCluster startWithOneMetadataVoter(Path directory, int nodeCount) throws IOException {
+    TestCluster cluster =
+        new TestCluster(
+            directory, new Placement("test", endpoints(nodeCount), 1, 1), settings -> settings);
+    cluster.oneMetadataVoter = true;
+    for (NodeEndpoint node : cluster.placement.nodes()) {
+      cluster.startNode(node.id());
+    }
+    return cluster;
   }
 
   /** One node of several, the others of which are never started. */
@@ -125,7 +139,10 @@ public final class TestCluster implements AutoCloseable {
     state.openSlowly(openingMillis);
     states.computeIfAbsent(id, _ -> new ConcurrentHashMap<>()).put(group, state);
     try {
-      node.addRaftGroup(group, state, founders).join();
+      int voters = oneMetadataVoter && group.isMetadata() ? 1 : founders.size();
+      node.addRaftGroup(
+              group, state, founders.subList(0, voters), founders.subList(voters, founders.size()))
+          .join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof IOException cause) {
         throw cause;

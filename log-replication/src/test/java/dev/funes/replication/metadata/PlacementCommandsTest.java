@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -164,12 +165,29 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void thereAreAtMostSevenNodes() throws IOException {
+  void thereAreAtMost128Nodes() throws IOException {
+    apply(new Found(new Placement("c", nodes(127), 3, 6)));
+
+    assertThat(apply(new AddNode(node(128)))).isEqualTo(new PlacementOutcome.Done());
+    assertThat(apply(new AddNode(node(129))))
+        .isEqualTo(
+            new PlacementOutcome.Invalid("placement", "a cluster has at most 128 nodes, had 129"));
+  }
+
+  @Test
+  void anEighthNodeNeedsTheFeatureLevel() throws IOException {
     apply(new Found(new Placement("c", nodes(7), 3, 6)));
 
     assertThat(apply(new AddNode(node(8))))
         .isEqualTo(
-            new PlacementOutcome.Invalid("placement", "a cluster has at most 7 nodes, had 8"));
+            new PlacementOutcome.Invalid(
+                "placement",
+                "a cluster has at most 7 nodes below feature level 5; run 'funes cluster upgrade' first"));
+
+    apply(
+        new PlacementCommand.SetLevel(
+            FeatureLevel.GROWTH, nodes(7).stream().map(NodeEndpoint::id).toList()));
+    assertThat(apply(new AddNode(node(8)))).isEqualTo(new PlacementOutcome.Done());
   }
 
   @Test

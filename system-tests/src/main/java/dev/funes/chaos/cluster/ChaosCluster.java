@@ -233,8 +233,18 @@ public final class ChaosCluster implements AutoCloseable {
 
   /** A client's settings, with short timeouts. */
   public Admin admin() {
-    ClientConfig.Builder config = ClientConfig.builder().servers(servers()).requestTimeout(ANSWER);
-    return Admin.open((security == null ? config : security.asAdmin(config)).build());
+    return Admin.open(client().requestTimeout(ANSWER).build());
+  }
+
+  /** As {@link #admin}, with the default timeouts. */
+  public Admin patientAdmin() {
+    return Admin.open(client().build());
+  }
+
+  /** The settings of a client that may do everything. */
+  public ClientConfig.Builder client() {
+    ClientConfig.Builder config = ClientConfig.builder().servers(servers());
+    return security == null ? config : security.asAdmin(config);
   }
 
   /** All processes that have ended, of nodes that are still there. */

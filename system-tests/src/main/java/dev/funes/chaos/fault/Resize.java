@@ -32,13 +32,7 @@ public record Resize(String name, boolean kills) implements Fault {
     stage.begin(name, before, Impact.MINORITY);
     List<Integer> joined = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
-      ChaosNode node = cluster.addNode(cluster.freshNodeId(), true);
-      cluster.writeConfig();
-      node.disturb();
-      node.start();
-      membership.add(node);
-      stage.members().joined(node);
-      joined.add(node.id());
+      joined.add(stage.join().id());
     }
     stage.say("  nodes " + joined + " have joined");
     membership.balance();
@@ -55,9 +49,7 @@ public record Resize(String name, boolean kills) implements Fault {
     killOne(stage);
     membership.awaitMoved(MOVED);
     for (int id : leaving) {
-      membership.remove(id);
-      stage.members().left(id);
-      cluster.removeNode(id);
+      stage.remove(id);
     }
     cluster.writeConfig();
     return new Evidence(

@@ -4,6 +4,7 @@ import dev.funes.chaos.cluster.Bridge;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.Journal;
+import dev.funes.chaos.cluster.Membership;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.Impact;
 import dev.funes.chaos.history.NemesisLog;
@@ -60,6 +61,26 @@ public final class Stage {
   /** Who has to hear of nodes that come and go. */
   Members members() {
     return members;
+  }
+
+  /** Starts a new node and adds it to the cluster. */
+  ChaosNode join() throws IOException {
+    ChaosNode node = cluster.addNode(cluster.freshNodeId(), true);
+    cluster.writeConfig();
+    if (endsProcesses) {
+      node.disturb();
+    }
+    node.start();
+    new Membership(cluster).add(node);
+    members.joined(node);
+    return node;
+  }
+
+  /** Removes a drained node from the cluster, and stops it. */
+  void remove(int id) throws IOException {
+    new Membership(cluster).remove(id);
+    members.left(id);
+    cluster.removeNode(id);
   }
 
   /** The network that can be cut; only for faults that have made sure of it. */

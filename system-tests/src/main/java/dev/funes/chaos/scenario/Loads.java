@@ -59,6 +59,14 @@ final class Loads {
           TopicPlan.of("chaos-b", 4, 8 * MIB).keeping(64 * MIB),
           bulkTopic(64));
 
+  /** For many nodes on one machine. */
+  static final WorkloadSettings SMALL =
+      fewClients(
+          100,
+          new BulkLoad(BULK_TOPIC, 64 * KIB, 512 * KIB),
+          TopicPlan.of("chaos-a", 6, MIB),
+          bulkTopic(32));
+
   /** For CI, where the cluster and the harness share two CPU cores. */
   static final WorkloadSettings LIGHT =
       fewClients(400, LIGHT_BULK, TopicPlan.of("chaos-a", 3, MIB), bulkTopic(32))

@@ -85,7 +85,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--secure",
-      description = "Run with TLS, passwords and access rules. Not for replace-node and resize.")
+      description = "Run with TLS, passwords and access rules. Not for scenarios that add nodes.")
   private boolean secure;
 
   @Mixin private Places places;

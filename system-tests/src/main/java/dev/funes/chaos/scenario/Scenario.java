@@ -4,6 +4,7 @@ import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.ReplaceNode;
 import dev.funes.chaos.fault.Resize;
+import dev.funes.chaos.fault.ScaleOut;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.workload.WorkloadSettings;
 import java.util.List;
@@ -38,7 +39,11 @@ public record Scenario(
   /** Whether a fault adds or removes nodes. */
   boolean changesMembership() {
     return faults.stream()
-        .anyMatch(fault -> fault instanceof Resize || fault instanceof ReplaceNode);
+        .anyMatch(
+            fault ->
+                fault instanceof Resize
+                    || fault instanceof ReplaceNode
+                    || fault instanceof ScaleOut);
   }
 
   Scenario withSecurity() {

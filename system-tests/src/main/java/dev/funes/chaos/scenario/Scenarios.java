@@ -31,6 +31,7 @@ import dev.funes.chaos.fault.PauseUntilCheckpoint;
 import dev.funes.chaos.fault.ReplaceNode;
 import dev.funes.chaos.fault.Resize;
 import dev.funes.chaos.fault.Rot;
+import dev.funes.chaos.fault.ScaleOut;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.workload.BulkLoad;
@@ -208,6 +209,8 @@ final class Scenarios {
             0,
             4_000,
             List.of(new Resize("resize", false), new Resize("resize-with-kills", true))));
+    add(all, scaleOut("scale-out", 12));
+    add(all, scaleOut("scale-out-small", 7));
     add(
         all,
         scenario(
@@ -250,6 +253,21 @@ final class Scenarios {
             Loads.LIGHT,
             options -> options.withSetting("checkpoint-millis", "2000")));
     return Collections.unmodifiableMap(all);
+  }
+
+  private static Scenario scaleOut(String name, int nodes) {
+    return new Scenario(
+        name,
+        "the cluster grows from three nodes to %d, and shrinks to the three newest"
+            .formatted(nodes),
+        List.of(new ScaleOut(name, nodes)),
+        true,
+        1,
+        0,
+        500,
+        SLOW_MACHINE,
+        Loads.SMALL,
+        Scenarios::withRoomAndShortRaftLogs);
   }
 
   /** The faults that a known-bad build does not survive. */

@@ -138,7 +138,8 @@ record ClusterJson(
       long term,
       int partitionCount,
       @Nullable String change,
-      List<Replica> replicas) {
+      List<Replica> replicas,
+      List<Integer> listeners) {
     static RaftGroupRow of(RaftGroup group) {
       return new RaftGroupRow(
           group.getRaftGroup(),
@@ -147,7 +148,8 @@ record ClusterJson(
           group.getTerm(),
           group.getPartitionCount(),
           Values.text(group.getState()),
-          group.getReplicasList().stream().map(Replica::of).toList());
+          group.getReplicasList().stream().map(Replica::of).toList(),
+          group.getListenersList());
     }
   }
 

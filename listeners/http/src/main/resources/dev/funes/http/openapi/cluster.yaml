@@ -115,7 +115,7 @@ components:
         rates: {oneOf: [{$ref: "#/components/schemas/Rates"}, {type: "null"}]}
     RaftGroup:
       type: object
-      required: [id, leader, preferredLeader, term, partitionCount, change, replicas]
+      required: [id, leader, preferredLeader, term, partitionCount, change, replicas, listeners]
       properties:
         id: {type: integer, description: 0 is the metadata Raft group.}
         leader: {type: [integer, "null"], description: A node id.}
@@ -124,6 +124,7 @@ components:
         partitionCount: {type: integer}
         change: {type: [string, "null"], description: "The change in progress, such as adding node 4."}
         replicas: {type: array, items: {$ref: "#/components/schemas/RaftReplica"}}
+        listeners: {type: array, items: {type: integer}, description: The ids of the nodes whose replicas do not vote. Only the metadata Raft group has any.}
     RaftReplica:
       type: object
       required: [nodeId, appliedIndex, lagEntries, stall, copying]

@@ -3,8 +3,8 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.cluster.HostPort;
-import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.cluster.PollRounds;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AdvertisedAddressRequest;
 import dev.funes.proto.v1.AdvertisedAddressResponse;
@@ -28,11 +28,13 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
 
   private final Replica replica;
   private final PeerClient peers;
+  private final PollRounds rounds;
   private final Map<Integer, NodeAddress> byNodeId = new ConcurrentHashMap<>();
 
   AdvertisedAddresses(Replica replica, PeerClient peers, Map<NodeId, HostPort> configured) {
     this.replica = replica;
     this.peers = peers;
+    this.rounds = new PollRounds(replica.self());
     configured.forEach(
         (node, address) ->
             byNodeId.put(
@@ -69,15 +71,11 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
   }
 
   void start(ScheduledExecutorService timer) {
-    var _ = timer.scheduleWithFixedDelay(this::pollAll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::pollRound, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private void pollAll() {
-    for (NodeEndpoint node : replica.placement().nodes()) {
-      if (!node.id().equals(replica.self())) {
-        poll(node.id());
-      }
-    }
+  private void pollRound() {
+    rounds.next(replica.placement()).forEach(this::poll);
   }
 
   private void poll(NodeId node) {

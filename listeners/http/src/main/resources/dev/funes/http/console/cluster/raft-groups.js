@@ -53,9 +53,14 @@ function leader({ leader: id, preferredLeader }) {
  * @param {Api.RaftGroup} group
  * @param {Set<number>} unreachable
  */
-function followers({ leader: leaderId, replicas, change }, unreachable) {
+function followers({ leader: leaderId, replicas, listeners, change }, unreachable) {
+  // There may be a hundred listeners, so those without a problem share one line.
+  const healthy = replicas.filter(
+    (replica) => listeners.includes(replica.nodeId) && progress(replica, unreachable.has(replica.nodeId))[1] === "ok",
+  );
+  const summary = `${count(healthy.length)} non-voting ${healthy.length === 1 ? "listener" : "listeners"}`;
   const items = replicas
-    .filter(({ nodeId }) => nodeId !== leaderId)
+    .filter((replica) => replica.nodeId !== leaderId && !healthy.includes(replica))
     .sort((a, b) => a.nodeId - b.nodeId)
     .map((replica) => {
       const [text, tone] = progress(replica, unreachable.has(replica.nodeId));
@@ -64,7 +69,8 @@ function followers({ leader: leaderId, replicas, change }, unreachable) {
       </li>`;
     });
   return html`<ul class="followers">
-    ${items} ${change ? html`<li>${status(change, "info")}</li>` : nothing}
+    ${items} ${healthy.length > 0 ? html`<li>${status(summary, "ok")}</li>` : nothing}
+    ${change ? html`<li>${status(change, "info")}</li>` : nothing}
   </ul>`;
 }
 

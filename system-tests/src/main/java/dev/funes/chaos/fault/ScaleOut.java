@@ -1,0 +1,94 @@
+package dev.funes.chaos.fault;
+
+import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.Membership;
+import dev.funes.chaos.history.Impact;
+import dev.funes.client.Admin;
+import dev.funes.client.ClusterDetails;
+import dev.funes.client.RaftGroupDescription;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Grows the cluster, balances it, and shrinks it to its former size. The newest nodes stay, so
+ * every replica moves and listeners succeed the voters of the metadata.
+ */
+public record ScaleOut(String name, int nodeCount) implements Fault {
+
+  private static final Duration MOVED = Duration.ofMinutes(15);
+  private static final int METADATA_VOTERS = 5;
+
+  @Override
+  public Optional<String> whyNot(ChaosCluster cluster) {
+    return Needs.nothing();
+  }
+
+  @Override
+  public boolean endsProcesses() {
+    return false;
+  }
+
+  @Override
+  public Evidence inflict(Stage stage) throws IOException {
+    ChaosCluster cluster = stage.cluster();
+    Membership membership = new Membership(cluster);
+    List<ChaosNode> before = List.copyOf(cluster.nodes());
+    stage.begin(name, before, Impact.MINORITY);
+    while (cluster.nodes().size() < nodeCount) {
+      ChaosNode node = stage.join();
+      cluster.awaitWhole();
+      stage.say("  node " + node.id() + " has joined");
+    }
+    membership.balance();
+    membership.awaitMoved(MOVED);
+    cluster.awaitWhole();
+    String grown = describeGrown(cluster);
+    stage.say("  " + grown);
+    LateTopic topic = LateTopic.write(cluster, 2 * nodeCount);
+
+    List<ChaosNode> leaving = List.copyOf(cluster.nodes()).subList(0, nodeCount - before.size());
+    for (ChaosNode node : leaving) {
+      membership.drain(node.id());
+    }
+    membership.awaitMoved(MOVED);
+    for (ChaosNode node : leaving) {
+      if (!node.exits().isEmpty()) {
+        throw new IOException("node " + node.id() + " exited before it was removed");
+      }
+      node.disturb();
+      stage.remove(node.id());
+      stage.say("  node " + node.id() + " has left");
+    }
+    cluster.writeConfig();
+    return new Evidence(
+        "%s; then nodes %s remained, with %s".formatted(grown, cluster.nodeIds(), topic.verify()));
+  }
+
+  private String describeGrown(ChaosCluster cluster) throws IOException {
+    ClusterDetails details;
+    try (Admin admin = cluster.patientAdmin()) {
+      details = admin.describeClusterWithDetails();
+    }
+    List<RaftGroupDescription> groups = details.description().raftGroups();
+    List<Integer> voters = groups.getFirst().placement().voters();
+    long leaders =
+        groups.stream()
+            .skip(1)
+            .map(group -> group.placement().wished().getFirst())
+            .distinct()
+            .count();
+    String text =
+        "%d data raft groups on %d preferred leaders, metadata voters %s and listeners %s"
+            .formatted(groups.size() - 1, leaders, voters, details.metadataListeners());
+    if (leaders != nodeCount
+        || voters.size() != METADATA_VOTERS
+        || details.metadataListeners().size() != nodeCount - METADATA_VOTERS) {
+      throw new NoEvidenceException(
+          "expected every node to lead and five to vote, but found " + text);
+    }
+    return text;
+  }
+}
