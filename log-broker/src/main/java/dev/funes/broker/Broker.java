@@ -58,6 +58,10 @@ public interface Broker {
 
   ClusterApi cluster();
 
+  BackupApi backups();
+
+  BackupPeerApi backupPeers();
+
   TopologyApi topology();
 
   SecurityApi security();

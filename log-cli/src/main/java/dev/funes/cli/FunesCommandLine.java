@@ -3,6 +3,8 @@ package dev.funes.cli;
 import dev.funes.cli.access.AclCommand;
 import dev.funes.cli.access.QuotaCommand;
 import dev.funes.cli.access.UserCommand;
+import dev.funes.cli.backup.BackupCommand;
+import dev.funes.cli.backup.RestoreCommand;
 import dev.funes.cli.cluster.ClusterCommand;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.ExitCode;
@@ -142,6 +144,8 @@ public final class FunesCommandLine {
     commands.put("schema", SchemaCommand::new);
     commands.put("transaction", TransactionCommand::new);
     commands.put("cluster", ClusterCommand::new);
+    commands.put("backup", BackupCommand::new);
+    commands.put("restore", RestoreCommand::new);
     commands.put("top", TopCommand::new);
     commands.put("explain", ExplainCommand::new);
     commands.put("doctor", DoctorCommand::new);

@@ -633,6 +633,28 @@ public final class Admin implements AutoCloseable {
     return cluster.startScrub(node);
   }
 
+  /**
+   * Starts a backup in the object store of the nodes. If one is running, returns that one instead,
+   * and ignores the arguments.
+   *
+   * @param full true to upload also what the store already has, which replaces damaged chunks
+   * @param bytesPerSecond the upload rate of each node, at least 1,024; 0 for no limit
+   * @throws FunesException INVALID_ARGUMENT if the node has no object store, or the cluster is
+   *     below feature level 5
+   */
+  public BackupProgress startBackup(boolean full, long bytesPerSecond) {
+    return cluster.startBackup(full, bytesPerSecond);
+  }
+
+  /**
+   * Returns the progress of a backup that {@link #startBackup} returned.
+   *
+   * @throws FunesException UNAVAILABLE if the node that coordinated it has stopped or restarted
+   */
+  public BackupProgress describeBackup(String id) {
+    return cluster.describeBackup(id);
+  }
+
   /** Returns the calls for users, access rules and quotas. They use this client's connections. */
   public SecurityAdmin security() {
     return security;

@@ -2,8 +2,10 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddRaftGroupsRequest;
+import dev.funes.proto.v1.BackupServiceGrpc;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DescribeBackupRequest;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DrainNodeRequest;
@@ -11,6 +13,7 @@ import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RemoveNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ScrubServiceGrpc;
+import dev.funes.proto.v1.StartBackupRequest;
 import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
@@ -109,6 +112,27 @@ final class ClusterCalls {
             ScrubServiceGrpc.getStartScrubMethod(),
             StartScrubRequest.newBuilder().setNodeId(node).build());
     return new ScrubStart(started.getNodeIdsList(), started.getUnreachableNodeIdsList());
+  }
+
+  BackupProgress startBackup(boolean full, long bytesPerSecond) {
+    return new BackupProgress(
+        calls
+            .call(
+                BackupServiceGrpc.getStartBackupMethod(),
+                StartBackupRequest.newBuilder()
+                    .setFull(full)
+                    .setBytesPerSecond(bytesPerSecond)
+                    .build())
+            .getBackup());
+  }
+
+  BackupProgress describeBackup(String id) {
+    return new BackupProgress(
+        calls
+            .call(
+                BackupServiceGrpc.getDescribeBackupMethod(),
+                DescribeBackupRequest.newBuilder().setId(id).build())
+            .getBackup());
   }
 
   static List<ClusterMember> members(DescribeClusterResponse response) {

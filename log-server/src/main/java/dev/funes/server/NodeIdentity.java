@@ -84,6 +84,20 @@ record NodeIdentity(
         featureLevel);
   }
 
+  NodeIdentity withDataId(String id) {
+    return new NodeIdentity(
+        cluster,
+        node,
+        nodes,
+        replicationFactor,
+        raftGroups,
+        id,
+        joined,
+        started,
+        initialFeatureLevel,
+        featureLevel);
+  }
+
   NodeIdentity withFeatureLevel(int level) {
     return new NodeIdentity(
         cluster,

@@ -68,10 +68,16 @@ final class StartupCheck {
   static NodeIdentity identity(NodeConfig config, int contactMillis, PeerDialer dialer)
       throws IOException {
     requireNotRejected(config.data());
+    RestoreMark.requireNoneUnfinished(config.data());
     NodeIdentity found = NodeIdentity.read(config.data(), config);
     if (found != null) {
       found.write(config.data()); // upgrades the format and restores a missing copy
       RaftData.requireOwn(config, found);
+      RestoreMark restored = found.started() ? null : RestoreMark.read(config.data());
+      if (restored != null && contactMillis > 0 && !others(config).isEmpty()) {
+        ask(dialer, others(config), contactMillis)
+            .forEach(known -> restored.requireSameRestore(config, known));
+      }
       return found;
     }
     if (RaftData.hasLogs(config.raftData())) {

@@ -4,7 +4,6 @@ import dev.funes.store.StoreSettings;
 import dev.funes.store.StoreSettings.S3;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +46,8 @@ final class StoreSection {
   private static StoreSettings s3(ConfigSection section, ConfigPaths paths, int nodeId) {
     StoreSettings.Location location = parse(section, "url", S3::parseUrl);
     URI endpoint = section.has("endpoint") ? parse(section, "endpoint", S3::parseEndpoint) : null;
-    String region = Objects.requireNonNullElse(section.optionalText("region"), S3.REGION_DEFAULT);
-    if (!region.matches("[a-zA-Z0-9-]{1,60}")) {
-      throw section.problem("region", "must be a name such as eu-west-1");
-    }
+    String region =
+        section.has("region") ? parse(section, "region", S3::parseRegion) : S3.REGION_DEFAULT;
     return new S3(
         location.bucket(),
         location.prefix(),

@@ -30,6 +30,11 @@ public final class StoreException extends IOException {
     return kind;
   }
 
+  /** Whether the store responded, and the object is missing or damaged. */
+  public boolean isDamage() {
+    return kind == Kind.MISSING || kind == Kind.DAMAGED;
+  }
+
   public static StoreException damaged(String key, String problem) {
     return new StoreException(Kind.DAMAGED, "object " + key + " is damaged: " + problem, null);
   }

@@ -75,6 +75,18 @@ public sealed interface StoreSettings {
     }
 
     /**
+     * Checks the name of a region.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static String parseRegion(String text) {
+      if (!text.matches("[a-zA-Z0-9-]{1,60}")) {
+        throw new IllegalArgumentException("must be a name such as eu-west-1");
+      }
+      return text;
+    }
+
+    /**
      * Parses an endpoint.
      *
      * @throws IllegalArgumentException with a message that continues the name of the setting

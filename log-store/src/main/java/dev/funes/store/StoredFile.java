@@ -162,7 +162,8 @@ public final class StoredFile {
     return read(position, (int) Math.min(CHUNK_BYTES, sizeBytes - position));
   }
 
-  private byte[] manifest() {
+  /** Returns the content of the manifest object. */
+  public byte[] manifest() {
     int end = HEADER_BYTES + checksums.length * Integer.BYTES + attachment.length;
     byte[] bytes = new byte[end + Integer.BYTES];
     ByteBuffer out = ByteBuffer.wrap(bytes);

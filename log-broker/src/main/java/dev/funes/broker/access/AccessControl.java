@@ -4,6 +4,7 @@ import dev.funes.broker.ActivityApi;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BackupApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.DiagnosticsApi;
@@ -103,6 +104,10 @@ public final class AccessControl {
 
   public SchemaApi protect(SchemaApi schemas) {
     return enabled ? new AuthorizedSchemas(schemas, guard) : schemas;
+  }
+
+  public BackupApi protect(BackupApi backups) {
+    return enabled ? new AuthorizedBackups(backups, guard) : backups;
   }
 
   public ClusterApi protect(ClusterApi cluster) {

@@ -1,5 +1,7 @@
 package dev.funes.broker.node;
 
+import dev.funes.store.StoreSettings;
+import dev.funes.broker.backup.Backups;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.ListenerAddress;
@@ -83,7 +85,8 @@ public final class BrokerParts {
   final ClassicOperations classicGroups;
   final OffsetApi offsets;
   final ClusterAdmin cluster;
-  final NodeReports reports;
+  final Backups backups;
+final NodeReports reports;
   final SecurityApi securityAdmin;
   final NodeMetrics metrics;
   final ClusterActivity activity;
@@ -106,7 +109,7 @@ public final class BrokerParts {
       PeerNetwork network,
       InstantSource clock,
       int initialFeatureLevel,
-      long initialRebalanceDelayMillis) {
+      long initialRebalanceDelayMillis, @Nullable StoreSettings objectStore) {
     this.replica = replica;
     this.limits = limits;
     this.security = security;
@@ -188,7 +191,8 @@ public final class BrokerParts {
         access.protect(
             new SecurityAdmin(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
-    this.reports = new NodeReports(routing, peers, addresses, threads.requests());
+    this.backups = new Backups(routing, peers, objectStore, registry, clock);
+this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
     this.monitored =
         new MonitoredNode(
@@ -244,7 +248,7 @@ public final class BrokerParts {
   void close() {
     queueEngine.close();
     queues.close();
-    transactions.close();
+    transactions.close(); backups.close();
     catalog.close();
     activity.close();
     metrics.close();

@@ -1,5 +1,7 @@
 package dev.funes.broker.node;
 
+import dev.funes.broker.BackupPeerApi;
+import dev.funes.broker.BackupApi;
 import dev.funes.broker.ActivityApi;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
@@ -69,7 +71,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
    */
   public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
     parts.openAuditLog();
-    ListenerContext context =
+    parts.backups.startTasks(parts.threads.timer());
+ListenerContext context =
         new ListenerContext(
             this, parts.threads.requests(), parts.threads.timer(), parts.clock, components);
     for (NodeService service : NodeService.installed()) {
@@ -189,7 +192,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
     return parts.access.protect(parts.cluster);
   }
 
-  @Override
+  @Override public BackupApi backups() { return parts.access.protect(parts.backups); }
+
+@Override public BackupPeerApi backupPeers() { return parts.backups; }
+
+@Override
   public SecurityApi security() {
     return parts.securityAdmin;
   }

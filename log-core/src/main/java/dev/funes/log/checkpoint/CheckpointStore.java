@@ -118,6 +118,11 @@ public final class CheckpointStore {
     return ManifestFile.read(file);
   }
 
+  /** Decodes the content of a manifest file, like {@link #manifest(Path)}. */
+  public static Manifest manifest(byte[] content) throws IOException {
+    return ManifestFile.decode(content, Path.of(MANIFEST));
+  }
+
   /** Where a checkpoint of this index lies, or would. */
   public Path directoryOf(long index) {
     return directory(index);

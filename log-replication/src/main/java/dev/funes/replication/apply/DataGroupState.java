@@ -3,6 +3,7 @@ package dev.funes.replication.apply;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.log.checkpoint.Manifest;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
@@ -74,6 +75,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   private volatile TermIndexed applied; // read on any thread
   private volatile long appliedBytes; // read on any thread
+  private volatile long commandIndex;
   private boolean failed; // apply thread only
 
   private DataGroupState(
@@ -96,6 +98,7 @@ public final class DataGroupState implements GroupStateMachine {
             this::leads);
     this.open = open;
     this.applied = open.checkpointer().latest();
+    this.commandIndex = applied.index();
   }
 
   /**
@@ -157,7 +160,8 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   @SuppressWarnings("NonAtomicVolatileUpdate") // only the apply thread writes
-  public ByteBuffer apply(long term, long index, ByteBuffer command) throws IOException {
+  public synchronized ByteBuffer apply(long term, long index, ByteBuffer command)
+      throws IOException {
     long sizeBytes = command.remaining();
     Reply reply;
     try {
@@ -177,9 +181,40 @@ public final class DataGroupState implements GroupStateMachine {
       throw e;
     }
     applied = new TermIndexed(term, index);
+    commandIndex = index;
     appliedBytes += RaftLogKeeping.ENTRY_BYTES + sizeBytes;
     takeCheckpoint();
     return reply.encode();
+  }
+
+  /**
+   * The state at one Raft index, for a backup.
+   *
+   * @param directory of the Raft group
+   * @param release lets the segments be deleted again; run it once
+   */
+  public record Capture(Manifest manifest, long commandIndex, Path directory, Runnable release) {}
+
+  /** The Raft index of the last command that was applied, or of the checkpoint. Any thread. */
+  public long commandIndex() {
+    return commandIndex;
+  }
+
+  /** Copies the keyed state to a new directory, and holds the segments. Apply waits for it. */
+  public synchronized Capture capture(Path stateDirectory) throws IOException {
+    if (failed) {
+      throw new IOException("the replica has stopped");
+    }
+    open.keyed().checkpoint(stateDirectory);
+    Runnable release = open.checkpointer().holdSegments();
+    TermIndexed at = applied;
+    Manifest manifest =
+        new Manifest(
+            at.term(),
+            at.index(),
+            context.clock.millis(),
+            open.partitions().positions().stream().map(Partitions.Captured::manifest).toList());
+    return new Capture(manifest, commandIndex, directory, release);
   }
 
   @Override
@@ -236,13 +271,14 @@ public final class DataGroupState implements GroupStateMachine {
 
   /** Readers of what was there before fail, and find what is there now when they look again. */
   @Override
-  public void reopen() throws IOException {
+  public synchronized void reopen() throws IOException {
     OpenState former = open;
     former.release();
     OpenState next = OpenState.restore(group, directory, context, listener);
     open = next;
     applied = next.checkpointer().latest();
     appliedBytes = 0;
+    commandIndex = applied.index();
     LOG.info("raft group {}: installed the checkpoint of index {}", group, applied.index());
     former.partitions().all().forEach(partition -> listener.accept(partition.id()));
     next.partitions().all().forEach(partition -> listener.accept(partition.id()));
@@ -272,7 +308,8 @@ public final class DataGroupState implements GroupStateMachine {
   }
 
   /** Leaves the files as a crash would: what was not forced may be there or not. */
-  void abandon() {
+  synchronized void abandon() {
+    failed = true;
     copies.close();
     open.close();
   }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,7 @@ final class CheckpointPins {
 
   private final Path directory;
   private final LongSupplier nanos;
+  private final AtomicInteger holds = new AtomicInteger();
   // Changed under the lock of this, which is held while files are read or deleted; any thread
   // looks.
   private final NavigableMap<Long, Pin> pins = new ConcurrentSkipListMap<>();
@@ -110,9 +112,15 @@ final class CheckpointPins {
   /** Runs something that deletes, unless somebody copies; then the next checkpoint will do it. */
   synchronized void deleteUnlessPinned(Deletion deletion) throws IOException {
     dropOld();
-    if (pins.isEmpty()) {
+    if (pins.isEmpty() && holds.get() == 0) {
       deletion.run();
     }
+  }
+
+  /** Postpones deletions, but not the purge of the Raft log, until the result is run once. */
+  Runnable hold() {
+    holds.incrementAndGet();
+    return holds::decrementAndGet;
   }
 
   interface Deletion {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointSwitch {
 
   /** In a checkpoint that was copied: the Raft log here may end before it. */
-  static final String COPIED = "copied";
+  public static final String COPIED = "copied";
 
   private static final String REPLACED = "replaced";
 

@@ -175,6 +175,11 @@ public final class Checkpointer {
     return pins.pin(store);
   }
 
+  /** Keeps every segment file that is in use now, until the result is run once. Any thread. */
+  public Runnable holdSegments() {
+    return pins.hold();
+  }
+
   /** Opens a file of a checkpoint that is kept. Any thread. */
   public CheckpointReader open(long index, String file, long position) throws IOException {
     return pins.open(index, file, position);

@@ -153,6 +153,11 @@ public final class DataGroup {
     return state.slots();
   }
 
+  /** For pausing proposals. Commands must be proposed through this class. */
+  public Batcher batcher() {
+    return batcher;
+  }
+
   /** Bytes of commands that wait or are in flight. */
   public long pendingBytes() {
     return batcher.pendingBytes();

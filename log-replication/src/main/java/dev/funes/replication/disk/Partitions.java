@@ -225,6 +225,11 @@ public final class Partitions implements AutoCloseable {
   public List<Captured> capture() {
     droppedBytes = 0;
     retiredSegments = false;
+    return positions();
+  }
+
+  /** Like {@link #capture}, but not for a checkpoint. Nothing may be applied meanwhile. */
+  public List<Captured> positions() {
     List<Captured> captured = new ArrayList<>(live.size());
     for (Partition partition : live.values()) {
       captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));

@@ -96,10 +96,14 @@ final class MetadataCopy {
         Files.delete(each);
       }
     }
-    Files.createFile(mark(copied.at())); // first: without it the Raft log would seem to have a gap
-    Disk.forceDirectory(directory);
+    markCopied(copied.at()); // first: without it the Raft log would seem to have a gap
     Disk.move(arrived, directory.resolve(MetadataSnapshot.FILE));
     return copied;
+  }
+
+  void markCopied(TermIndexed at) throws IOException {
+    Files.write(mark(at), new byte[0]);
+    Disk.forceDirectory(directory);
   }
 
   /** Whether the snapshot of this place came from another node. */

@@ -134,7 +134,7 @@ record MetadataSnapshot(
     }
   }
 
-  private ByteBuffer encode() {
+  ByteBuffer encode() {
     int size = HEADER_BYTES + 6 * Long.BYTES + Integer.BYTES;
     for (Topic topic : topics) {
       size += MetadataReply.topicBytes(topic);
@@ -188,6 +188,11 @@ record MetadataSnapshot(
     }
     sections.forEach((tag, body) -> out.put(tag).put(body));
     return out.flip().put(0, version()).putInt(Byte.BYTES, checksum(out));
+  }
+
+  /** Returns a copy that does not share the producer owners, which apply changes in place. */
+  MetadataSnapshot detached() {
+    return decode(encode());
   }
 
   private byte version() {

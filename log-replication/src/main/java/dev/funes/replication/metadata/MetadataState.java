@@ -124,7 +124,7 @@ public final class MetadataState implements GroupStateMachine {
   }
 
   @Override
-  public void reopen() throws IOException {
+  public synchronized void reopen() throws IOException {
     MetadataSnapshot copied = new MetadataCopy(directory).finish(latest);
     if (copied == null) {
       copied = MetadataSnapshot.read(directory);
@@ -192,7 +192,8 @@ public final class MetadataState implements GroupStateMachine {
 
   @Override
   @SuppressWarnings("NonAtomicVolatileUpdate") // only the apply thread writes
-  public ByteBuffer apply(long term, long index, ByteBuffer command) throws IOException {
+  public synchronized ByteBuffer apply(long term, long index, ByteBuffer command)
+      throws IOException {
     int sizeBytes = command.remaining();
     ByteBuffer reply;
     try {
@@ -295,23 +296,31 @@ public final class MetadataState implements GroupStateMachine {
 
   private void write() throws IOException {
     snapshotMillis = clock.millis();
-    ClusterView now = view();
-    new MetadataSnapshot(
-            applied,
-            snapshotMillis,
-            now.version(),
-            now.lastTopicId(),
-            nextProducerId,
-            now.topics(),
-            now.members().founded() ? now.placement() : null,
-            now.members(),
-            now.featureLevel(),
-            now.security(),
-            producerOwners,
-            catalog())
-        .write(directory);
+    snapshot(snapshotMillis).write(directory);
     latest = applied;
     keeping.add(applied, snapshotMillis, appliedBytes);
+  }
+
+  private MetadataSnapshot snapshot(long timeMillis) {
+    ClusterView now = view();
+    return new MetadataSnapshot(
+        applied,
+        timeMillis,
+        now.version(),
+        now.lastTopicId(),
+        nextProducerId,
+        now.topics(),
+        now.members().founded() ? now.placement() : null,
+        now.members(),
+        now.featureLevel(),
+        now.security(),
+        producerOwners,
+        catalog());
+  }
+
+  /** Returns what has been applied, for a backup. Any thread; apply waits for it. */
+  public synchronized MetadataBackup capture() {
+    return new MetadataBackup(snapshot(clock.millis()).detached());
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,7 @@ public final class Batcher implements AutoCloseable {
   private boolean smallFollowed; // the entries in flight, since the last answer
   private boolean oneFollows; // behind the last in the queue, at once
   private boolean closed;
+  private int pauses;
 
   public Batcher(
       String name,
@@ -171,6 +173,39 @@ public final class Batcher implements AutoCloseable {
     refused.forEach(pending -> pending.outcome().complete(answer));
   }
 
+  /** Sends no entry until the matching {@link #resume}. Commands are still queued. */
+  public void pause() {
+    changePauses(1);
+  }
+
+  public void resume() {
+    changePauses(-1);
+  }
+
+  private void changePauses(int change) {
+    lock.lock();
+    try {
+      pauses += change;
+      changed.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Waits during a pause until no entry is in flight. Returns false if the time ran out. */
+  public boolean awaitIdle(long millisMax) throws InterruptedException {
+    lock.lock();
+    try {
+      long leftNanos = TimeUnit.MILLISECONDS.toNanos(millisMax);
+      while (entriesInFlight > 0 && leftNanos > 0) {
+        leftNanos = changed.awaitNanos(leftNanos);
+      }
+      return entriesInFlight == 0;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Bytes that wait or are in flight. */
   public long pendingBytes() {
     lock.lock();
@@ -187,7 +222,7 @@ public final class Batcher implements AutoCloseable {
   }
 
   private boolean isDue() {
-    if (sending || entriesInFlight >= limits.entriesInFlightMax()) {
+    if (pauses > 0 || sending || entriesInFlight >= limits.entriesInFlightMax()) {
       return false;
     }
     if (onlySmallMayFollow()) {
@@ -343,7 +378,7 @@ public final class Batcher implements AutoCloseable {
       bulkThrottle.answered(bytes, tookNanos);
       refill.completed(gathered.size(), bytes, queue.bytes(), tookNanos);
       // In a pause the sender has to learn how long it is.
-      if (pauseNanos() > 0 || isDue()) {
+      if (pauses > 0 || pauseNanos() > 0 || isDue()) {
         changed.signalAll();
       }
     } finally {

@@ -42,6 +42,11 @@ public final class TierRows {
     rows.put(Table.TIER, NAMESPACE, namespace.getBytes(UTF_8));
   }
 
+  /** Lets the leader choose a new namespace. No tier may have segments. */
+  public static void clearNamespace(RowChanges rows) {
+    rows.delete(Table.TIER, NAMESPACE);
+  }
+
   /** Returns the tiers that have segments. */
   public static Map<PartitionId, Tier> read(Rows rows) {
     Map<PartitionId, Tier> tiers = new TreeMap<>();

@@ -153,6 +153,8 @@ final class EveryRpcTest {
               rpc("TransferLeader", "node_id: 9", "ALTER cluster *"),
               rpc("UpgradeCluster", "dry_run: true", "ALTER cluster *"),
               rpc("StartScrub", "node_id: 9", "ALTER cluster *"),
+              rpc("StartBackup", "", "ALTER cluster *"),
+              rpc("DescribeBackup", "", "ALTER cluster *"),
               rpc("AlterUser", "", "ALTER cluster *"),
               rpc("DeleteUser", "name: 'nobody'", "ALTER cluster *"),
               rpc("ListUsers", "", "DESCRIBE cluster *"),

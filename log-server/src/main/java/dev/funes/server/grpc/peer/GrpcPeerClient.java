@@ -16,6 +16,7 @@ import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
+import dev.funes.proto.v1.BackupPeerServiceGrpc;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.CommitOffsetsRequest;
@@ -78,6 +79,7 @@ public final class GrpcPeerClient implements PeerClient {
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),
+              BackupPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),
               CatalogPeerServiceGrpc.getServiceDescriptor(),
               RowPeerServiceGrpc.getServiceDescriptor(),

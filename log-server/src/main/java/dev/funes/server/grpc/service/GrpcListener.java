@@ -111,6 +111,8 @@ public final class GrpcListener implements Listener {
             new ExchangeService(broker.exchanges(), unary),
             new SchemaService(broker.schemas(), unary),
             new ClusterService(broker.cluster(), unary),
+            new BackupService(broker.backups(), unary),
+            new BackupPeerService(broker.backupPeers(), unary),
             new ActivityService(broker.activity(), unary),
             new DiagnosticsService(broker.diagnostics(), unary),
             new ScrubService(replica, broker.cluster(), unary),

@@ -2,6 +2,8 @@ package dev.funes.server.grpc.transport;
 
 import dev.funes.proto.v1.ActivityServiceGrpc;
 import dev.funes.proto.v1.AddressServiceGrpc;
+import dev.funes.proto.v1.BackupPeerServiceGrpc;
+import dev.funes.proto.v1.BackupServiceGrpc;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
@@ -160,6 +162,8 @@ public enum RpcAccess {
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
               NODES.to(DiagnosticsServiceGrpc.SERVICE_NAME, "ReportPartitions"),
               NODES.to(ActivityServiceGrpc.SERVICE_NAME, "SampleNode"),
+              CLIENTS.to(BackupServiceGrpc.SERVICE_NAME, "StartBackup", "DescribeBackup"),
+              NODES.to(BackupPeerServiceGrpc.SERVICE_NAME, "RunBackupStep", "ReportBackups"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
               NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),

@@ -1,0 +1,29 @@
+package dev.funes.broker.access;
+
+import dev.funes.broker.BackupApi;
+import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.DescribeBackupRequest;
+import dev.funes.proto.v1.DescribeBackupResponse;
+import dev.funes.proto.v1.StartBackupRequest;
+import dev.funes.proto.v1.StartBackupResponse;
+import dev.funes.security.Operation;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Authorizes {@link BackupApi}. Describing also needs ALTER, because a problem may name a topic.
+ */
+record AuthorizedBackups(BackupApi backups, Guard guard) implements BackupApi {
+  private static final Need ALTER = Need.onCluster(Operation.ALTER);
+
+  @Override
+  public CompletableFuture<StartBackupResponse> start(
+      RequestContext context, StartBackupRequest request) {
+    return guard.change(context, ALTER, Change.of(request), () -> backups.start(context, request));
+  }
+
+  @Override
+  public CompletableFuture<DescribeBackupResponse> describe(
+      RequestContext context, DescribeBackupRequest request) {
+    return guard.call(context, ALTER, () -> backups.describe(context, request));
+  }
+}

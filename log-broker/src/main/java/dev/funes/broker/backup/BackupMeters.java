@@ -1,0 +1,39 @@
+package dev.funes.broker.backup;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The metrics of the backups that a node has coordinated or uploaded. Thread-safe. */
+final class BackupMeters {
+  private final Counter uploadedBytes;
+  private final Counter failures;
+  private final AtomicLong newestMillis = new AtomicLong();
+
+  BackupMeters(MeterRegistry registry) {
+    this.uploadedBytes =
+        Counter.builder("funes.backup.uploaded.bytes")
+            .description("Bytes that this node has uploaded for backups")
+            .register(registry);
+    this.failures =
+        Counter.builder("funes.backup.failures")
+            .description("Failed backups that this node coordinated")
+            .register(registry);
+    Gauge.builder("funes.backup.last.success.timestamp.seconds", newestMillis, at -> at.get() / 1e3)
+        .description("The time of the last complete backup that this node coordinated, or 0")
+        .register(registry);
+  }
+
+  void uploaded(long bytes) {
+    uploadedBytes.increment((double) bytes);
+  }
+
+  void failed() {
+    failures.increment();
+  }
+
+  void completed(long timeMillis) {
+    newestMillis.set(timeMillis);
+  }
+}

@@ -1,0 +1,23 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.Subcommands;
+import picocli.CommandLine.Command;
+
+/** {@code funes backup}. */
+@Command(
+    name = "backup",
+    description = "Create, list, verify and delete backups in an object store.",
+    subcommands = {
+      CreateCommand.class,
+      ListCommand.class,
+      VerifyCommand.class,
+      DeleteCommand.class
+    },
+    footer = {
+      "%nExamples:",
+      "  funes backup create",
+      "  funes backup list --config cluster.yaml",
+      "  funes backup verify latest --store /mnt/funes",
+      "  funes backup delete --keep 7 --config cluster.yaml --yes"
+    })
+public final class BackupCommand extends Subcommands {}

@@ -1,0 +1,111 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.Confirmation;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.format.Sizes;
+import dev.funes.store.backup.BackupManifest;
+import dev.funes.store.backup.BackupStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "delete",
+    aliases = "rm",
+    description = "Delete backups, and the chunks that no other backup needs.",
+    footer = {
+      "%nExamples:",
+      "  funes backup delete 20260131-235900-3fa9 --config cluster.yaml",
+      "  funes backup delete --keep 7 --config cluster.yaml --yes"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class DeleteCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "BACKUP", arity = "0..*", description = "The ids of the backups.")
+  private List<String> ids = new ArrayList<>();
+
+  @Option(
+      names = "--keep",
+      paramLabel = "COUNT",
+      description = "Delete all backups of a cluster except the newest COUNT.")
+  private @Nullable Integer keep;
+
+  @Option(names = "--dry-run", description = "Show what would be deleted.")
+  private boolean dryRun;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation.")
+  private boolean yes;
+
+  @Mixin private StoreOptions store;
+  @Mixin private Choice choice;
+
+  @Override
+  public Integer call() {
+    if (ids.isEmpty() && keep == null) {
+      throw StoreOptions.usage("name the backups to delete, or give --keep");
+    }
+    if (keep != null && keep < 1) {
+      throw StoreOptions.usage("--keep must be 1 or more, was " + keep);
+    }
+    if (keep != null && !ids.isEmpty()) {
+      throw StoreOptions.usage("--keep cannot be combined with the ids of backups");
+    }
+    ids.forEach(Choice::requireId);
+    return store.with(this::delete);
+  }
+
+  private int delete(BackupStore backups) throws IOException {
+    Set<String> chosen = chosen(backups.list());
+    PrintWriter out = spec.commandLine().getOut();
+    if (dryRun) {
+      chosen.forEach(id -> out.println("would delete backup " + id));
+    } else if (yes || chosen.isEmpty() || confirmed(chosen)) {
+      long freedBytes = backups.delete(chosen);
+      chosen.forEach(id -> out.println("deleted backup " + id));
+      out.println("freed " + Sizes.print(freedBytes));
+    } else {
+      throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
+    }
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  private boolean confirmed(Set<String> chosen) throws IOException {
+    return Confirmation.ask(
+        spec,
+        "deleting a backup",
+        chosen.iterator().next(),
+        "This deletes %s for good.%s"
+            .formatted(String.join(", ", chosen), chosen.size() > 1 ? " Use the first name." : ""));
+  }
+
+  private Set<String> chosen(BackupStore.Listing listing) {
+    if (keep != null) {
+      List<BackupManifest> all = choice.ofOneCluster(listing);
+      List<BackupManifest> old = all.subList(0, Math.max(0, all.size() - keep));
+      return new LinkedHashSet<>(old.stream().map(BackupManifest::id).toList());
+    }
+    for (String id : ids) {
+      if (!listing.damaged().containsKey(id)
+          && choice.all(listing).stream().noneMatch(backup -> backup.id().equals(id))) {
+        throw Choice.unknown(id);
+      }
+    }
+    return new LinkedHashSet<>(ids);
+  }
+}

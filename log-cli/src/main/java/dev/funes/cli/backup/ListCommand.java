@@ -1,0 +1,85 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.JsonOut;
+import dev.funes.cli.console.Table;
+import dev.funes.cli.format.Sizes;
+import dev.funes.cli.format.Times;
+import dev.funes.store.StoreException;
+import dev.funes.store.backup.BackupManifest;
+import dev.funes.store.backup.BackupStore;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "list",
+    aliases = "ls",
+    description = "List the complete backups in an object store, oldest first.",
+    footer = {
+      "%nExamples:",
+      "  funes backup list --config cluster.yaml",
+      "  funes backup list --store s3://backups/funes --region eu-west-1"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class ListCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private StoreOptions store;
+  @Mixin private Choice choice;
+  @Mixin private FormatOption format;
+
+  @Override
+  public Integer call() {
+    return store.with(this::list);
+  }
+
+  private int list(BackupStore backups) throws StoreException {
+    BackupStore.Listing listing = backups.list();
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format.value()) {
+      case JSON -> choice.all(listing).forEach(backup -> json(backup, out));
+      case TABLE -> table(choice.all(listing)).print(out);
+    }
+    if (!listing.damaged().isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "these backups have damaged manifests: " + String.join(", ", listing.damaged().keySet()));
+    }
+    return ExitCode.OK;
+  }
+
+  private static Table table(List<BackupManifest> backups) {
+    Table table = new Table("BACKUP", "CLUSTER", "TIME", "TOPICS", "SIZE", "UPLOADED");
+    for (BackupManifest backup : backups) {
+      table.row(
+          backup.id(),
+          backup.cluster(),
+          Times.printTimestamp(backup.timeMillis()),
+          backup.topics(),
+          Sizes.print(backup.sizeBytes()),
+          Sizes.print(backup.uploadedBytes()));
+    }
+    return table;
+  }
+
+  private static void json(BackupManifest backup, PrintWriter out) {
+    JsonOut.print(
+        out,
+        json -> {
+          json.writeStringField("id", backup.id());
+          json.writeStringField("cluster", backup.cluster());
+          json.writeNumberField("timeMillis", backup.timeMillis());
+          json.writeNumberField("featureLevel", backup.featureLevel());
+          json.writeNumberField("topics", backup.topics());
+          json.writeNumberField("partitions", backup.partitions());
+          json.writeNumberField("sizeBytes", backup.sizeBytes());
+          json.writeNumberField("uploadedBytes", backup.uploadedBytes());
+        });
+  }
+}

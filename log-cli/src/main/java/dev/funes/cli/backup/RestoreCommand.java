@@ -1,0 +1,151 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.format.Sizes;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.replication.backup.RestorePlan;
+import dev.funes.server.NodeConfig;
+import dev.funes.server.NodeRestore;
+import dev.funes.store.backup.BackupManifest;
+import dev.funes.store.backup.BackupStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code funes restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Fill the data directories of a new cluster from a backup.",
+      "Restore every node from the same backup and configuration file, and then start the nodes."
+          + " The backup is verified before anything is written. If the command is interrupted,"
+          + " running it again continues the restore."
+    },
+    footer = {
+      "%nExamples:",
+      "  funes restore 20260131-235900-3fa9 --config new.yaml --node 1",
+      "  funes restore latest --config new.yaml --all-nodes --store /mnt/funes"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+public final class RestoreCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(paramLabel = "BACKUP", description = "The id of a backup, or latest.")
+  private String id;
+
+  @Option(names = "--node", paramLabel = "ID", description = "The node of --config to restore.")
+  private @Nullable Integer node;
+
+  @Option(
+      names = "--all-nodes",
+      description = "Restore every node of --config, with all data directories on this host.")
+  private boolean allNodes;
+
+  @Option(
+      names = "--label",
+      paramLabel = "TEXT",
+      defaultValue = "",
+      description =
+          "Distinguishes a repeated restore of a backup with tiered storage. Give every node the"
+              + " same label.")
+  private String label;
+
+  @Option(
+      names = "--no-verify",
+      description =
+          "Do not read the whole backup first, because 'funes backup verify' just has. What is"
+              + " restored is still checked.")
+  private boolean noVerify;
+
+  @Mixin private StoreOptions store;
+  @Mixin private Choice choice;
+
+  @Override
+  public Integer call() {
+    if (!store.hasConfig()) {
+      throw StoreOptions.usage("--config must name the configuration file of the new cluster");
+    }
+    if (allNodes == (node != null)) {
+      throw StoreOptions.usage("give either --node or --all-nodes");
+    }
+    return store.with(this::restore);
+  }
+
+  private int restore(BackupStore backups) throws IOException {
+    List<NodeConfig> configs = configs();
+    BackupManifest backup = choice.one(backups, resumedId(configs));
+    if (backup.featureLevel() > FeatureLevel.SUPPORTED) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "backup %s has feature level %s, but this version of Funes supports only levels up to %s"
+              .formatted(backup.id(), backup.featureLevel(), FeatureLevel.SUPPORTED));
+    }
+    RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
+    List<NodeRestore> nodes = new ArrayList<>();
+    boolean begun = false;
+    for (NodeConfig config : configs) {
+      nodes.add(new NodeRestore(config, backup, plan, label));
+      begun |= nodes.getLast().check() != NodeRestore.Stage.EMPTY;
+    }
+    if (!begun && !noVerify) {
+      VerifyCommand.requireIntact(backups, backup, spec.commandLine().getErr());
+    }
+    for (NodeRestore each : nodes) {
+      restore(each, backup.id());
+    }
+    return ExitCode.OK;
+  }
+
+  private void restore(NodeRestore target, String backupId) throws IOException {
+    NodeRestore.Stage stage = target.check();
+    String name = "node " + target.config().self();
+    PrintWriter out = spec.commandLine().getOut();
+    if (stage == NodeRestore.Stage.RESTORED) {
+      out.println(name + " was already restored from backup " + backupId);
+    } else {
+      String activity = (stage == NodeRestore.Stage.EMPTY ? "restoring " : "resuming ") + name;
+      long sizeBytes = target.sizeBytes();
+      try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), activity)) {
+        target.run(bytes -> progress.add(bytes, sizeBytes));
+      }
+      out.println(
+          "restored %s from backup %s: %s in %s"
+              .formatted(name, backupId, Sizes.print(sizeBytes), target.config().data()));
+    }
+    out.flush();
+  }
+
+  /** A newer backup may have become the latest since the restore began. */
+  private String resumedId(List<NodeConfig> configs) throws IOException {
+    for (NodeConfig config : configs) {
+      String begun = id.equals(Choice.LATEST) ? NodeRestore.backupOf(config) : null;
+      if (begun != null) {
+        return begun;
+      }
+    }
+    return id;
+  }
+
+  private List<NodeConfig> configs() {
+    List<NodeConfig> chosen =
+        store.nodes().stream().filter(each -> node == null || each.self().value() == node).toList();
+    if (chosen.isEmpty()) {
+      throw StoreOptions.usage("--config has no node " + node);
+    }
+    if (chosen.stream().map(each -> each.data().normalize()).distinct().count() < chosen.size()) {
+      throw StoreOptions.usage(
+          "--all-nodes needs a different 'data' for each node; use --node on each host");
+    }
+    return chosen;
+  }
+}

@@ -1,0 +1,139 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.server.NodeConfig;
+import dev.funes.server.StartException;
+import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreException;
+import dev.funes.store.StoreSettings;
+import dev.funes.store.StoreSettings.S3;
+import dev.funes.store.backup.BackupLock;
+import dev.funes.store.backup.BackupStore;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name an object store, for the commands that need no cluster. */
+final class StoreOptions {
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "A cluster configuration file. Its object-store is used unless --store is given.")
+  private @Nullable Path config;
+
+  @Option(
+      names = "--store",
+      paramLabel = "DIR|URL",
+      description =
+          "The directory, or s3://BUCKET/PREFIX, that holds the backups. Credentials come from"
+              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+  private @Nullable String store;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description = "The S3-compatible server of --store. Default: Amazon S3.")
+  private @Nullable String endpoint;
+
+  @Option(
+      names = "--region",
+      paramLabel = "REGION",
+      description = "The region of --store. Default: " + S3.REGION_DEFAULT + ".")
+  private @Nullable String region;
+
+  /** The work of a command, which returns its exit code. */
+  @FunctionalInterface
+  interface Work {
+    int run(BackupStore backups) throws IOException;
+  }
+
+  /** Opens the store, runs the work, and turns its failures into exit codes. */
+  int with(Work work) {
+    try (ObjectStore opened = settings().open()) {
+      return work.run(new BackupStore(opened));
+    } catch (BackupLock.BusyException e) {
+      throw failure(ExitCode.CONFLICT, e);
+    } catch (StoreException e) {
+      throw failure(
+          e.kind() == StoreException.Kind.UNAVAILABLE ? ExitCode.UNREACHABLE : ExitCode.FAILED, e);
+    } catch (StartException e) {
+      throw failure(ExitCode.FAILED, e);
+    } catch (IOException e) {
+      String message = e.getClass() == IOException.class ? e.getMessage() : e.toString();
+      throw new CommandFailure(ExitCode.FAILED, String.valueOf(message), null, e);
+    }
+  }
+
+  /** Returns the nodes of {@code --config}; none without that option. */
+  List<NodeConfig> nodes() {
+    if (config != null && !Files.exists(config)) {
+      throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + config);
+    }
+    return config == null ? List.of() : NodeConfig.loadAll(config, false);
+  }
+
+  boolean hasConfig() {
+    return config != null;
+  }
+
+  private StoreSettings settings() {
+    if (store != null && store.contains("://")) {
+      return s3(store);
+    }
+    if (endpoint != null || region != null) {
+      throw usage("--endpoint and --region require --store s3://BUCKET");
+    }
+    if (store != null) {
+      if (store.isEmpty() || !Files.isDirectory(Path.of(store))) {
+        throw new CommandFailure(ExitCode.NOT_FOUND, "--store: no such directory: " + store);
+      }
+      return new StoreSettings.Directory(Path.of(store));
+    }
+    if (config == null) {
+      throw usage("name the object store with --config FILE or --store DIR|URL");
+    }
+    StoreSettings configured = nodes().getFirst().objectStore();
+    if (configured == null) {
+      throw usage(config + " has no 'object-store'; name the store with --store");
+    }
+    return configured;
+  }
+
+  private StoreSettings s3(String url) {
+    StoreSettings.Location location = parse("--store", url, S3::parseUrl);
+    URI server = endpoint == null ? null : parse("--endpoint", endpoint, S3::parseEndpoint);
+    return new S3(
+        location.bucket(),
+        location.prefix(),
+        server,
+        parse("--region", Objects.requireNonNullElse(region, S3.REGION_DEFAULT), S3::parseRegion),
+        server != null,
+        null,
+        null,
+        S3.TIMEOUT_MILLIS_DEFAULT);
+  }
+
+  private static <T> T parse(String option, String text, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw usage(option + " " + e.getMessage());
+    }
+  }
+
+  static CommandFailure usage(String message) {
+    return new CommandFailure(ExitCode.USAGE, message);
+  }
+
+  private static CommandFailure failure(int exitCode, Exception e) {
+    return new CommandFailure(exitCode, String.valueOf(e.getMessage()), null, e);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.funes.replication.metadata;
+
+import dev.funes.cluster.ClusterMembers;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.Topic;
+import dev.funes.raft.TermIndexed;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/** The metadata in a backup. Immutable. */
+public final class MetadataBackup {
+  /** Its name in the backup. */
+  public static final String FILE = MetadataSnapshot.FILE;
+
+  /**
+   * The source went on allocating producer ids after the backup, and those producers may connect to
+   * the restored cluster. If it allocated their ids again, it would drop records as duplicates.
+   */
+  private static final long PRODUCER_IDS_SKIPPED = 1L << 28;
+
+  private final MetadataSnapshot snapshot;
+  private final Placement placement;
+
+  /** The snapshot must have a placement. */
+  MetadataBackup(MetadataSnapshot snapshot) {
+    Placement stored = snapshot.placement();
+    if (stored == null) {
+      throw new IllegalStateException("the placement of the cluster is not stored yet");
+    }
+    this.snapshot = snapshot;
+    this.placement = stored;
+  }
+
+  public static MetadataBackup decode(byte[] bytes) throws IOException {
+    return new MetadataBackup(MetadataSnapshot.decode(bytes, Path.of(FILE)));
+  }
+
+  public byte[] encode() {
+    ByteBuffer encoded = snapshot.encode();
+    byte[] bytes = new byte[encoded.remaining()];
+    encoded.get(bytes);
+    return bytes;
+  }
+
+  /** Returns the same metadata for a new cluster, whose file may give any number of Raft groups. */
+  public MetadataBackup placedOn(Placement configured) {
+    Placement next =
+        new Placement(
+                configured.clusterId(),
+                configured.nodes(),
+                configured.replicationFactor(),
+                placement.readyRaftGroupCount())
+            .withPartitions(placement.partitions());
+    return new MetadataBackup(
+        new MetadataSnapshot(
+            snapshot.at(),
+            snapshot.timeMillis(),
+            snapshot.viewVersion() + 1,
+            snapshot.lastTopicId(),
+            snapshot.nextProducerId() + PRODUCER_IDS_SKIPPED,
+            snapshot.topics(),
+            next,
+            ClusterMembers.NONE.withFounded(),
+            snapshot.featureLevel(),
+            snapshot.security(),
+            snapshot.producerOwners(),
+            snapshot.catalog()));
+  }
+
+  /** Writes the snapshot as a copied one, which needs no Raft log before it. */
+  public void write(Path directory) throws IOException {
+    snapshot.write(directory);
+    new MetadataCopy(directory).markCopied(snapshot.at());
+  }
+
+  public TermIndexed at() {
+    return snapshot.at();
+  }
+
+  public Placement placement() {
+    return placement;
+  }
+
+  /** Without a Raft group that is being founded, which has no data yet. */
+public int dataRaftGroupCount() {
+    return placement.readyRaftGroupCount();
+  }
+
+  public int featureLevel() {
+    return snapshot.featureLevel();
+  }
+
+  public int topicCount() {
+    return snapshot.topics().size();
+  }
+
+  public int partitionCount() {
+    return snapshot.topics().stream().mapToInt(Topic::partitionCount).sum();
+  }
+}

@@ -1,0 +1,191 @@
+package dev.funes.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.cluster.Placement;
+import dev.funes.replication.backup.RestorePlan;
+import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreSettings;
+import dev.funes.store.backup.BackupManifest;
+import dev.funes.store.backup.Chunks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills the directories of one node of a new cluster from a backup. Methods throw {@link
+ * StartException} if the node must not be restored. One thread.
+ */
+public final class NodeRestore {
+  /** How far the directory is. */
+  public enum Stage {
+    EMPTY,
+    INTERRUPTED,
+    RESTORED
+  }
+
+  private final NodeConfig config;
+  private final RestorePlan plan;
+  private final String backupId;
+  private final long fingerprint;
+
+  /**
+   * Prepares the restore without writing anything.
+   *
+   * @param label distinguishes restores that are otherwise alike; the same on every node
+   */
+  public NodeRestore(NodeConfig config, BackupManifest backup, RestorePlan plan, String label) {
+    this.config = config;
+    this.plan = plan;
+    this.backupId = backup.id();
+    Placement placement = plan.placement();
+    StringBuilder text = new StringBuilder(backupId + " " + placement.clusterId() + " " + label);
+    text.append('\n').append(placement.replicationFactor());
+    for (var node : placement.nodes()) {
+      text.append(
+          " %s %s %s %s"
+              .formatted(node.id(), node.clientAddress(), node.raftAddress(), node.zone()));
+    }
+    this.fingerprint =
+        HexFormat.fromHexDigitsToLong(Chunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
+  }
+
+  /** Returns the backup that a data directory is being filled from, or was; otherwise null. */
+  public static @Nullable String backupOf(NodeConfig config) throws IOException {
+    RestoreMark mark = RestoreMark.read(config.data());
+    return mark == null ? null : mark.backupId();
+  }
+
+  public NodeConfig config() {
+    return config;
+  }
+
+  public long sizeBytes() {
+    return plan.sizeBytes(config.self());
+  }
+
+  /** Checks the configuration and the directories, and writes nothing. */
+  public Stage check() throws IOException {
+    checkConfig();
+    RestoreMark mark = RestoreMark.read(config.data());
+    if (mark == null) {
+      requireEmpty();
+    } else if (mark.fingerprint() != fingerprint) {
+      throw new StartException(
+          "%s: holds a restore of backup %s that differs in its backup, nodes or --label; use an empty directory"
+              .formatted(config.data(), mark.backupId()));
+    } else if (mark.finished()) {
+      return Stage.RESTORED;
+    }
+    try (ObjectStore tier = openTier()) {
+      requireUnclaimed(tier, mark);
+    }
+    return mark == null ? Stage.EMPTY : Stage.INTERRUPTED;
+  }
+
+  /** Restores the node, or continues to. The progress receives parts of {@link #sizeBytes}. */
+  public void run(LongConsumer progress) throws IOException {
+    try (DataDirectory directory = DataDirectory.open(config.data());
+        ObjectStore tier = openTier()) {
+      if (check() == Stage.RESTORED) {
+        return;
+      }
+      directory.add(config.raftData());
+      if (config.security() != null) {
+        DataDirectory.makePrivate(config.data());
+        DataDirectory.makePrivate(config.raftData());
+      }
+      RestoreMark mark = RestoreMark.read(config.data());
+      if (mark == null) {
+        mark = RestoreMark.create(backupId, fingerprint);
+        mark.begin(config.data());
+      }
+      plan.write(
+          new RestorePlan.Target(config.self(), config.data(), config.raftData(), tier, name()),
+          progress);
+      if (tier != null) {
+        requireUnclaimed(tier, mark);
+        tier.put(claimKey(), claim(mark));
+      }
+      NodeIdentity.create(config, foundingCount(), plan.featureLevel())
+          .withDataId(mark.dataId().toString())
+          .withFeatureLevel(plan.featureLevel())
+          .write(config.data());
+      mark.finish(config.data());
+    }
+  }
+
+  private void checkConfig() {
+    if (config.join()) {
+      throw new StartException("'join' must not be set, because a restore creates a new cluster");
+    }
+    if (config.raftGroupsGiven() && config.placement().dataRaftGroupCount() != foundingCount()) {
+      throw new StartException(
+          "the cluster of the backup was founded with %d raft groups, but 'raft-groups' is %d; remove the setting"
+              .formatted(foundingCount(), config.placement().dataRaftGroupCount()));
+    }
+    if (plan.hasTier() && config.objectStore() == null) {
+      throw new StartException(
+          "the backup has records in tiered storage, so the configuration must set 'object-store'");
+    }
+  }
+
+  private void requireEmpty() throws IOException {
+    Path data = config.data();
+    if (!StartupCheck.isNew(data) || Files.exists(data.resolve("groups"))) {
+      throw new StartException(
+          data + ": holds the data of a node; a restore needs a new directory");
+    }
+    if (RaftData.hasLogs(config.raftData())) {
+      throw new StartException(
+          config.raftData() + ": holds Raft logs; a restore needs a new directory");
+    }
+    Path existing = data;
+    while (!Files.exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    long free = Files.getFileStore(existing).getUsableSpace();
+    if (free < plan.diskBytes(config.self())) {
+      throw new StartException(
+          "%s: the restore needs %d bytes, but %d are free"
+              .formatted(data, plan.diskBytes(config.self()), free));
+    }
+  }
+
+  /** Two restores with one fingerprint would share a namespace, and delete each other's objects. */
+  private void requireUnclaimed(@Nullable ObjectStore tier, @Nullable RestoreMark mark)
+      throws IOException {
+    if (tier != null
+        && tier.stat(claimKey()).isPresent()
+        && (mark == null || !Arrays.equals(tier.get(claimKey()), claim(mark)))) {
+      throw new StartException(
+          "node %s was already restored from this backup into the same object store, and two clusters must not share their tiered segments; restore every node with a new --label"
+              .formatted(config.self()));
+    }
+  }
+
+  private @Nullable ObjectStore openTier() {
+    StoreSettings settings = config.objectStore();
+    return plan.hasTier() && settings != null ? settings.open() : null;
+  }
+
+  private int foundingCount() {
+    return plan.placement().hashedRaftGroups().size();
+  }
+
+  private String name() {
+    return "restored-" + HexFormat.of().toHexDigits(fingerprint);
+  }
+
+  private String claimKey() {
+    return "restores/" + name() + "-node-" + config.self();
+  }
+
+  private static byte[] claim(RestoreMark mark) {
+    return mark.dataId().toString().getBytes(UTF_8);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.funes.server;
+
+import dev.funes.replication.disk.Disk;
+import dev.funes.server.grpc.peer.FirstContact.Known;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records that a data directory comes from a backup: the file {@code restoring}, which is renamed
+ * to {@code restored} when everything else is durable.
+ *
+ * @param dataId the id of the directory. Its upper half is the fingerprint of the restore, so nodes
+ *     can tell whether they were restored alike
+ */
+record RestoreMark(String backupId, UUID dataId, boolean finished) {
+  private static final String UNFINISHED = "restoring";
+  private static final String FINISHED = "restored";
+
+  static RestoreMark create(String backupId, long fingerprint) {
+    return new RestoreMark(
+        backupId, new UUID(fingerprint, UUID.randomUUID().getLeastSignificantBits()), false);
+  }
+
+  static @Nullable RestoreMark read(Path data) throws IOException {
+    boolean finished = !Files.exists(data.resolve(UNFINISHED));
+    Path file = data.resolve(finished ? FINISHED : UNFINISHED);
+    if (!Files.isRegularFile(file)) {
+      return null;
+    }
+    String[] words = Files.readString(file).strip().split(" ", 2);
+    try {
+      return new RestoreMark(words[0], UUID.fromString(words[words.length - 1]), finished);
+    } catch (IllegalArgumentException e) {
+      throw new StartException(file + ": is corrupt", e);
+    }
+  }
+
+  static void requireNoneUnfinished(Path data) {
+    if (Files.exists(data.resolve(UNFINISHED))) {
+      throw new StartException(
+          data + ": a restore was interrupted; run the same 'funes restore' again to finish it");
+    }
+  }
+
+  long fingerprint() {
+    return dataId.getMostSignificantBits();
+  }
+
+  void begin(Path data) throws IOException {
+    Path temporary = data.resolve(UNFINISHED + ".tmp");
+    Files.writeString(temporary, backupId + " " + dataId + "\n");
+    try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+      Disk.force(channel, temporary);
+    }
+    Disk.move(temporary, data.resolve(UNFINISHED));
+  }
+
+  void finish(Path data) throws IOException {
+    Disk.move(data.resolve(UNFINISHED), data.resolve(FINISHED));
+  }
+
+  /** Rejects the first start if another node's cluster does not come from the same restore. */
+  void requireSameRestore(NodeConfig config, Known known) {
+    int self = config.self().value();
+    if (!known.dataIds().getOrDefault(self, "").isEmpty()) {
+      throw new StartException(
+          "node %d was restored from a backup, but the running cluster already knows it with other data; a backup cannot repair one node, so use 'funes cluster replace-node %d ...'"
+              .formatted(self, self));
+    }
+    String own = HexFormat.of().toHexDigits(fingerprint());
+    for (int node : config.placement().nodes().stream().map(each -> each.id().value()).toList()) {
+      String other = known.dataIds().getOrDefault(node, "").replace("-", "");
+      if (!other.isEmpty() && !other.startsWith(own)) {
+        throw new StartException(
+            "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration and --label"
+                .formatted(self, backupId, node));
+      }
+    }
+  }
+}

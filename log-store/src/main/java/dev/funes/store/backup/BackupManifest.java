@@ -1,0 +1,45 @@
+package dev.funes.store.backup;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * A complete backup.
+ *
+ * @param timeMillis the instant that the backup shows
+ * @param sizeBytes the size of all files
+ * @param uploadedBytes what the store did not have before
+ * @param parts by Raft group, starting with the metadata: the file that lists the group's files
+ */
+public record BackupManifest(
+    String id,
+    String cluster,
+    long timeMillis,
+    int featureLevel,
+    int topics,
+    int partitions,
+    long sizeBytes,
+    long uploadedBytes,
+    List<BackupFile> parts) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+  public BackupManifest {
+    parts = List.copyOf(parts);
+  }
+
+  /** Returns an id such as {@code 20261226-191500-3fa9}. */
+  public static String newId(long nowMillis) {
+    return "%s-%04x"
+        .formatted(
+            TIME.format(Instant.ofEpochMilli(nowMillis)),
+            ThreadLocalRandom.current().nextInt(1 << 16));
+  }
+
+  public static boolean isId(String text) {
+    return text.matches("[0-9]{8}-[0-9]{6}-[0-9a-f]{4}");
+  }
+}
