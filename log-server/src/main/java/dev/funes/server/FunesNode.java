@@ -146,7 +146,8 @@ public final class FunesNode implements AutoCloseable {
                   new GrpcPeerNetwork(replica, dialer),
                   InstantSource.system(),
                   identity.initialFeatureLevel(),
-                  config.initialRebalanceDelayMillis(), config.objectStore()));
+                  config.initialRebalanceDelayMillis(),
+                  config.objectStore()));
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(
           List.of(replica, dialer, config.apiAddresses(), config.limits(), config.autoCreation()));

@@ -1,7 +1,5 @@
 package dev.funes.broker.node;
 
-import dev.funes.store.StoreSettings;
-import dev.funes.broker.backup.Backups;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.ListenerAddress;
@@ -17,6 +15,7 @@ import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.activity.QueueMeters;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
+import dev.funes.broker.backup.Backups;
 import dev.funes.broker.catalog.CatalogOperations;
 import dev.funes.broker.classic.ClassicOperations;
 import dev.funes.broker.cluster.ClusterAdmin;
@@ -47,6 +46,7 @@ import dev.funes.broker.traffic.Traffic;
 import dev.funes.broker.transaction.TransactionCoordinator;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
+import dev.funes.store.StoreSettings;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -86,7 +86,7 @@ public final class BrokerParts {
   final OffsetApi offsets;
   final ClusterAdmin cluster;
   final Backups backups;
-final NodeReports reports;
+  final NodeReports reports;
   final SecurityApi securityAdmin;
   final NodeMetrics metrics;
   final ClusterActivity activity;
@@ -109,7 +109,8 @@ final NodeReports reports;
       PeerNetwork network,
       InstantSource clock,
       int initialFeatureLevel,
-      long initialRebalanceDelayMillis, @Nullable StoreSettings objectStore) {
+      long initialRebalanceDelayMillis,
+      @Nullable StoreSettings objectStore) {
     this.replica = replica;
     this.limits = limits;
     this.security = security;
@@ -192,7 +193,7 @@ final NodeReports reports;
             new SecurityAdmin(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
-this.reports = new NodeReports(routing, peers, addresses, threads.requests());
+    this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
     this.monitored =
         new MonitoredNode(
@@ -248,7 +249,8 @@ this.reports = new NodeReports(routing, peers, addresses, threads.requests());
   void close() {
     queueEngine.close();
     queues.close();
-    transactions.close(); backups.close();
+    transactions.close();
+    backups.close();
     catalog.close();
     activity.close();
     metrics.close();

@@ -1,11 +1,11 @@
 package dev.funes.broker.node;
 
-import dev.funes.broker.BackupPeerApi;
-import dev.funes.broker.BackupApi;
 import dev.funes.broker.ActivityApi;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BackupApi;
+import dev.funes.broker.BackupPeerApi;
 import dev.funes.broker.Broker;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
@@ -72,7 +72,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   public void start(List<Object> components, String dataId, FatalHandler fatal) throws IOException {
     parts.openAuditLog();
     parts.backups.startTasks(parts.threads.timer());
-ListenerContext context =
+    ListenerContext context =
         new ListenerContext(
             this, parts.threads.requests(), parts.threads.timer(), parts.clock, components);
     for (NodeService service : NodeService.installed()) {
@@ -192,11 +192,17 @@ ListenerContext context =
     return parts.access.protect(parts.cluster);
   }
 
-  @Override public BackupApi backups() { return parts.access.protect(parts.backups); }
+  @Override
+  public BackupApi backups() {
+    return parts.access.protect(parts.backups);
+  }
 
-@Override public BackupPeerApi backupPeers() { return parts.backups; }
+  @Override
+  public BackupPeerApi backupPeers() {
+    return parts.backups;
+  }
 
-@Override
+  @Override
   public SecurityApi security() {
     return parts.securityAdmin;
   }

@@ -83,7 +83,7 @@ public final class MetadataBackup {
   }
 
   /** Without a Raft group that is being founded, which has no data yet. */
-public int dataRaftGroupCount() {
+  public int dataRaftGroupCount() {
     return placement.readyRaftGroupCount();
   }
 
