@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.replication.node.Replica;
-import dev.funes.state.GroupOffset;
-import dev.funes.state.CommittedOffset;
-import dev.funes.replication.command.Outcome;
-import dev.funes.replication.command.GroupCommand.StoreOffsets;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -20,9 +15,15 @@ import dev.funes.client.TransactionalProducer;
 import dev.funes.cluster.Topic;
 import dev.funes.io.Directories;
 import dev.funes.log.PartitionLog;
+import dev.funes.replication.backup.GroupCapture;
+import dev.funes.replication.command.GroupCommand.StoreOffsets;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.node.Replica;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.state.CommittedOffset;
+import dev.funes.state.GroupOffset;
 import dev.funes.store.StoreSettings;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
@@ -108,7 +109,9 @@ class BackupCommandsTest {
     source("offsets commit shipping orders/0=2");
     source("offsets bookmark shipping noon");
     source("offsets commit shipping orders/0=3");
-    await().atMost(WAIT).until(() -> SOURCE.nodes().stream().anyMatch(node -> commitBeyondEnd(node.replica())));
+    await()
+        .atMost(WAIT)
+        .until(() -> SOURCE.nodes().stream().anyMatch(node -> commitBeyondEnd(node.replica())));
     source("queue create jobs");
     source("produce jobs one two three");
     source("queue consume jobs -n 1");
@@ -129,12 +132,17 @@ class BackupCommandsTest {
   }
 
   /** The command line rejects such an offset. Succeeds on the leader. */
-private static boolean commitBeyondEnd(Replica replica) {
-Topic orders = replica.view().topic("orders");
-var offset = new GroupOffset(orders.topicId(), 0, new CommittedOffset(99, -1, "", 0));
-return replica.dataGroup(replica.placement().raftGroupOfConsumerGroup("ahead")).propose(new StoreOffsets("ahead", List.of(offset))).join() instanceof Outcome.Done; }
+  private static boolean commitBeyondEnd(Replica replica) {
+    Topic orders = replica.view().topic("orders");
+    var offset = new GroupOffset(orders.topicId(), 0, new CommittedOffset(99, -1, "", 0));
+    return replica
+            .dataGroup(replica.placement().raftGroupOfConsumerGroup("ahead"))
+            .propose(new StoreOffsets("ahead", List.of(offset)))
+            .join()
+        instanceof Outcome.Done;
+  }
 
-private static boolean isOffloaded(PartitionLog log) {
+  private static boolean isOffloaded(PartitionLog log) {
     return log.checkpoint().logStartOffset() == 2;
   }
 
@@ -239,6 +247,28 @@ private static boolean isOffloaded(PartitionLog log) {
     Directories.deleteTree(directory.resolve("node-1"));
     offline(restore).failedWith(ExitCode.FAILED, "restore every node with a new --label");
     offline(restore + " --label other").succeeded();
+  }
+
+  @Test
+  void aCaptureIsConfirmedOnlyIfNoCommandFollowedIt() {
+    for (boolean changed : List.of(false, true)) {
+      await()
+          .atMost(WAIT)
+          .pollDelay(Duration.ZERO)
+          .ignoreExceptions()
+          .untilAsserted(() -> assertThat(isConfirmed(changed)).isEqualTo(!changed));
+    }
+  }
+
+  private boolean isConfirmed(boolean changed) throws Exception {
+    var id = SOURCE.node(1).replica().placement().raftGroupOfConsumerGroup("ahead");
+    Replica leader = SOURCE.node(SOURCE.node(1).replica().leader(id).value()).replica();
+    try (var capture = new GroupCapture(leader.dataGroup(id), directory.resolve("capture"))) {
+      capture.take();
+      capture.resume();
+      assertThat(!changed || commitBeyondEnd(leader)).isTrue();
+      return capture.confirm().join();
+    }
   }
 
   @Test
