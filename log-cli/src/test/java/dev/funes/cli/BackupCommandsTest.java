@@ -287,7 +287,8 @@ class BackupCommandsTest {
         .doesNotContain(backup.id());
 
     Path config = newCluster();
-    Files.createDirectories(directory.resolve("node-2/groups"));
+    offline("restore latest --node 1 --config " + config + store).failedWith(ExitCode.USAGE, backup.id());
+Files.createDirectories(directory.resolve("node-2/groups"));
     offline("restore latest --all-nodes --config " + config + store)
         .failedWith(ExitCode.FAILED, "holds the data of a node");
     assertThat(directory.resolve("node-1")).doesNotExist();

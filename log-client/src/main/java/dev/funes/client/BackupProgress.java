@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** The progress of a backup at one moment. Immutable. */
 public final class BackupProgress {
   private final BackupStatus status;
+private final boolean joined;
 
-  BackupProgress(BackupStatus status) {
+  BackupProgress(BackupStatus status, boolean joined) { this.joined = joined;
     this.status = status;
   }
 
@@ -18,7 +19,10 @@ public final class BackupProgress {
     return status.getId();
   }
 
-  /** Returns true until the backup is complete or has failed. */
+  /** Returns true if {@link Admin#startBackup} found this backup running instead of starting it. */
+public boolean wasAlreadyRunning() { return joined; }
+
+/** Returns true until the backup is complete or has failed. */
   public boolean isRunning() {
     return status.getState() == BackupState.BACKUP_STATE_RUNNING;
   }

@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.StartBackupResponse;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddRaftGroupsRequest;
 import dev.funes.proto.v1.BackupServiceGrpc;
@@ -115,15 +116,13 @@ final class ClusterCalls {
   }
 
   BackupProgress startBackup(boolean full, long bytesPerSecond) {
-    return new BackupProgress(
-        calls
+    StartBackupResponse response = calls
             .call(
                 BackupServiceGrpc.getStartBackupMethod(),
                 StartBackupRequest.newBuilder()
                     .setFull(full)
                     .setBytesPerSecond(bytesPerSecond)
-                    .build())
-            .getBackup());
+                    .build()); return new BackupProgress(response.getBackup(), !response.getStarted());
   }
 
   BackupProgress describeBackup(String id) {
@@ -132,7 +131,7 @@ final class ClusterCalls {
             .call(
                 BackupServiceGrpc.getDescribeBackupMethod(),
                 DescribeBackupRequest.newBuilder().setId(id).build())
-            .getBackup());
+            .getBackup(), false);
   }
 
   static List<ClusterMember> members(DescribeClusterResponse response) {

@@ -1,5 +1,6 @@
 package dev.funes.broker.backup;
 
+import java.util.concurrent.locks.Lock;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.replication.backup.GroupCapture;
@@ -25,9 +26,10 @@ final class LocalPart {
    * What the parts of a node share.
    *
    * @param uploads limits the uploads that run at once, and with them the chunks on the heap
+ * @param listing is held while a captured state is open, which takes native memory
    */
   record Shared(
-      NodeStore store, Executor threads, Semaphore uploads, UploadRate rate, BackupMeters meters) {}
+      NodeStore store, Executor threads, Semaphore uploads, Lock listing, UploadRate rate, BackupMeters meters) {}
 
   private final GroupCapture capture;
   private final Shared shared;
@@ -76,7 +78,7 @@ final class LocalPart {
   private void run(RunBackupStepRequest request) {
     try {
       ObjectStore store = shared.store().get();
-      GroupUpload upload = new GroupUpload(capture, store);
+      GroupUpload upload = listFiles(store);
       synchronized (this) {
         progress.setTotalBytes(upload.sizeBytes());
       }
@@ -108,7 +110,9 @@ final class LocalPart {
     }
   }
 
-  private void advance(long doneBytes, long uploadedBytes, long bytesPerSecond) throws IOException {
+  private GroupUpload listFiles(ObjectStore store) throws IOException { shared.listing().lock(); try { return new GroupUpload(capture, store); } finally { shared.listing().unlock(); } }
+
+private void advance(long doneBytes, long uploadedBytes, long bytesPerSecond) throws IOException {
     shared.meters().uploaded(uploadedBytes);
     synchronized (this) {
       progress.setDoneBytes(progress.getDoneBytes() + doneBytes);

@@ -86,13 +86,9 @@ final class DeleteCommand implements Callable<Integer> {
   }
 
   private boolean confirmed(Set<String> chosen) throws IOException {
-    return Confirmation.ask(
-        spec,
-        "deleting a backup",
-        chosen.iterator().next(),
-        "This deletes %s for good.%s"
-            .formatted(String.join(", ", chosen), chosen.size() > 1 ? " Use the first name." : ""));
-  }
+    String first = chosen.iterator().next();
+String more = chosen.size() > 1 ? " and " + (chosen.size() - 1) + " more" : "";
+return Confirmation.ask(spec, "deleting a backup", first, "This deletes backup " + first + more + ", and cannot be undone."); }
 
   private Set<String> chosen(BackupStore.Listing listing) {
     if (keep != null) {

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "BACKUP", description = "The id of a backup, or latest.")
+  @Parameters(paramLabel = "BACKUP", description = "The id of a backup, or latest if all nodes are restored at once.")
   private String id;
 
   @Option(names = "--node", paramLabel = "ID", description = "The node of --config to restore.")
@@ -90,7 +90,10 @@ public final class RestoreCommand implements Callable<Integer> {
           "backup %s has feature level %s, but this version of Funes supports only levels up to %s"
               .formatted(backup.id(), backup.featureLevel(), FeatureLevel.SUPPORTED));
     }
-    RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
+    if (id.equals(Choice.LATEST) && configs.size() < store.nodes().size()) {
+// A backup that completes between two nodes would give them different data.
+throw StoreOptions.usage("every node must get the same backup, so name it by its id; the latest is " + backup.id()); }
+RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
     List<NodeRestore> nodes = new ArrayList<>();
     boolean begun = false;
     for (NodeConfig config : configs) {

@@ -2,6 +2,7 @@ package dev.funes.raft.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.io.Directories;
 import dev.funes.raft.TermIndexed;
@@ -37,8 +38,8 @@ public final class RestoredRaftLog {
             .setIndex(checkpoint.index())
             .setConfigurationEntry(
                 RaftConfigurationProto.newBuilder()
-                    .addAllPeers(peers(voters))
-                    .addAllListeners(peers(listeners)))
+                    .addAllPeers(peers(voters, RaftPeerRole.FOLLOWER))
+                    .addAllListeners(peers(listeners, RaftPeerRole.LISTENER)))
             .build()
             .toByteArray());
     for (Path each : List.of(current, directory.path(), directory.path().resolveSibling(""))) {
@@ -46,8 +47,8 @@ public final class RestoredRaftLog {
     }
   }
 
-  private static List<RaftPeerProto> peers(List<NodeEndpoint> nodes) {
-    return nodes.stream().map(node -> RatisIds.peer(node).getRaftPeerProto()).toList();
+  private static List<RaftPeerProto> peers(List<NodeEndpoint> nodes, RaftPeerRole role) {
+    return nodes.stream().map(node -> RatisIds.peer(node).getRaftPeerProto().toBuilder().setStartupRole(role).build()).toList();
   }
 
   /** The stream adds the checksum, and fsyncs. */
