@@ -119,7 +119,7 @@ class BackupCommandsTest {
     source("acl add alice --producer --topic orders");
     source("topic create archive --segment-bytes 1MiB --local-retention-bytes 0");
     for (int i = 0; i < 3; i++) {
-      source("produce archive " + ("" + i).repeat(600_000));
+      source("produce archive --compression none " + ("" + i).repeat(600_000));
     }
     Topic archive = SOURCE.node(1).replica().view().topic("archive");
     await()
@@ -143,7 +143,7 @@ class BackupCommandsTest {
   }
 
   private static boolean isOffloaded(PartitionLog log) {
-    return log.checkpoint().logStartOffset() == 2;
+    return log.localStartOffset() == 2;
   }
 
   /** Writes the numbers from 0 on to every partition, one number in each transaction. */
@@ -287,8 +287,9 @@ class BackupCommandsTest {
         .doesNotContain(backup.id());
 
     Path config = newCluster();
-    offline("restore latest --node 1 --config " + config + store).failedWith(ExitCode.USAGE, backup.id());
-Files.createDirectories(directory.resolve("node-2/groups"));
+    offline("restore latest --node 1 --config " + config + store)
+        .failedWith(ExitCode.USAGE, backup.id());
+    Files.createDirectories(directory.resolve("node-2/groups"));
     offline("restore latest --all-nodes --config " + config + store)
         .failedWith(ExitCode.FAILED, "holds the data of a node");
     assertThat(directory.resolve("node-1")).doesNotExist();

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** The progress of a backup at one moment. Immutable. */
 public final class BackupProgress {
   private final BackupStatus status;
-private final boolean joined;
+  private final boolean joined;
 
-  BackupProgress(BackupStatus status, boolean joined) { this.joined = joined;
+  BackupProgress(BackupStatus status, boolean joined) {
+    this.joined = joined;
     this.status = status;
   }
 
@@ -20,9 +21,11 @@ private final boolean joined;
   }
 
   /** Returns true if {@link Admin#startBackup} found this backup running instead of starting it. */
-public boolean wasAlreadyRunning() { return joined; }
+  public boolean wasAlreadyRunning() {
+    return joined;
+  }
 
-/** Returns true until the backup is complete or has failed. */
+  /** Returns true until the backup is complete or has failed. */
   public boolean isRunning() {
     return status.getState() == BackupState.BACKUP_STATE_RUNNING;
   }

@@ -1,6 +1,5 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.StartBackupResponse;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddRaftGroupsRequest;
 import dev.funes.proto.v1.BackupServiceGrpc;
@@ -15,6 +14,7 @@ import dev.funes.proto.v1.RemoveNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.StartBackupRequest;
+import dev.funes.proto.v1.StartBackupResponse;
 import dev.funes.proto.v1.StartScrubRequest;
 import dev.funes.proto.v1.StartScrubResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
@@ -116,13 +116,14 @@ final class ClusterCalls {
   }
 
   BackupProgress startBackup(boolean full, long bytesPerSecond) {
-    StartBackupResponse response = calls
-            .call(
-                BackupServiceGrpc.getStartBackupMethod(),
-                StartBackupRequest.newBuilder()
-                    .setFull(full)
-                    .setBytesPerSecond(bytesPerSecond)
-                    .build()); return new BackupProgress(response.getBackup(), !response.getStarted());
+    StartBackupResponse response =
+        calls.call(
+            BackupServiceGrpc.getStartBackupMethod(),
+            StartBackupRequest.newBuilder()
+                .setFull(full)
+                .setBytesPerSecond(bytesPerSecond)
+                .build());
+    return new BackupProgress(response.getBackup(), !response.getStarted());
   }
 
   BackupProgress describeBackup(String id) {
@@ -131,7 +132,8 @@ final class ClusterCalls {
             .call(
                 BackupServiceGrpc.getDescribeBackupMethod(),
                 DescribeBackupRequest.newBuilder().setId(id).build())
-            .getBackup(), false);
+            .getBackup(),
+        false);
   }
 
   static List<ClusterMember> members(DescribeClusterResponse response) {

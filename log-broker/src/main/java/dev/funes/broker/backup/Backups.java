@@ -2,7 +2,6 @@ package dev.funes.broker.backup;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import java.util.concurrent.locks.ReentrantLock;
 import dev.funes.broker.BackupApi;
 import dev.funes.broker.BackupPeerApi;
 import dev.funes.broker.BrokerException;
@@ -37,6 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,13 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
     NodeStore store = new NodeStore(routing.replica().self(), settings);
     BackupMeters meters = new BackupMeters(registry);
     var shared =
-        new LocalPart.Shared(store, threads, new Semaphore(UPLOADS_MAX), new ReentrantLock(), new UploadRate(), meters);
+        new LocalPart.Shared(
+            store,
+            threads,
+            new Semaphore(UPLOADS_MAX),
+            new ReentrantLock(),
+            new UploadRate(),
+            meters);
     LocalParts local = new LocalParts(routing.replica(), shared);
     this.context = new BackupRun.Context(routing, peers, local, store, meters, clock);
   }

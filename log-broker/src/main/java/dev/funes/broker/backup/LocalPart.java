@@ -1,6 +1,5 @@
 package dev.funes.broker.backup;
 
-import java.util.concurrent.locks.Lock;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
 import dev.funes.replication.backup.GroupCapture;
@@ -15,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +26,15 @@ final class LocalPart {
    * What the parts of a node share.
    *
    * @param uploads limits the uploads that run at once, and with them the chunks on the heap
- * @param listing is held while a captured state is open, which takes native memory
+   * @param listing is held while a captured state is open, which takes native memory
    */
   record Shared(
-      NodeStore store, Executor threads, Semaphore uploads, Lock listing, UploadRate rate, BackupMeters meters) {}
+      NodeStore store,
+      Executor threads,
+      Semaphore uploads,
+      Lock listing,
+      UploadRate rate,
+      BackupMeters meters) {}
 
   private final GroupCapture capture;
   private final Shared shared;
@@ -110,9 +115,16 @@ final class LocalPart {
     }
   }
 
-  private GroupUpload listFiles(ObjectStore store) throws IOException { shared.listing().lock(); try { return new GroupUpload(capture, store); } finally { shared.listing().unlock(); } }
+  private GroupUpload listFiles(ObjectStore store) throws IOException {
+    shared.listing().lock();
+    try {
+      return new GroupUpload(capture, store);
+    } finally {
+      shared.listing().unlock();
+    }
+  }
 
-private void advance(long doneBytes, long uploadedBytes, long bytesPerSecond) throws IOException {
+  private void advance(long doneBytes, long uploadedBytes, long bytesPerSecond) throws IOException {
     shared.meters().uploaded(uploadedBytes);
     synchronized (this) {
       progress.setDoneBytes(progress.getDoneBytes() + doneBytes);

@@ -57,7 +57,11 @@ final class CreateCommand implements Callable<Integer> {
     BackupProgress backup;
     try (Admin admin = connection.admin()) {
       backup = admin.startBackup(full, rate == null ? 0 : rate);
-      String activity = (backup.wasAlreadyRunning() ? "following the running backup " : "creating backup ") + backup.id() + " in " + backup.location();
+      String activity =
+          (backup.wasAlreadyRunning() ? "following the running backup " : "creating backup ")
+              + backup.id()
+              + " in "
+              + backup.location();
       try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), activity)) {
         while (backup.isRunning()) {
           Thread.sleep(POLL);

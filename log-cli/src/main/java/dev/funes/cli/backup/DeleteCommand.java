@@ -87,8 +87,13 @@ final class DeleteCommand implements Callable<Integer> {
 
   private boolean confirmed(Set<String> chosen) throws IOException {
     String first = chosen.iterator().next();
-String more = chosen.size() > 1 ? " and " + (chosen.size() - 1) + " more" : "";
-return Confirmation.ask(spec, "deleting a backup", first, "This deletes backup " + first + more + ", and cannot be undone."); }
+    String more = chosen.size() > 1 ? " and " + (chosen.size() - 1) + " more" : "";
+    return Confirmation.ask(
+        spec,
+        "deleting a backup",
+        first,
+        "This deletes backup " + first + more + ", and cannot be undone.");
+  }
 
   private Set<String> chosen(BackupStore.Listing listing) {
     if (keep != null) {

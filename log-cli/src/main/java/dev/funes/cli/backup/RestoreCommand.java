@@ -40,7 +40,9 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "BACKUP", description = "The id of a backup, or latest if all nodes are restored at once.")
+  @Parameters(
+      paramLabel = "BACKUP",
+      description = "The id of a backup, or latest if all nodes are restored at once.")
   private String id;
 
   @Option(names = "--node", paramLabel = "ID", description = "The node of --config to restore.")
@@ -91,9 +93,12 @@ public final class RestoreCommand implements Callable<Integer> {
               .formatted(backup.id(), backup.featureLevel(), FeatureLevel.SUPPORTED));
     }
     if (id.equals(Choice.LATEST) && configs.size() < store.nodes().size()) {
-// A backup that completes between two nodes would give them different data.
-throw StoreOptions.usage("every node must get the same backup, so name it by its id; the latest is " + backup.id()); }
-RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
+      // A backup that completes between two nodes would give them different data.
+      throw StoreOptions.usage(
+          "every node must get the same backup, so name it by its id; the latest is "
+              + backup.id());
+    }
+    RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
     List<NodeRestore> nodes = new ArrayList<>();
     boolean begun = false;
     for (NodeConfig config : configs) {

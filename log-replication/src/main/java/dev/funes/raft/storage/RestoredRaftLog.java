@@ -2,7 +2,6 @@ package dev.funes.raft.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.io.Directories;
 import dev.funes.raft.TermIndexed;
@@ -15,6 +14,7 @@ import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.util.AtomicFileOutputStream;
 
 /** Writes Ratis' files for a Raft group that continues from a checkpoint, with an empty log. */
@@ -48,7 +48,10 @@ public final class RestoredRaftLog {
   }
 
   private static List<RaftPeerProto> peers(List<NodeEndpoint> nodes, RaftPeerRole role) {
-    return nodes.stream().map(node -> RatisIds.peer(node).getRaftPeerProto().toBuilder().setStartupRole(role).build()).toList();
+    return nodes.stream()
+        .map(
+            node -> RatisIds.peer(node).getRaftPeerProto().toBuilder().setStartupRole(role).build())
+        .toList();
   }
 
   /** The stream adds the checksum, and fsyncs. */
