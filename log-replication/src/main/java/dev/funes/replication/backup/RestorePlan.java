@@ -1,5 +1,6 @@
 package dev.funes.replication.backup;
 
+import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
@@ -136,11 +137,14 @@ public final class RestorePlan {
 
   private void writeRaftLog(Target target, RaftGroupId group, TermIndexed at) throws IOException {
     Placement placement = placement();
-    List<NodeId> voters = placement.replicas(group);
+    List<NodeId> replicas = placement.replicas(group);
+    List<NodeId> voters = group.isMetadata() ? MetadataVoters.founders(placement) : replicas;
     RestoredRaftLog.write(
         RaftGroupDirectory.of(target.raftData, placement.clusterId(), group),
         at,
         placement.nodes().stream().filter(node -> voters.contains(node.id())).toList(),
-        List.of());
+        placement.nodes().stream()
+            .filter(node -> replicas.contains(node.id()) && !voters.contains(node.id()))
+            .toList());
   }
 }
