@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicaPeers {
 
   /**
-   * Asks a node what {@link dev.funes.replication.node.Replica#forget} does there. Bounded in time;
-   * fails when the node does not answer.
+   * Asks a node what {@link dev.funes.replication.node.ReplicaVoters#forget} does there. Bounded in
+   * time; fails when the node does not answer.
    */
   CompletableFuture<VoterRemovalOutcome> forget(
       NodeEndpoint to, RaftGroupId id, NodeId lost, boolean onlyAsk);

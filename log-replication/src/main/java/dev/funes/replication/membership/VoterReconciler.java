@@ -176,7 +176,7 @@ public final class VoterReconciler {
     }
   }
 
-  /** See {@link dev.funes.replication.node.Replica#forget}. */
+  /** See {@link dev.funes.replication.node.ReplicaVoters#forget}. */
   public CompletableFuture<VoterRemovalOutcome> forget(
       RaftGroupId id, NodeId lost, boolean onlyAsk) {
     if (!raft.isLeaderReady(id)) {
