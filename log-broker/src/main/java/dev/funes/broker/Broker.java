@@ -52,6 +52,8 @@ public interface Broker {
 
   ExchangeApi exchanges();
 
+  SessionApi sessions();
+
   SchemaApi schemas();
 
   SchemaCheck schemaCheck();

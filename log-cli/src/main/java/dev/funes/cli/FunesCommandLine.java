@@ -23,6 +23,7 @@ import dev.funes.cli.produce.ProduceCommand;
 import dev.funes.cli.profile.ProfileCommand;
 import dev.funes.cli.queue.ExchangeCommand;
 import dev.funes.cli.queue.QueueCommand;
+import dev.funes.cli.queue.SessionCommand;
 import dev.funes.cli.replay.ReplayCommand;
 import dev.funes.cli.request.ReplyCommand;
 import dev.funes.cli.request.RequestCommand;
@@ -139,6 +140,7 @@ public final class FunesCommandLine {
     commands.put("offsets", () -> OffsetsCommand.create(streams));
     commands.put("queue", () -> QueueCommand.create(streams));
     commands.put("exchange", ExchangeCommand::new);
+    commands.put("session", SessionCommand::new);
     commands.put("schema", SchemaCommand::new);
     commands.put("transaction", TransactionCommand::new);
     commands.put("cluster", ClusterCommand::new);

@@ -15,8 +15,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,11 +29,15 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code funes queue}, {@code funes exchange} and {@link QueueConsumer} against a node. */
+/**
+ * {@code funes queue}, {@code funes exchange}, {@code funes session} and {@link QueueConsumer}
+ * against a node.
+ */
 class QueueCommandsTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
 
-  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("mqtt");
 
   private final Cli cli = new Cli(CLUSTER.addresses());
   private String name = "";
@@ -50,6 +58,27 @@ class QueueCommandsTest {
   private void produce(String... words) {
     cli.run(Stream.concat(Stream.of("produce", name), Stream.of(words)).toArray(String[]::new))
         .succeeded();
+  }
+
+  @Test
+  void listsAndDeletesTheSessionsOfMqttClients() throws Exception {
+    try (Socket mqtt =
+        new Socket(
+            InetAddress.getLoopbackAddress(),
+            URI.create("tcp://" + CLUSTER.address("mqtt", 1)).getPort())) {
+      // The CONNECT of MQTT 3.1.1, for a persistent session with the client id c1.
+      mqtt.getOutputStream().write(HexFormat.of().parseHex("100e00044d5154540400000000026331"));
+      assertThat(mqtt.getInputStream().readNBytes(4)).containsExactly(0x20, 2, 0, 0);
+      assertThat(cli.run("session", "list", "-f", "json").succeeded().text())
+          .contains("{\"clientId\":\"c1\",", "\"node\":1,\"disconnectedMillis\":null,");
+    }
+    assertThat(cli.run("session", "list").succeeded().text()).contains("CLIENT", "c1");
+    assertThat(cli.run("session", "list", "--owner", "x", "-f", "json").text()).isEmpty();
+
+    cli.run("session", "delete", "c1").failedWith(ExitCode.USAGE, "--yes");
+    assertThat(cli.run("session", "delete", "-y", "c1").text()).isEqualTo("deleted session c1\n");
+    cli.run("session", "delete", "-y", "c1").failedWith(ExitCode.NOT_FOUND, "no such session: c1");
+    cli.run("session", "delete", "-y", "x".repeat(256)).failedWith(ExitCode.USAGE, "255 bytes");
   }
 
   private void awaitDescription(String... parts) {

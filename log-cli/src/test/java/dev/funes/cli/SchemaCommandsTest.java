@@ -2,6 +2,7 @@ package dev.funes.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.console.ExitCode;
 import dev.funes.client.ClientConfig;
@@ -14,6 +15,7 @@ import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -120,6 +122,15 @@ class SchemaCommandsTest {
 
     run("produce NAME -f json", run("consume NAME -e -f json").text()).succeeded();
     assertThat(run("consume NAME -e -o 2 --decode").lines()).isEqualTo(both);
+
+    run("queue alter NAME --max-deliveries 1").succeeded();
+    run("queue consume NAME -n 1 --exec false");
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> assertThat(run("queue dead-letters NAME --decode").text()).contains(both.get(0)));
+    assertThat(run("queue dead-letters NAME --decode -f json").text()).contains("{\\\"id\\\":1}");
+    assertThat(run("queue dead-letters NAME").succeeded().text()).doesNotContain(both.get(0));
   }
 
   @Test

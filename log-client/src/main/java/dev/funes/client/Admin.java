@@ -31,6 +31,7 @@ public final class Admin implements AutoCloseable {
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
+  private final SessionAdmin sessions;
   private final SchemaAdmin schemas;
   private final boolean ownsConnections;
 
@@ -48,6 +49,7 @@ public final class Admin implements AutoCloseable {
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
     this.exchanges = new ExchangeAdmin(calls);
+    this.sessions = new SessionAdmin(calls);
     this.schemas = new SchemaAdmin(calls);
     this.ownsConnections = ownsConnections;
   }
@@ -614,6 +616,11 @@ public final class Admin implements AutoCloseable {
   /** Lists and describes the exchanges of AMQP clients. */
   public ExchangeAdmin exchanges() {
     return exchanges;
+  }
+
+  /** Lists and deletes the sessions of MQTT clients. */
+  public SessionAdmin sessions() {
+    return sessions;
   }
 
   /** Returns the operations of the schema registry. */

@@ -1,10 +1,13 @@
 package dev.funes.compatibility;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoredDataTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  private static final int MQTT_PORT = 17191;
+  private static final int STOMP_PORT = 17192;
+
   @TempDir Path directory;
 
   static List<Path> fixtures() throws IOException {
@@ -37,11 +43,15 @@ class StoredDataTest {
   void opensWithIdenticalContent(Path fixture) throws Exception {
     var tar = new ProcessBuilder("tar", "-xzf", fixture.toString(), "-C", directory.toString());
     assertThat(tar.start().waitFor()).isZero();
+    Path config = directory.resolve("cluster.yaml");
+    String ports = "{id: 1, mqtt-port: %d, stomp-port: %d,".formatted(MQTT_PORT, STOMP_PORT);
+    Files.writeString(config, Files.readString(config).replace("{id: 1,", ports));
 
     try (Distribution funes = new Distribution(directory)) {
       funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173");
       List<Process> nodes = startNodes(funes);
       assertPrintsWhatTheReleasedBuildPrinted(funes);
+      assertMqttAndStompAskForTheUpgrade();
 
       assertThat(funes.start("cluster upgrade").waitFor())
           .as("exit code without --yes")
@@ -72,6 +82,22 @@ class StoredDataTest {
     }
     funes.run("cluster status --wait-healthy --timeout 2m");
     return nodes;
+  }
+
+  private static void assertMqttAndStompAskForTheUpgrade() throws IOException {
+    String mqtt5 = "\020\015\0\4MQTT\5\2\0\0\0\0\0";
+    String stomp = "CONNECT\naccept-version:1.2\nhost:/\n\n\0";
+    String[] cause = {"requires feature level 4", "funes cluster upgrade"};
+    assertThat(responseTo(MQTT_PORT, mqtt5)).as("CONNACK").startsWith("\040").contains(cause);
+    assertThat(responseTo(STOMP_PORT, stomp)).startsWith("ERROR\n").contains(cause);
+  }
+
+  private static String responseTo(int port, String request) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+    }
   }
 
   private static void stop(List<Process> nodes) {

@@ -75,6 +75,19 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
     var _ = client.channel().close();
   }
 
+  /** Ends the output after what has been written; on a WebSocket, with a Close frame. */
+  protected final void closeOutput() {
+    execute(
+        () -> {
+          var _ =
+              WebSocketStream.endOutput(client.channel())
+                  .addListener(
+                      _ -> {
+                        var _ = client.channel().shutdownOutput();
+                      });
+        });
+  }
+
   /** Lets the client close the socket first, because closing with unread input can lose output. */
   protected final void closeSoon() {
     var _ =

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
@@ -19,6 +22,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Converts between WebSocket frames and the byte stream of a protocol. */
 final class WebSocketStream extends ChannelDuplexHandler {
@@ -28,6 +33,7 @@ final class WebSocketStream extends ChannelDuplexHandler {
   private final Client client;
   private final boolean acceptsText;
   private boolean closeSent;
+  private @Nullable ChannelFuture closeWritten;
 
   WebSocketStream(Client client, boolean acceptsText) {
     this.client = client;
@@ -83,6 +89,20 @@ final class WebSocketStream extends ChannelDuplexHandler {
     }
   }
 
+  /**
+   * Writes the Close frame if the channel is a WebSocket. The result completes when all output is
+   * written.
+   */
+  static ChannelFuture endOutput(Channel channel) {
+    ChannelHandlerContext context = channel.pipeline().context(WebSocketStream.class);
+    if (context == null) {
+      return channel.writeAndFlush(Unpooled.EMPTY_BUFFER);
+    }
+    var stream = (WebSocketStream) context.handler();
+    stream.sendClose(context, WebSocketCloseStatus.NORMAL_CLOSURE);
+    return Objects.requireNonNull(stream.closeWritten);
+  }
+
   private void fail(ChannelHandlerContext context, WebSocketCloseStatus status, String reason) {
     sendClose(context, new WebSocketCloseStatus(status.code(), reason));
     client.close("invalid WebSocket frame: " + reason);
@@ -91,7 +111,7 @@ final class WebSocketStream extends ChannelDuplexHandler {
   private void sendClose(ChannelHandlerContext context, WebSocketCloseStatus status) {
     if (!closeSent) {
       closeSent = true;
-      var _ = context.writeAndFlush(new CloseWebSocketFrame(status));
+      closeWritten = context.writeAndFlush(new CloseWebSocketFrame(status));
     }
   }
 

@@ -6,6 +6,7 @@ import static dev.funes.mqtt.RawClient.persistent;
 import static dev.funes.mqtt.RawClient.withWill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
@@ -14,6 +15,7 @@ import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
+import dev.funes.client.SessionInfo;
 import dev.funes.server.testing.FunesCluster;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -26,9 +28,14 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.paho.client.mqttv3.MqttClient;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
@@ -202,6 +209,71 @@ class MqttSecurityTest {
 
     assertThat(watcher.publish("d", "end").bodies(1)).containsExactly("end");
     admin.security().alterQuota("dora", QuotaLimits.NONE.withProduceBytesPerSecond(1 << 30));
+  }
+
+  @Test
+  void anOperatorListsAndDeletesSessions() throws Exception {
+    allow("olga", Operation.READ, TOPICS);
+    List<String> ids = IntStream.range(0, 6).mapToObj(i -> "op/é" + i).toList();
+    for (String id : ids) {
+      socket(certificate("olga")).connected(persistent(id)).subscribe(1, "op").disconnect();
+    }
+    RawClient online = socket(certificate("olga")).connected(persistent(ids.get(0)));
+
+    List<SessionInfo> listed = sessionsOf("olga");
+    assertThat(listed).extracting(SessionInfo::clientId).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(listed)
+        .filteredOn(each -> each.clientId().equals(ids.get(0)))
+        .extracting(SessionInfo::node)
+        .containsExactly(1);
+
+    ids.forEach(id -> assertThat(admin.sessions().delete(id)).isTrue());
+
+    assertThat(online.error()).contains("an operator has deleted the session");
+    assertThat(sessionsOf("olga")).isEmpty();
+    assertThat(admin.sessions().delete(ids.get(0))).isFalse();
+    assertThat(socket(certificate("admin")).connected(persistent(ids.get(1))).resumed).isFalse();
+    Path audit = cluster.node(1).replica().dataDirectory().resolve("audit/audit.log");
+    await()
+        .atMost(RawClient.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(Files.readAllLines(audit))
+                    .anyMatch(line -> line.matches(".*DeleteSession.*op/.+5.*")));
+  }
+
+  @Test
+  void anErrorEndsAWebSocketWithACloseFrame() throws Exception {
+    try (Socket socket =
+        certificate("admin")
+            .createSocket(
+                "127.0.0.1", URI.create("tcp://" + cluster.address("mqtt", 1)).getPort())) {
+      socket.setSoTimeout((int) RawClient.PATIENCE.toMillis());
+      socket
+          .getOutputStream()
+          .write(
+"""
+GET / HTTP/1.1\r
+Host: localhost\r
+Upgrade: websocket\r
+Connection: Upgrade\r
+Sec-WebSocket-Version: 13\r
+Sec-WebSocket-Protocol: mqtt\r
+Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
+\r
+"""
+                  .getBytes(UTF_8));
+      assertThat(socket.getInputStream().read()).isEqualTo('H');
+      // A PINGREQ in place of the CONNECT, in a frame whose mask is zero.
+      socket.getOutputStream().write(HexFormat.of().parseHex("828200000000c000"));
+
+      assertThat(HexFormat.of().formatHex(socket.getInputStream().readAllBytes()))
+          .matches(".*88..03e8.*");
+    }
+  }
+
+  private static List<SessionInfo> sessionsOf(String user) {
+    return admin.sessions().list().filter(each -> each.user().equals(user)).toList();
   }
 
   private static ConnectBuilder login(String password) {

@@ -85,7 +85,7 @@ class SessionsTest {
     RawClient first = node.socket().connected(withWill(persistent(id), topic + "/delayed", delay));
 
     node.socket().connected(withWill(persistent(id), topic + "/at-once"));
-    assertThat(first.error()).isEqualTo("8e another connection has the same client id");
+    assertThat(first.error()).startsWith("8e another connection has the same client id");
     node.socket().connected(persistent(id));
 
     assertThat(watcher.receive().topic()).isEqualTo(topic + "/at-once");

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.awaitility.Awaitility;
@@ -227,12 +228,19 @@ class StompTest {
   @Test
   void webSocketCarriesTheSameFramesForAllowedOrigins() throws Exception {
     BlockingQueue<String> received = new LinkedBlockingQueue<>();
+    CompletableFuture<Integer> closed = new CompletableFuture<>();
     WebSocket.Listener listener =
         new WebSocket.Listener() {
           @Override
           public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
             received.add(text.toString());
             return WebSocket.Listener.super.onText(socket, text, last);
+          }
+
+          @Override
+          public CompletionStage<?> onClose(WebSocket socket, int status, String reason) {
+            closed.complete(status);
+            return closed;
           }
         };
     try (HttpClient http = HttpClient.newHttpClient()) {
@@ -254,6 +262,9 @@ class StompTest {
                     assertThat(String.join("", received))
                         .startsWith("CONNECTED\n")
                         .endsWith("\n\nhé\0"));
+        socket.sendText("UNKNOWN\n\n\0", true).get();
+        assertThat(closed).succeedsWithin(PATIENCE).isEqualTo(WebSocket.NORMAL_CLOSURE);
+        assertThat(String.join("", received)).contains("ERROR\n");
       } finally {
         socket.abort();
       }

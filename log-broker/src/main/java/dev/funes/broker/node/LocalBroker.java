@@ -29,6 +29,7 @@ import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.SecurityApi;
+import dev.funes.broker.SessionApi;
 import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.TransactionApi;
@@ -37,6 +38,7 @@ import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.broker.rows.SessionOperations;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
@@ -172,6 +174,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ExchangeApi exchanges() {
     return new ExchangeOperations(catalog(), authorizer());
+  }
+
+  @Override
+  public SessionApi sessions() {
+    return new SessionOperations(rows(), authorizer(), audit());
   }
 
   @Override

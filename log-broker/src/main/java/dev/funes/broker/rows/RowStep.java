@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs concurrent operations on one version of a shard. Reads see that version, and each change
- * also sees the earlier changes of the step. The row with the empty key holds the shard's size.
+ * also sees the earlier changes of the step. The row with the empty key holds the shard's size, and
+ * those whose keys start with a zero byte hold the sizes of accounts.
  */
 final class RowStep {
   private static final int ROW_OVERHEAD_BYTES = 64;
@@ -53,7 +54,7 @@ final class RowStep {
     long[] room = {Math.clamp(scan.getBytesMax(), 1, SCAN_BYTES_MAX)};
     rows.scanRange(
         owner,
-        scan.getFrom().isEmpty() ? new byte[1] : scan.getFrom().toByteArray(),
+        scan.getFrom().isEmpty() ? new byte[] {1} : scan.getFrom().toByteArray(),
         scan.getTo().toByteArray(),
         (key, value) -> {
           if (room[0] <= 0) {
@@ -100,16 +101,45 @@ final class RowStep {
     }
     Map<ByteString, TableRow> written = new LinkedHashMap<>();
     change.getRowsList().forEach(row -> written.put(row.getKey(), row));
-    long growth = 0;
+    long added = 0;
+    long removed = 0;
     for (TableRow row : written.values()) {
-      growth += bytes(row) - bytes(current(row.getKey()));
+      added += bytes(row);
+      removed += bytes(current(row.getKey()));
     }
+    long growth = added - removed;
     if (growth > 0 && shardBytes + growth > change.getShardBytesMax()) {
       return Result.FULL;
     }
+    long charged = change.getAccount().equals(change.getPreviousAccount()) ? growth : added;
+    if (!change.getAccount().isEmpty()
+        && charged > 0
+        && accountBytes(change.getAccount()) + charged > change.getAccountBytesMax()) {
+      return Result.ACCOUNT_FULL;
+    }
+    charge(change.getPreviousAccount(), -removed);
+    charge(change.getAccount(), added);
     shardBytes += growth;
     changed.putAll(written);
     return Result.DONE;
+  }
+
+  private long accountBytes(String account) {
+    TableRow row = current(accountKey(account));
+    return row.hasValue() ? row.getValue().asReadOnlyByteBuffer().getLong() : 0;
+  }
+
+  private void charge(String account, long bytes) {
+    if (!account.isEmpty()) {
+      long total = accountBytes(account) + bytes;
+      ByteString key = accountKey(account);
+      changed.put(
+          key, row(key, total > 0 ? ByteBuffer.allocate(Long.BYTES).putLong(total).array() : null));
+    }
+  }
+
+  private static ByteString accountKey(String account) {
+    return ByteString.copyFromUtf8("\0" + account);
   }
 
   private TableRow current(ByteString key) {

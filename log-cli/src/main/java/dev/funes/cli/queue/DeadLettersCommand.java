@@ -1,17 +1,23 @@
 package dev.funes.cli.queue;
 
 import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.DecodeOption;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.console.FormatOption;
 import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.OutputFormat;
 import dev.funes.cli.console.Table;
+import dev.funes.client.Admin;
+import dev.funes.client.ConsumedRecord;
 import dev.funes.client.DeadLetter;
 import dev.funes.client.DeadLetterPage;
 import dev.funes.client.QueueAdmin;
 import dev.funes.client.QueuePosition;
 import dev.funes.record.LogRecord;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,6 +47,7 @@ final class DeadLettersCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private Connection connection;
   @Mixin private FormatOption format;
+  @Mixin private DecodeOption decode;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -56,7 +63,7 @@ final class DeadLettersCommand implements Callable<Integer> {
     if (count != null && count < 1) {
       throw new ParameterException(spec.commandLine(), "-n must be at least 1, was " + count);
     }
-    boolean more = QueueActions.call(connection, name, this::print);
+    boolean more = QueueActions.administer(connection, name, this::print);
     if (more && count == null) {
       spec.commandLine()
           .getErr()
@@ -66,21 +73,24 @@ final class DeadLettersCommand implements Callable<Integer> {
   }
 
   /** Returns whether the list was cut short. */
-  private boolean print(QueueAdmin queues) {
+  private boolean print(Admin admin) {
+    QueueAdmin queues = admin.queues();
     PrintWriter out = spec.commandLine().getOut();
     boolean asJson = format.value() == OutputFormat.JSON;
-    String topic = asJson ? queues.describe(name).summary().info().topic() : "";
+    String topic = asJson || decode.isGiven() ? queues.describe(name).summary().info().topic() : "";
     Table table =
         new Table("PARTITION", "OFFSET", "TIME", "REASON", "DELIVERIES", "KEY", "VALUE", "DETAIL");
     long left = count != null ? count : asJson ? Long.MAX_VALUE : TABLE_ROWS;
     QueuePosition next = QueuePosition.FIRST;
     while (next != null && left > 0) {
       DeadLetterPage page = queues.deadLetters(name, next, (int) Math.min(left, PAGE_RECORDS));
+      Iterator<ConsumedRecord> decoded = decode.apply(admin, stored(topic, page)).iterator();
       for (DeadLetter letter : page.deadLetters()) {
+        LogRecord record = letter.record() == null ? null : decoded.next().record();
         if (asJson) {
-          JsonOut.print(out, json -> QueueJson.write(name, topic, letter, json));
+          JsonOut.print(out, json -> QueueJson.write(name, topic, letter, record, json));
         } else {
-          addRow(table, letter);
+          addRow(table, letter, record);
         }
         left--;
       }
@@ -92,8 +102,18 @@ final class DeadLettersCommand implements Callable<Integer> {
     return next != null;
   }
 
-  private static void addRow(Table table, DeadLetter letter) {
-    LogRecord record = letter.record();
+  private static List<ConsumedRecord> stored(String topic, DeadLetterPage page) {
+    List<ConsumedRecord> records = new ArrayList<>();
+    for (DeadLetter letter : page.deadLetters()) {
+      LogRecord record = letter.record();
+      if (record != null) {
+        records.add(new ConsumedRecord(topic, letter.position().partition(), record));
+      }
+    }
+    return records;
+  }
+
+  private static void addRow(Table table, DeadLetter letter, @Nullable LogRecord record) {
     table.row(
         letter.position().partition(),
         letter.position().offset(),

@@ -23,9 +23,14 @@ final class QueueActions {
 
   /** Makes calls about one queue, and suggests a name if it does not exist. */
   static <T> T call(Connection connection, String name, Function<QueueAdmin, T> calls) {
+    return administer(connection, name, admin -> calls.apply(admin.queues()));
+  }
+
+  /** Like {@link #call}, for calls that need more than {@link QueueAdmin}. */
+  static <T> T administer(Connection connection, String name, Function<Admin, T> calls) {
     try (Admin admin = connection.admin()) {
       try {
-        return calls.apply(admin.queues());
+        return calls.apply(admin);
       } catch (FunesException e) {
         throw Queues.explain(admin, name, e);
       }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON fields of queues. Their names are stable. */
 final class QueueJson {
@@ -113,9 +114,9 @@ final class QueueJson {
     json.writeEndObject();
   }
 
-  static void write(String queue, String topic, DeadLetter letter, JsonGenerator json)
+  static void write(
+      String queue, String topic, DeadLetter letter, @Nullable LogRecord record, JsonGenerator json)
       throws IOException {
-    LogRecord record = letter.record();
     JsonRecordFormat.writeFields(
         topic,
         letter.position().partition(),

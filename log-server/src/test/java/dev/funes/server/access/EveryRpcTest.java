@@ -126,6 +126,8 @@ final class EveryRpcTest {
               rpc("PurgeQueue", QUEUE, READ_GROUP),
               rpc("RewindQueue", QUEUE, READ_GROUP),
               rpc("DescribeExchange", NAME, "DESCRIBE topic exchange.$topic"),
+              rpc("ListSessions", "", "DESCRIBE cluster *"),
+              rpc("DeleteSession", "client_id: '$group'", "ALTER cluster *"),
               rpc(
                   "RegisterSchema",
                   SUBJECT + " schema {references {subject: '$group'}}",

@@ -7,10 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.funes.aws.api.Arns;
-import dev.funes.aws.api.Result;
 import dev.funes.aws.message.AwsHeaders;
-import dev.funes.aws.sqs.SharedNode;
 import dev.funes.client.Admin;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
@@ -23,41 +20,17 @@ import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.core.SdkBytes;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
-import software.amazon.awssdk.services.sns.SnsClient;
 import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
-import software.amazon.awssdk.services.sns.model.PublishBatchRequestEntry;
 import software.amazon.awssdk.services.sns.model.PublishResponse;
-import software.amazon.awssdk.services.sns.model.Tag;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SendMessageBatchRequestEntry;
 
-/** Topics and their queues, with the AWS SDK. */
-class SnsTest {
-  @RegisterExtension static final SharedNode node = new SharedNode();
-
-  private static final Map<String, String> RAW = Map.of("RawMessageDelivery", "true");
-  private static Clients aws;
-  private static SnsClient sns;
-
-  @BeforeAll
-  static void connect() {
-    aws =
-        Clients.of(
-            "http://" + node.cluster().address("aws", 1),
-            UrlConnectionHttpClient.create(),
-            "key",
-            "secret");
-    sns = aws.sns();
-  }
-
+/** Publishing to topics and their queues, with the AWS SDK. */
+class SnsTest extends SnsFixture {
   @Test
   void attributesAreInTheEnvelopeUnlessDeliveryIsRaw() {
     String topic = aws.topic("fan");
@@ -94,98 +67,6 @@ class SnsTest {
     assertThat(raw.body()).isEqualTo(body);
     assertThat(raw.messageAttributes()).containsOnlyKeys("n", "b");
     assertThat(raw.messageAttributes().get("n").dataType()).isEqualTo("Number");
-  }
-
-  @Test
-  void filterPoliciesSelectByAttributesOrBodyAndCanChange() {
-    String topic = aws.topic("filter");
-    String byAttributes =
-        aws.subscribe(
-            topic,
-            "filter-a",
-            Map.of(
-                "RawMessageDelivery",
-                "true",
-                "FilterPolicy",
-                quoted("{'n':[{'numeric':['>',5]}],'tags':['x']}")));
-    aws.subscribe(
-        topic,
-        "filter-b",
-        Map.of(
-            "RawMessageDelivery",
-            "true",
-            "FilterPolicyScope",
-            "MessageBody",
-            "FilterPolicy",
-            quoted("{'items':{'sku':['a']}}")));
-    String order = quoted("{'items':[{'sku':'b'},{'sku':'a'}]}");
-    var tags = attribute("String.Array", quoted("['y','x']"));
-
-    sns.publish(
-        r ->
-            r.topicArn(topic)
-                .message("small")
-                .messageAttributes(Map.of("n", attribute("Number", "5"), "tags", tags)));
-    sns.publish(
-        r ->
-            r.topicArn(topic)
-                .message("large")
-                .messageAttributes(Map.of("n", attribute("Number", "6"), "tags", tags)));
-    aws.publish(topic, order);
-    sns.setSubscriptionAttributes(
-        r -> r.subscriptionArn(byAttributes).attributeName("FilterPolicy").attributeValue("{}"));
-    aws.publish(topic, "all");
-
-    assertThat(aws.bodies("filter-a", 2)).containsExactly("large", "all");
-    assertThat(aws.bodies("filter-b", 1)).containsExactly(order);
-  }
-
-  @Test
-  void subscribingAgainReturnsTheSameArnIfTheAttributesMeanTheSame() {
-    String topic = aws.topic("again");
-    String arn =
-        aws.subscribe(
-            topic,
-            "again",
-            Map.of("RawMessageDelivery", "True", "FilterPolicy", quoted("{'a':[1],'b':[2]}")));
-
-    assertThat(
-            aws.subscribe(
-                topic,
-                "again",
-                Map.of(
-                    "RawMessageDelivery",
-                    "true",
-                    "FilterPolicy",
-                    quoted("\uFEFF{ 'b':[2],\r\n'a':[1]}\r\n"))))
-        .isEqualTo(arn);
-    fails(
-        "InvalidParameter",
-        "different attributes",
-        () -> aws.subscribe(topic, "again", Map.of("RawMessageDelivery", "false")));
-    assertThat(sns.getSubscriptionAttributes(r -> r.subscriptionArn(arn)).attributes())
-        .containsEntry("RawMessageDelivery", "true")
-        .containsEntry("Endpoint", Arns.of("sqs", "again"))
-        .containsEntry("FilterPolicy", quoted("{'a':[1],'b':[2]}"));
-    try (Admin admin = Admin.open(config())) {
-      assertThat(admin.exchanges().describe("/", "again").bindings())
-          .singleElement()
-          .satisfies(
-              binding ->
-                  assertThat(binding.arguments())
-                      .containsEntry("delivery", "raw")
-                      .containsKey("attribute-filter"));
-    }
-
-    sns.unsubscribe(r -> r.subscriptionArn(arn));
-    sns.unsubscribe(r -> r.subscriptionArn(arn));
-    fails(
-        "NotFound",
-        "no subscription",
-        () -> sns.getSubscriptionAttributes(r -> r.subscriptionArn(arn)));
-    aws.subscribe(topic, "again", Map.of());
-    aws.sqs().deleteQueue(r -> r.queueUrl("again"));
-    assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
   }
 
   @Test
@@ -364,129 +245,5 @@ class SnsTest {
                     .startsWith("bad InvalidParameterValue")
                     .contains("total"));
     assertThat(aws.bodies("typed", 1)).containsExactly(good);
-  }
-
-  @Test
-  void topicsHaveAttributesAndTagsUntilTheyAreDeleted() {
-    Tag team = Tag.builder().key("team").value("<a&b>").build();
-    String topic =
-        sns.createTopic(r -> r.name("life").attributes(Map.of("DisplayName", "Life")).tags(team))
-            .topicArn();
-    sns.tagResource(r -> r.resourceArn(topic).tags(Tag.builder().key("old").value("").build()));
-    sns.untagResource(r -> r.resourceArn(topic).tagKeys("old"));
-
-    var many =
-        IntStream.range(0, 50).mapToObj(i -> Tag.builder().key("k" + i).value("").build()).toList();
-    fails(
-        "TagLimitExceeded", "50 tags", () -> sns.tagResource(r -> r.resourceArn(topic).tags(many)));
-    assertThat(aws.topic("life")).isEqualTo(topic);
-    fails(
-        "InvalidParameter",
-        "different attributes",
-        () -> sns.createTopic(r -> r.name("life").attributes(Map.of("DisplayName", "x"))));
-    assertThat(sns.listTagsForResource(r -> r.resourceArn(topic)).tags()).containsExactly(team);
-    assertThat(sns.getTopicAttributes(r -> r.topicArn(topic)).attributes())
-        .containsEntry("DisplayName", "Life")
-        .containsEntry("SubscriptionsConfirmed", "0");
-    assertThat(sns.listTopics().topics()).extracting(each -> each.topicArn()).contains(topic);
-
-    sns.deleteTopic(r -> r.topicArn(topic));
-    sns.deleteTopic(r -> r.topicArn(topic));
-    fails("NotFound", "life", () -> aws.publish(topic, "x"));
-    fails("ResourceNotFound", "life", () -> sns.listTagsForResource(r -> r.resourceArn(topic)));
-  }
-
-  @Test
-  void badInputAndUnsupportedFeaturesAreRejectedWithTheirCause() {
-    String topic = aws.topic("bad");
-    String invalid = "InvalidParameter";
-    fails(invalid, "Name must be", () -> aws.topic("a b"));
-    fails(invalid, "FifoTopic", () -> sns.createTopic(r -> r.name("a.fifo")));
-    fails(
-        invalid,
-        "KmsMasterKeyId",
-        () -> sns.createTopic(r -> r.name("kms").attributes(Map.of("KmsMasterKeyId", "k"))));
-    fails(
-        invalid,
-        "denies",
-        () ->
-            sns.setTopicAttributes(
-                r ->
-                    r.topicArn(topic)
-                        .attributeName("Policy")
-                        .attributeValue(quoted("{'Statement':[{'Effect':'Deny'}]}"))));
-    fails(
-        invalid,
-        "'lambda'",
-        () -> sns.subscribe(r -> r.topicArn(topic).protocol("lambda").endpoint("f")));
-    fails(
-        invalid,
-        "nested object",
-        () -> aws.subscribe(topic, "unused", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
-    fails(invalid, "262144 bytes", () -> aws.publish(topic, "x".repeat(262_145)));
-    fails(invalid, "TopicArn must be an ARN", () -> aws.publish("bad", "x"));
-    fails(
-        "ParameterValueInvalid",
-        "'n'",
-        () ->
-            sns.publish(
-                r ->
-                    r.topicArn(topic)
-                        .message("x")
-                        .messageAttributes(Map.of("n", attribute("Number", "x")))));
-    fails(
-        "NotFound",
-        "no queue",
-        () ->
-            sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Arns.of("sqs", "none"))));
-    fails(
-        "AuthorizationError",
-        "aws-allowed-urls",
-        () -> aws.subscribe(topic, "http://" + node.cluster().address("aws", 1) + "/", Map.of()));
-    assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
-  }
-
-  @Test
-  void listsHavePagesOfOneHundred() {
-    List<String> names = IntStream.range(1_000, 1_101).mapToObj(Integer::toString).toList();
-
-    var page =
-        Pages.of(
-                Optional.empty(),
-                "Items",
-                names,
-                name -> name,
-                name -> new Result().put("Name", name))
-            .members();
-    String token = (String) ((Result.Single) page.getLast()).value();
-    var last =
-        Pages.of(
-                Optional.of(token),
-                "Items",
-                names,
-                name -> name,
-                name -> new Result().put("Name", name))
-            .members();
-
-    assertThat(((Result.Items) page.getFirst()).items()).hasSize(100);
-    assertThat(last)
-        .singleElement()
-        .satisfies(each -> assertThat(((Result.Items) each).items()).hasSize(1));
-    fails("InvalidParameter", "NextToken", () -> sns.listTopics(r -> r.nextToken("?")));
-  }
-
-  private static ClientConfig config() {
-    return ClientConfig.builder()
-        .servers(node.cluster().addresses())
-        .requestTimeout(Clients.PATIENCE)
-        .build();
-  }
-
-  private static PublishBatchRequestEntry.Builder entry(String id, String body) {
-    return PublishBatchRequestEntry.builder().id(id).message(body);
-  }
-
-  private static MessageAttributeValue attribute(String type, String value) {
-    return MessageAttributeValue.builder().dataType(type).stringValue(value).build();
   }
 }

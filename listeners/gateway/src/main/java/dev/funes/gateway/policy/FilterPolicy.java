@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import java.io.IOException;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +26,7 @@ public final class FilterPolicy {
   public static final int COMBINATIONS_MAX = 150;
   public static final int DEPTH_MAX = 100;
 
+  private static final int WILDCARD_CHARACTERS_PER_STEP = 16;
   private static final String OR = "$or";
   private static final JsonMapper JSON =
       JsonMapper.builder(
@@ -39,7 +41,7 @@ public final class FilterPolicy {
           .build();
 
   /** A part of a policy, with the most keys that one alternative tests. */
-  private record Rule(Predicate<JsonNode> test, int keys, long combinations) {
+  private record Rule(BiPredicate<JsonNode, FilterWork> test, int keys, long combinations) {
     Rule {
       if (keys > KEYS_MAX) {
         throw invalid("must not have more than " + KEYS_MAX + " keys");
@@ -59,9 +61,9 @@ public final class FilterPolicy {
     }
   }
 
-  private final Predicate<JsonNode> test;
+  private final BiPredicate<JsonNode, FilterWork> test;
 
-  private FilterPolicy(Predicate<JsonNode> test) {
+  private FilterPolicy(BiPredicate<JsonNode, FilterWork> test) {
     this.test = test;
   }
 
@@ -96,9 +98,9 @@ public final class FilterPolicy {
     }
   }
 
-  /** Only an object can match. */
-  public boolean matches(JsonNode document) {
-    return document.isObject() && test.test(document);
+  /** Only an object can match. Throws LIMIT if that takes too much work. */
+  public boolean matches(JsonNode document, FilterWork work) {
+    return document.isObject() && test.test(document, work);
   }
 
   static GatewayException invalid(String problem) {
@@ -129,31 +131,51 @@ public final class FilterPolicy {
       }
       Rule nested = object(value, true);
       return new Rule(
-          node -> anyElement(node.path(name), nested.test()), nested.keys(), nested.combinations());
+          (node, work) -> anyElement(node.path(name), nested.test(), work),
+          nested.keys(),
+          nested.combinations());
     }
     if (!value.isArray() || value.isEmpty()) {
       throw invalid("must have a list with at least one value in " + shown);
     }
     Rule conditions =
-        value
-            .valueStream()
-            .map(each -> new Rule(Conditions.parse(shown, each), 1, 1))
-            .reduce(Rule::or)
-            .orElseThrow();
+        value.valueStream().map(each -> condition(shown, each)).reduce(Rule::or).orElseThrow();
     return new Rule(
-        node -> anyElement(node.path(name), conditions.test()), 1, conditions.combinations());
+        (node, work) -> anyElement(node.path(name), conditions.test(), work),
+        1,
+        conditions.combinations());
+  }
+
+  private static Rule condition(String shownKey, JsonNode condition) {
+    Predicate<JsonNode> test = Conditions.parse(shownKey, condition);
+    long operands = operands(condition);
+    boolean searches = condition.findValue("wildcard") != null;
+    return new Rule(
+        (value, work) -> {
+          int searched = searches && value.isTextual() ? value.textValue().length() : 0;
+          work.charge(operands * (1 + searched / WILDCARD_CHARACTERS_PER_STEP));
+          return test.test(value);
+        },
+        1,
+        1);
+  }
+
+  private static long operands(JsonNode node) {
+    return node.isValueNode() ? 1 : node.valueStream().mapToLong(FilterPolicy::operands).sum();
   }
 
   /** An array stands for each of its elements, and an empty one for a missing value. */
-  private static boolean anyElement(JsonNode node, Predicate<JsonNode> test) {
+  private static boolean anyElement(
+      JsonNode node, BiPredicate<JsonNode, FilterWork> test, FilterWork work) {
+    work.charge(1);
     if (!node.isArray()) {
-      return test.test(node);
+      return test.test(node, work);
     }
     for (JsonNode element : node) {
-      if (anyElement(element, test)) {
+      if (anyElement(element, test, work)) {
         return true;
       }
     }
-    return node.isEmpty() && test.test(MissingNode.getInstance());
+    return node.isEmpty() && test.test(MissingNode.getInstance(), work);
   }
 }

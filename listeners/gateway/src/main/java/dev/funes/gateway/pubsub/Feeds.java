@@ -55,7 +55,7 @@ public final class Feeds implements AutoCloseable {
     this.own = own;
     this.definitions = definitions;
     this.clock = clock;
-    this.retained = new RetainedMessages(broker.rows());
+    this.retained = new RetainedMessages(broker.rows(), () -> log(RetainedMessages.VIRTUAL_HOST));
     this.meters = new TopicMeters(broker.metrics().registry(), bufferedBytes);
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

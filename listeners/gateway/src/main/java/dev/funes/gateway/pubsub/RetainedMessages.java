@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.RowApi;
 import dev.funes.gateway.Futures;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PatternTrie;
@@ -17,7 +16,7 @@ import dev.funes.proto.v1.TableRow;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +45,12 @@ public final class RetainedMessages {
 
   final Rows rows;
   private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
-  private volatile RetainedPosition known = RetainedPosition.getDefaultInstance();
+  private final RetainedProgress progress;
   private volatile long knownBytes;
   private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
 
-  RetainedMessages(RowApi api) {
+  RetainedMessages(RowApi api, Supplier<@Nullable TopicLog> log) {
+    this.progress = new RetainedProgress(position::call, log);
     this.rows = new Rows(api, RowTable.ROW_TABLE_RETAINED);
   }
 
@@ -93,7 +93,7 @@ public final class RetainedMessages {
         pattern.stream().takeWhile(word -> !PatternTrie.isWildcard(word)).toList();
     ByteString prefix = key(String.join(".", literal));
     ByteString to = literal.size() == pattern.size() ? Rows.after(prefix) : Rows.endOf(prefix);
-    return Futures.retry(() -> requireStored(topicId, offset))
+    return Futures.retry(() -> progress.require(topicId, offset))
         .thenCompose(
             _ -> rows.scan(SHARD, Rows.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
         .thenApply(RetainedMessages::found);
@@ -104,9 +104,7 @@ public final class RetainedMessages {
         .thenApply(
             response -> {
               knownBytes = response.getShardBytes();
-              RetainedPosition read = Rows.parse(RetainedPosition.parser(), response.getRows(0));
-              known = read;
-              return read;
+              return Rows.parse(RetainedPosition.parser(), response.getRows(0));
             });
   }
 
@@ -117,22 +115,5 @@ public final class RetainedMessages {
             .map(row -> TopicRecord.of(Rows.parse(Record.parser(), row)))
             .toList(),
         response.hasNext() ? response.getNext() : null);
-  }
-
-  private CompletableFuture<Void> requireStored(long topicId, long offset) {
-    Predicate<RetainedPosition> suffices =
-        stored -> offset == 0 || (stored.getTopicId() == topicId && stored.getOffset() >= offset);
-    return suffices.test(known)
-        ? DONE
-        : position
-            .call()
-            .thenAccept(
-                stored -> {
-                  if (!suffices.test(stored)) {
-                    throw new GatewayException(
-                        GatewayException.Kind.UNAVAILABLE,
-                        "the retained messages are behind the topic");
-                  }
-                });
   }
 }

@@ -31,15 +31,27 @@ final class RetainedWriter implements Workers.Task {
 
   private static final int CHANGE_BYTES_MAX = 256 << 10;
 
-  /** Limits the writes for a topic that has few records and no retained ones. */
+  /** Limits the reads for a topic that has few records and no retained ones. */
   private static final long PAUSE_MILLIS = 100;
 
   private static final long PAUSE_BYTES_MAX = 64 << 10;
+
+  /** Without a retained message, the offset is stored only after this many bytes, or this long. */
+  private static final long SKIPPED_BYTES_MAX = 8 << 20;
+
+  private static final long SKIPPED_MILLIS_MAX = 60_000;
+
   private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final Feeds node;
   private final Rows rows;
   private RetainedPosition stored = RetainedPosition.getDefaultInstance();
+
+  /** The next record to read. Those between the stored offset and this one are not retained. */
+  private long offset;
+
+  private long skippedBytes;
+  private long skippedSinceMillis;
   private long expiredNanos = System.nanoTime();
 
   RetainedWriter(Feeds node) {
@@ -59,11 +71,19 @@ final class RetainedWriter implements Workers.Task {
       deleteIf(_ -> true); // They were deleted with their topic.
       write(stored.toBuilder().setTopicId(topicId).setOffset(0), List.of());
     }
+    offset = stored.getOffset();
     for (Page page = next(log); page != null; page = next(log)) {
       List<TopicRecord> retained = page.records().stream().filter(TopicRecord::retain).toList();
-      store(retained, page.next());
-      if (retained.isEmpty()
-          && page.records().stream().mapToLong(TopicRecord::bytes).sum() < PAUSE_BYTES_MAX) {
+      if (offset == stored.getOffset()) {
+        skippedBytes = 0;
+        skippedSinceMillis = node.clock.millis();
+      }
+      offset = page.next();
+      long bytes = page.records().stream().mapToLong(TopicRecord::bytes).sum();
+      skippedBytes += bytes;
+      if (!retained.isEmpty()) {
+        store(retained, offset);
+      } else if (bytes < PAUSE_BYTES_MAX) {
         Thread.sleep(PAUSE_MILLIS);
       }
     }
@@ -75,9 +95,14 @@ final class RetainedWriter implements Workers.Task {
 
   /** Returns null if this node no longer leads. */
   private @Nullable Page next(TopicLog log) throws InterruptedException {
-    CompletableFuture<Page> read = log.read(stored.getOffset(), node.meters.skipped);
+    CompletableFuture<Page> read = log.read(offset, node.meters.skipped);
     try {
       while (leads()) {
+        if (offset > stored.getOffset()
+            && (skippedBytes >= SKIPPED_BYTES_MAX
+                || node.clock.millis() - skippedSinceMillis >= SKIPPED_MILLIS_MAX)) {
+          store(List.of(), offset);
+        }
         if (System.nanoTime() - expiredNanos > EXPIRY_INTERVAL_NANOS) {
           expiredNanos = System.nanoTime();
           deleteIf(record -> record.expiresAtMillis() <= node.clock.millis());

@@ -73,6 +73,11 @@ public record Rows(RowApi api, RowTable table) {
     if (expected != null) {
       change.setExpected(expected);
     }
+    return change(shard, change);
+  }
+
+  public CompletableFuture<AccessRowsResponse.Result> change(
+      int shard, AccessRowsRequest.Change.Builder change) {
     return access(request(shard).setChange(change)).thenApply(AccessRowsResponse::getResult);
   }
 

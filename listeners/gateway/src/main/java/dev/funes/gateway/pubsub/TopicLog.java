@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +42,10 @@ record TopicLog(
   /**
    * Waits for the page at an offset. Cancelling the result ends the wait.
    *
-   * @param skipped counts the offsets that retention has removed, for which the page is empty
+   * @param skipped counts the offsets that retention has removed, for which the page is empty; null
+   *     if their removal loses nothing
    */
-  CompletableFuture<Page> read(long offset, Counter skipped) {
+  CompletableFuture<Page> read(long offset, @Nullable Counter skipped) {
     CompletableFuture<Page> page = new CompletableFuture<>();
     PartitionFollower follower =
         follow(
@@ -66,7 +68,8 @@ record TopicLog(
     return page;
   }
 
-  private void skip(long offset, BrokerError error, Counter skipped, CompletableFuture<Page> page) {
+  private void skip(
+      long offset, BrokerError error, @Nullable Counter skipped, CompletableFuture<Page> page) {
     var _ =
         offset(OffsetQuery.earliest(topic.name(), 0))
             .whenCompleteAsync(
@@ -76,12 +79,14 @@ record TopicLog(
                         new BrokerException(Errors.unavailable(error.message())));
                     return;
                   }
-                  LOG.warn(
-                      "retention removed offsets {} to {} of topic {} before they were read for subscribers",
-                      offset,
-                      start - 1,
-                      topic.name());
-                  skipped.increment((double) (start - offset));
+                  if (skipped != null) {
+                    LOG.warn(
+                        "retention removed offsets {} to {} of topic {} before they were read for subscribers",
+                        offset,
+                        start - 1,
+                        topic.name());
+                    skipped.increment((double) (start - offset));
+                  }
                   page.complete(new Page(offset, start, List.of()));
                 },
                 thread);

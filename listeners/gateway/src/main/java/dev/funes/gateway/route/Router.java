@@ -5,6 +5,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
+import dev.funes.gateway.policy.FilterWork;
 import dev.funes.gateway.tap.TapAddress;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.ExchangeType;
@@ -96,18 +97,18 @@ public final class Router {
       return false;
     }
     Notification notification = routes.format().read(source.exchange(), message, clock.millis());
+    FilterWork work = new FilterWork();
     boolean selected = false;
     for (Subscribed each : source.subscribers().values()) {
       Subscriber subscriber = each.subscriber();
-      if (subscriber.hasQueue() && each.selects(notification)) {
+      if (subscriber.hasQueue() && each.selects(notification, work)) {
         String queue = each.stored().getBinding().getResource();
         targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
         selected = true;
       } else if (subscriber.hasUrl()
           && isInTopic
           && !subscriber.getPending()
-          && !targets.reachesUrl()
-          && each.selects(notification)) {
+          && each.selects(notification, work)) {
         targets.addUrl();
         selected = true;
       }

@@ -2,6 +2,7 @@ package dev.funes.gateway.route;
 
 import dev.funes.gateway.Notification;
 import dev.funes.gateway.policy.FilterPolicy;
+import dev.funes.gateway.policy.FilterWork;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.Subscriber;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,8 @@ public record Subscribed(long entryId, StoredBinding stored, @Nullable FilterPol
     return stored.getSubscriber();
   }
 
-  public boolean selects(Notification notification) {
-    return policy == null || policy.matches(notification.filtered(subscriber()));
+  /** Throws LIMIT if the policy takes too much work. */
+  public boolean selects(Notification notification, FilterWork work) {
+    return policy == null || policy.matches(notification.filtered(subscriber()), work);
   }
 }

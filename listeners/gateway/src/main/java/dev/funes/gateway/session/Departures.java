@@ -2,6 +2,7 @@ package dev.funes.gateway.session;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.SessionKeys;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
@@ -33,8 +34,8 @@ record Departures(SessionRows rows, Wills wills, InstantSource clock, Counter ex
   CompletableFuture<Void> settle(
       String name, StoredSession stored, StoredSession head, StoredWill will, List<TableRow> more) {
     long now = Math.max(clock.millis(), head.getDisconnectedAtMillis());
-    boolean publishes = head.hasWillDelayMillis() && SessionRows.dueAtMillis(head) <= now;
-    boolean ends = SessionRows.expiresAtMillis(head) <= now;
+    boolean publishes = head.hasWillDelayMillis() && SessionKeys.dueAtMillis(head) <= now;
+    boolean ends = SessionKeys.expiresAtMillis(head) <= now;
     var next = head.toBuilder().setSequence(stored.getSequence() + 1);
     List<TableRow> changed = new ArrayList<>(more);
     if (publishes || !head.hasWillDelayMillis()) {

@@ -78,7 +78,8 @@ final class LiveSession implements TopicSession, Subscriber.Owner {
 
   static GatewayException takenOver() {
     return new GatewayException(
-        GatewayException.Kind.IN_USE, "another connection has taken over the session");
+        GatewayException.Kind.IN_USE,
+        "another connection has taken over the session, or an operator has deleted it");
   }
 
   /** Claims the session's rows, and continues from them. */

@@ -1,7 +1,18 @@
 package dev.funes.gateway.session;
 
+import static dev.funes.broker.SessionKeys.BY_NODE;
+import static dev.funes.broker.SessionKeys.BY_TIME;
+import static dev.funes.broker.SessionKeys.HEAD;
+import static dev.funes.broker.SessionKeys.INDEX_PREFIX_BYTES;
+import static dev.funes.broker.SessionKeys.PROGRESS;
+import static dev.funes.broker.SessionKeys.SUBSCRIPTIONS;
+import static dev.funes.broker.SessionKeys.WILL;
+import static dev.funes.broker.SessionKeys.key;
+import static dev.funes.broker.SessionKeys.prefix;
+
 import com.google.protobuf.ByteString;
 import dev.funes.broker.RowApi;
+import dev.funes.broker.SessionKeys;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.pubsub.Rows;
 import dev.funes.proto.v1.AccessRowsResponse;
@@ -12,8 +23,6 @@ import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of sessions, in the shard of their name. Every change expects the session's head, which
- * fences a connection that was taken over. A session also has one index row: under its node while
- * it is connected, and otherwise under the time of its next will or expiry. Thread-safe.
+ * fences a connection that was taken over. {@link SessionKeys} has their layout. Thread-safe.
  */
 final class SessionRows {
   /**
@@ -34,13 +42,9 @@ final class SessionRows {
    */
   static final long SHARD_BYTES_MAX = 128 << 20;
 
-  private static final char HEAD = 'h';
-  private static final char SUBSCRIPTIONS = 's';
-  private static final char PROGRESS = 'p';
-  private static final char WILL = 'w';
-  private static final byte BY_NODE = 'n';
-  private static final byte BY_TIME = 't';
-  private static final int INDEX_PREFIX_BYTES = 1 + Long.BYTES;
+  /** The same for the sessions of one user, whose existing sessions may use twice this size. */
+  private static final long USER_BYTES_MAX = SHARD_BYTES_MAX / 4;
+
   private static final int PAGE_BYTES_MAX = 64 << 10;
 
   /** A session as it was read. */
@@ -60,8 +64,14 @@ final class SessionRows {
   }
 
   private final Rows rows;
+  private final long userBytesMax;
 
   SessionRows(RowApi api) {
+    this(api, USER_BYTES_MAX);
+  }
+
+  SessionRows(RowApi api, long userBytesMax) {
+    this.userBytesMax = userBytesMax;
     this.rows = new Rows(api, RowTable.ROW_TABLE_SESSIONS);
   }
 
@@ -75,18 +85,6 @@ final class SessionRows {
 
   static TableRow will(String name, StoredWill value) {
     return row(WILL, name, value.toByteString());
-  }
-
-  static long expiresAtMillis(StoredSession head) {
-    return head.getDisconnectedAtMillis() + head.getExpiryMillis();
-  }
-
-  /** When the will of a session without a connection is published, or else the session ends. */
-  static long dueAtMillis(StoredSession head) {
-    return head.hasWillDelayMillis()
-        ? head.getDisconnectedAtMillis()
-            + Math.min(head.getWillDelayMillis(), head.getExpiryMillis())
-        : expiresAtMillis(head);
   }
 
   CompletableFuture<Optional<Stored>> read(String name) {
@@ -117,37 +115,30 @@ final class SessionRows {
       @Nullable StoredSession before,
       @Nullable StoredSession after,
       List<TableRow> more) {
-    List<TableRow> changed = new ArrayList<>();
-    changed.add(row(HEAD, name, after == null ? ByteString.EMPTY : after.toByteString()));
-    if (before != null) {
-      changed.add(Rows.delete(indexKey(name, before)));
-    }
-    if (after == null) {
-      Stream.of(SUBSCRIPTIONS, PROGRESS, WILL)
-          .forEach(kind -> changed.add(Rows.delete(key(kind, name))));
-    } else {
-      changed.add(Rows.put(indexKey(name, after), after.getHolderBytes()));
-      changed.addAll(more);
-    }
     // A disconnection must always fit, or a full shard could not expire its sessions.
-    long bytesMax =
-        after == null || !after.hasNodeId()
-            ? Long.MAX_VALUE
-            : before == null && after.getExpiryMillis() > 0 ? SHARD_BYTES_MAX : 4 * SHARD_BYTES_MAX;
+    boolean leaves = after == null || !after.hasNodeId();
+    boolean adds = before == null && after != null && after.getExpiryMillis() > 0;
+    long shardMax = leaves ? Long.MAX_VALUE : (adds ? 1 : 4) * SHARD_BYTES_MAX;
+    long userMax = leaves ? Long.MAX_VALUE : (adds ? 1 : 2) * userBytesMax;
     return rows.change(
             rows.api().shardOf(name),
-            before == null ? null : before.toByteString(),
-            changed,
-            bytesMax)
+            SessionKeys.change(name, before, after, more)
+                .setShardBytesMax(shardMax)
+                .setAccountBytesMax(userMax))
         .thenApply(
-            result -> {
-              if (result == Result.FULL) {
-                throw new GatewayException(
-                    GatewayException.Kind.LIMIT,
-                    "the sessions of a raft group must not exceed %d bytes".formatted(bytesMax));
-              }
-              return result == Result.DONE;
-            });
+            result ->
+                switch (result) {
+                  case FULL -> throw full("a raft group", shardMax);
+                  case ACCOUNT_FULL -> throw full("a user in one raft group", userMax);
+                  default -> result == Result.DONE;
+                });
+  }
+
+  private static GatewayException full(String owner, long bytesMax) {
+    return new GatewayException(
+        GatewayException.Kind.LIMIT,
+        "the sessions of %s must not exceed %d bytes; see 'funes session list'"
+            .formatted(owner, bytesMax));
   }
 
   /** Returns a page of the sessions of a node. */
@@ -183,22 +174,7 @@ final class SessionRows {
     return rows.api().peek(rows.table(), shard, Rows.range(from, to, bytesMax));
   }
 
-  private static ByteString indexKey(String name, StoredSession head) {
-    ByteString prefix =
-        head.hasNodeId() ? prefix(BY_NODE, head.getNodeId()) : prefix(BY_TIME, dueAtMillis(head));
-    return prefix.concat(ByteString.copyFromUtf8(name));
-  }
-
-  private static ByteString prefix(byte index, long number) {
-    return ByteString.copyFrom(
-        ByteBuffer.allocate(INDEX_PREFIX_BYTES).put(index).putLong(number).array());
-  }
-
   private static TableRow row(char kind, String name, ByteString value) {
     return value.isEmpty() ? Rows.delete(key(kind, name)) : Rows.put(key(kind, name), value);
-  }
-
-  private static ByteString key(char kind, String name) {
-    return ByteString.copyFromUtf8(kind + name);
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.gateway.session;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.RowApi;
+import dev.funes.broker.SessionKeys;
 import dev.funes.cluster.NodeId;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
@@ -70,8 +71,8 @@ record Takeover(
     if (stored != null) {
       StoredSession left = node.disconnected(stored);
       long now = Math.max(node.clock().millis(), left.getDisconnectedAtMillis());
-      resumes = !clean && SessionRows.expiresAtMillis(left) > now;
-      if (left.hasWillDelayMillis() && (!resumes || SessionRows.dueAtMillis(left) <= now)) {
+      resumes = !clean && SessionKeys.expiresAtMillis(left) > now;
+      if (left.hasWillDelayMillis() && (!resumes || SessionKeys.dueAtMillis(left) <= now)) {
         published = node.wills().publish(left.getHolder(), found.orElseThrow().will());
       }
     }
@@ -79,6 +80,10 @@ record Takeover(
     if (stored != null && !resumes) {
       rows.add(SessionRows.subscriptions(name, StoredSubscriptions.getDefaultInstance()));
       rows.add(SessionRows.progress(name, StoredProgress.getDefaultInstance()));
+    } else if (stored != null && !stored.getPrincipal().equals(head.getPrincipal())) {
+      // Written again, so that they count against the new user.
+      rows.add(SessionRows.subscriptions(name, found.orElseThrow().subscriptions()));
+      rows.add(SessionRows.progress(name, found.orElseThrow().progress()));
     }
     Optional<Stored> resumed = resumes ? found : Optional.empty();
     return published

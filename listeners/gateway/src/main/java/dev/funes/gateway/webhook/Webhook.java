@@ -13,6 +13,7 @@ import dev.funes.gateway.forward.Calls;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.StoredMessages;
 import dev.funes.gateway.forward.Workers;
+import dev.funes.gateway.policy.FilterWork;
 import dev.funes.gateway.route.Subscribed;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;
 import dev.funes.proto.v1.Delivery;
@@ -135,7 +136,7 @@ final class Webhook implements Workers.Task {
       Notification notification = read(current.exchange(), delivery);
       int bytes =
           Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
-      if (!current.subscribed().selects(notification)) {
+      if (!selects(current, notification)) {
         shared.meters().count(Outcome.FILTERED);
         unsent.add(settlement(delivery, Settlement.Action.ACK).build());
       } else if (shared.bytes().tryAcquire(bytes)) {
@@ -163,6 +164,21 @@ final class Webhook implements Workers.Task {
     }
     settle(current, unsent);
     return lacking;
+  }
+
+  /**
+   * Publishers are rejected earlier, so only a record that was written directly reaches the limit.
+   */
+  private static boolean selects(Current current, Notification notification) {
+    try {
+      return current.subscribed().selects(notification, new FilterWork());
+    } catch (GatewayException e) {
+      LOG.warn(
+          "skipped a message for subscription {}: {}",
+          current.subscriber().getId(),
+          e.getMessage());
+      return false;
+    }
   }
 
   private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification)

@@ -118,6 +118,24 @@ final class FilterPolicyTest {
                 .hasMessageContaining(cause));
   }
 
+  @Test
+  void thePoliciesOfOneMessageShareALimitOnTheirWork() {
+    FilterPolicy policy = FilterPolicy.parse("{\"a\":[1]}", true);
+    var document =
+        FilterPolicy.read(
+            ("{\"a\":[" + "0,".repeat(FilterWork.STEPS_MAX / 3) + "1]}").getBytes(UTF_8));
+    FilterWork work = new FilterWork();
+
+    assertThat(policy.matches(document, work)).isTrue();
+    assertThatThrownBy(() -> policy.matches(document, work)).hasMessageContaining("500000 steps");
+    assertThatThrownBy(
+            () ->
+                matches(
+                    "{'a':[{'anything-but':{'wildcard':[" + "'*b*',".repeat(99) + "'*c*']}}]}",
+                    "{'a':'" + "a".repeat(100_000) + "'}"))
+        .hasMessageContaining("500000 steps");
+  }
+
   private static void matches(String policy, String... documents) {
     assertThat(documents).allMatch(document -> test(policy, document));
   }
@@ -128,6 +146,6 @@ final class FilterPolicyTest {
 
   private static boolean test(String policy, String document) {
     return FilterPolicy.parse(policy.replace('\'', '"'), true)
-        .matches(FilterPolicy.read(document.replace('\'', '"').getBytes(UTF_8)));
+        .matches(FilterPolicy.read(document.replace('\'', '"').getBytes(UTF_8)), new FilterWork());
   }
 }

@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -51,6 +52,8 @@ class TopicSessionsTest {
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(300, 600);
 
   private static final Duration HOUR = Duration.ofHours(1);
+
+  private static int running = 1;
 
   private final List<TestSession> opened = new ArrayList<>();
 
@@ -284,6 +287,7 @@ class TopicSessionsTest {
       published.add(publisher.api.publish(message("crash", value, 1, false)));
       if (published.size() == 150) {
         CLUSTER.kill(killed);
+        running = other;
       }
     }
     Futures.all(published).join();
@@ -314,6 +318,13 @@ class TopicSessionsTest {
         });
     watcher.publish("will.crash", "end");
     assertThat(watcher.until("end")).containsExactly("died", "end");
+  }
+
+  @Nested
+  class RowLimits extends RowLimitCases {
+    RowLimits() {
+      super(CLUSTER, running);
+    }
   }
 
   private static Broker broker(int node) {

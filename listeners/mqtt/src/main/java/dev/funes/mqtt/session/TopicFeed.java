@@ -87,7 +87,8 @@ final class TopicFeed implements TopicSink {
   public void fail(GatewayException cause) {
     link.fail(
         cause.kind() == GatewayException.Kind.IN_USE
-            ? Reason.SESSION_TAKEN_OVER.error("another connection has the same client id")
+            ? Reason.SESSION_TAKEN_OVER.error(
+                "another connection has the same client id, or an operator has deleted the session")
             : cause);
   }
 

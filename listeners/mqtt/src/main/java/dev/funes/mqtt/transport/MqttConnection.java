@@ -24,7 +24,6 @@ import dev.funes.mqtt.wire.Output;
 import dev.funes.mqtt.wire.Reason;
 import dev.funes.security.Principal;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.mqtt.MqttConnectMessage;
 import io.netty.handler.codec.mqtt.MqttConnectPayload;
@@ -303,17 +302,7 @@ final class MqttConnection extends ProtocolConnection {
    * just the output keeps unread input from resetting the connection before the last packet.
    */
   private void closeAfterOutput() {
-    var socket = client.channel();
-    execute(
-        () -> {
-          var _ =
-              socket
-                  .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                  .addListener(
-                      _ -> {
-                        var _ = socket.shutdownOutput();
-                      });
-        });
+    closeOutput();
     closeSoon();
   }
 }

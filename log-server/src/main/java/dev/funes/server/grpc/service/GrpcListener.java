@@ -109,6 +109,7 @@ public final class GrpcListener implements Listener {
             new QueueService(broker.queues(), unary),
             new QueuePeerService(broker.queuePeers(), unary),
             new ExchangeService(broker.exchanges(), unary),
+            new SessionService(broker.sessions(), unary),
             new SchemaService(broker.schemas(), unary),
             new ClusterService(broker.cluster(), unary),
             new ActivityService(broker.activity(), unary),

@@ -19,6 +19,7 @@ import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.SessionServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
 import dev.funes.proto.v1.TransactionServiceGrpc;
@@ -155,6 +156,7 @@ public enum RpcAccess {
                   "DecodeValues",
                   "EncodeValues"),
               CLIENTS.to(ExchangeServiceGrpc.SERVICE_NAME, "ListExchanges", "DescribeExchange"),
+              CLIENTS.to(SessionServiceGrpc.SERVICE_NAME, "ListSessions", "DeleteSession"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),
               NODES.to(DiagnosticsServiceGrpc.SERVICE_NAME, "ReportPartitions"),

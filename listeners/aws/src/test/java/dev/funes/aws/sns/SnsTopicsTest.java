@@ -1,0 +1,126 @@
+package dev.funes.aws.sns;
+
+import static dev.funes.aws.sns.Clients.fails;
+import static dev.funes.aws.sns.Clients.quoted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.aws.api.Arns;
+import dev.funes.aws.api.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.sns.model.Tag;
+
+/** Managing topics, and bad input, with the AWS SDK. */
+class SnsTopicsTest extends SnsFixture {
+  @Test
+  void topicsHaveAttributesAndTagsUntilTheyAreDeleted() {
+    Tag team = Tag.builder().key("team").value("<a&b>").build();
+    String topic =
+        sns.createTopic(r -> r.name("life").attributes(Map.of("DisplayName", "Life")).tags(team))
+            .topicArn();
+    sns.tagResource(r -> r.resourceArn(topic).tags(Tag.builder().key("old").value("").build()));
+    sns.untagResource(r -> r.resourceArn(topic).tagKeys("old"));
+
+    var many =
+        IntStream.range(0, 50).mapToObj(i -> Tag.builder().key("k" + i).value("").build()).toList();
+    fails(
+        "TagLimitExceeded", "50 tags", () -> sns.tagResource(r -> r.resourceArn(topic).tags(many)));
+    assertThat(aws.topic("life")).isEqualTo(topic);
+    fails(
+        "InvalidParameter",
+        "different attributes",
+        () -> sns.createTopic(r -> r.name("life").attributes(Map.of("DisplayName", "x"))));
+    assertThat(sns.listTagsForResource(r -> r.resourceArn(topic)).tags()).containsExactly(team);
+    assertThat(sns.getTopicAttributes(r -> r.topicArn(topic)).attributes())
+        .containsEntry("DisplayName", "Life")
+        .containsEntry("SubscriptionsConfirmed", "0");
+    assertThat(sns.listTopics().topics()).extracting(each -> each.topicArn()).contains(topic);
+
+    sns.deleteTopic(r -> r.topicArn(topic));
+    sns.deleteTopic(r -> r.topicArn(topic));
+    fails("NotFound", "life", () -> aws.publish(topic, "x"));
+    fails("ResourceNotFound", "life", () -> sns.listTagsForResource(r -> r.resourceArn(topic)));
+  }
+
+  @Test
+  void badInputAndUnsupportedFeaturesAreRejectedWithTheirCause() {
+    String topic = aws.topic("bad");
+    String invalid = "InvalidParameter";
+    fails(invalid, "Name must be", () -> aws.topic("a b"));
+    fails(invalid, "FifoTopic", () -> sns.createTopic(r -> r.name("a.fifo")));
+    fails(
+        invalid,
+        "KmsMasterKeyId",
+        () -> sns.createTopic(r -> r.name("kms").attributes(Map.of("KmsMasterKeyId", "k"))));
+    fails(
+        invalid,
+        "denies",
+        () ->
+            sns.setTopicAttributes(
+                r ->
+                    r.topicArn(topic)
+                        .attributeName("Policy")
+                        .attributeValue(quoted("{'Statement':[{'Effect':'Deny'}]}"))));
+    fails(
+        invalid,
+        "'lambda'",
+        () -> sns.subscribe(r -> r.topicArn(topic).protocol("lambda").endpoint("f")));
+    fails(
+        invalid,
+        "nested object",
+        () -> aws.subscribe(topic, "unused", Map.of("FilterPolicy", quoted("{'a':{'b':[1]}}"))));
+    fails(invalid, "262144 bytes", () -> aws.publish(topic, "x".repeat(262_145)));
+    fails(invalid, "TopicArn must be an ARN", () -> aws.publish("bad", "x"));
+    fails(
+        "ParameterValueInvalid",
+        "'n'",
+        () ->
+            sns.publish(
+                r ->
+                    r.topicArn(topic)
+                        .message("x")
+                        .messageAttributes(Map.of("n", attribute("Number", "x")))));
+    fails(
+        "NotFound",
+        "no queue",
+        () ->
+            sns.subscribe(r -> r.topicArn(topic).protocol("sqs").endpoint(Arns.of("sqs", "none"))));
+    fails(
+        "AuthorizationError",
+        "aws-allowed-urls",
+        () -> aws.subscribe(topic, "http://" + node.cluster().address("aws", 1) + "/", Map.of()));
+    assertThat(sns.listSubscriptionsByTopic(r -> r.topicArn(topic)).subscriptions()).isEmpty();
+  }
+
+  @Test
+  void listsHavePagesOfOneHundred() {
+    List<String> names = IntStream.range(1_000, 1_101).mapToObj(Integer::toString).toList();
+
+    var page =
+        Pages.of(
+                Optional.empty(),
+                "Items",
+                names,
+                name -> name,
+                name -> new Result().put("Name", name))
+            .members();
+    String token = (String) ((Result.Single) page.getLast()).value();
+    var last =
+        Pages.of(
+                Optional.of(token),
+                "Items",
+                names,
+                name -> name,
+                name -> new Result().put("Name", name))
+            .members();
+
+    assertThat(((Result.Items) page.getFirst()).items()).hasSize(100);
+    assertThat(last)
+        .singleElement()
+        .satisfies(each -> assertThat(((Result.Items) each).items()).hasSize(1));
+    fails("InvalidParameter", "NextToken", () -> sns.listTopics(r -> r.nextToken("?")));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.funes.gateway.policy;
+
+import dev.funes.gateway.GatewayException;
+
+/** Limits the work of all filter policies for one message. Not thread-safe. */
+public final class FilterWork {
+  public static final int STEPS_MAX = 500_000;
+
+  private long steps;
+
+  /** Throws LIMIT instead of exceeding {@link #STEPS_MAX}. */
+  void charge(long more) {
+    steps += more;
+    if (steps > STEPS_MAX) {
+      throw new GatewayException(
+          GatewayException.Kind.LIMIT,
+          "the filter policies of a topic must not take more than %d steps for one message; send smaller arrays, or use fewer conditions"
+              .formatted(STEPS_MAX));
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.Subcommands;
+import picocli.CommandLine.Command;
+
+/** {@code funes session}. */
+@Command(
+    name = "session",
+    description = "List and delete the sessions of MQTT clients.",
+    subcommands = {SessionListCommand.class, SessionDeleteCommand.class},
+    footer = {
+      "%nSee docs/mqtt.md.",
+      "%nExamples:",
+      "  funes session list",
+      "  funes session delete sensor-17"
+    })
+public final class SessionCommand extends Subcommands {}

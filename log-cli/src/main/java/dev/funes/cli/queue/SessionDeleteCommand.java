@@ -1,0 +1,75 @@
+package dev.funes.cli.queue;
+
+import dev.funes.cli.console.CommandFailure;
+import dev.funes.cli.console.Connection;
+import dev.funes.cli.console.Deletion;
+import dev.funes.cli.console.ExitCode;
+import dev.funes.cli.console.FormatOption;
+import dev.funes.cli.console.Terminal;
+import dev.funes.client.Admin;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "delete",
+    description = {
+      "Delete sessions with their subscriptions, and close their connections.",
+      "A client that connects again starts a new session. This cannot be undone.",
+      "Without --yes, the command asks you to type each client id."
+    },
+    footer = {
+      "%nExamples:",
+      "  funes session delete sensor-17",
+      "  funes session delete --yes sensor-17 sensor-18"
+    })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class SessionDeleteCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+  @Mixin private Connection connection;
+  @Mixin private FormatOption format;
+
+  @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "The client ids.")
+  private List<String> clientIds;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation. Required in scripts.")
+  private boolean yes;
+
+  @Override
+  public Integer call() throws IOException {
+    List<String> missing = new ArrayList<>();
+    try (Admin admin = connection.admin()) {
+      for (String id : clientIds) {
+        if (!yes) {
+          Deletion.confirm(
+              spec,
+              "a session",
+              id,
+              "This deletes session '%s' with its subscriptions."
+                  .formatted(Terminal.printable(id)));
+        }
+        if (admin.sessions().delete(id)) {
+          QueueActions.print(
+              spec, format, "deleted session " + id, json -> json.writeStringField("clientId", id));
+        } else {
+          missing.add(id);
+        }
+      }
+    }
+    if (!missing.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.NOT_FOUND, "no such session: " + Terminal.printable(String.join(", ", missing)));
+    }
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.funes.client;
+
+import dev.funes.proto.v1.DeleteSessionRequest;
+import dev.funes.proto.v1.ListSessionsRequest;
+import dev.funes.proto.v1.SessionServiceGrpc;
+import dev.funes.proto.v1.SessionSummary;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Lists and deletes the sessions of MQTT clients. Obtain it from {@link Admin#sessions}.
+ * Thread-safe.
+ */
+public final class SessionAdmin {
+  private final UnaryCalls calls;
+
+  SessionAdmin(UnaryCalls calls) {
+    this.calls = calls;
+  }
+
+  /**
+   * Returns the sessions that have a client id, unsorted. The stream reads them page by page, so
+   * consume it before closing the client. Needs DESCRIBE on the cluster.
+   */
+  public Stream<SessionInfo> list() {
+    return Stream.iterate(
+            page(""),
+            page -> !page.isEmpty(),
+            page -> page(page.get(page.size() - 1).getClientId()))
+        .flatMap(List::stream)
+        .map(SessionInfo::new);
+  }
+
+  /**
+   * Deletes a session with its subscriptions, and closes its connection. Needs ALTER on the
+   * cluster.
+   *
+   * @return false if the session did not exist
+   */
+  public boolean delete(String clientId) {
+    var result =
+        calls.askOnce(
+            SessionServiceGrpc.getDeleteSessionMethod(),
+            DeleteSessionRequest.newBuilder().setClientId(clientId).build());
+    if (result.value() == null) {
+      throw explained(result.exception());
+    }
+    return result.value().getDeleted();
+  }
+
+  private List<SessionSummary> page(String after) {
+    try {
+      return calls
+          .callSlow(
+              SessionServiceGrpc.getListSessionsMethod(),
+              ListSessionsRequest.newBuilder().setAfterClientId(after).build())
+          .getSessionsList();
+    } catch (FunesException e) {
+      throw explained(e);
+    }
+  }
+
+  private static FunesException explained(FunesException failure) {
+    return UnaryCalls.explainUnimplemented(failure, "MQTT sessions");
+  }
+}
