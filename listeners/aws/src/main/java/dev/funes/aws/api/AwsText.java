@@ -1,6 +1,5 @@
 package dev.funes.aws.api;
 
-
 import dev.funes.gateway.GatewayException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

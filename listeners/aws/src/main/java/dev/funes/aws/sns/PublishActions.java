@@ -1,6 +1,5 @@
 package dev.funes.aws.sns;
 
-
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.Batches;

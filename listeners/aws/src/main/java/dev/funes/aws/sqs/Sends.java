@@ -1,6 +1,5 @@
 package dev.funes.aws.sqs;
 
-
 import dev.funes.aws.api.AwsCall;
 import dev.funes.aws.api.Batches;
 import dev.funes.aws.api.Params;

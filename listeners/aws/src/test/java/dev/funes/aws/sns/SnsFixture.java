@@ -1,6 +1,5 @@
 package dev.funes.aws.sns;
 
-
 import dev.funes.aws.sqs.SharedNode;
 import dev.funes.client.ClientConfig;
 import java.util.Map;
