@@ -32,7 +32,7 @@ pageTest(
     await dialog.getByLabel("Maximum deliveries").fill("");
     await confirm(page, "", "Save");
     await page.getByRole("region", { name: "Settings" }).getByText("10 min", { exact: true }).waitFor();
-    await expect({ orderedByKey: true, leaseMillis: 600_000, deliveriesMax: -1, ttlMillis: -1 });
+    await expect({ orderedByKey: true, leaseMillis: 600_000, deliveriesMax: -1, ttlMillis: -1, delayMillis: 0 });
 
     const records = ["a", "b", "c"].map((key) => ({ key, value: `${key}${MARKUP}` }));
     await cluster.api(

@@ -10,6 +10,7 @@ import { toast } from "../ui/toast.js";
 
 const NO_LIMIT = -1;
 const LEASE = { label: "Lease", units: TIME, unit: "seconds" };
+const DELAY = { label: "Delay", units: TIME, unit: "seconds" };
 const TTL = { label: "Time to live", units: TIME, unit: "hours", noLimit: "forever" };
 
 /** @type {Settings} */
@@ -17,6 +18,7 @@ const DEFAULTS = {
   leaseMillis: 30_000,
   deliveriesMax: 10,
   ttlMillis: NO_LIMIT,
+  delayMillis: 0,
   lengthMax: NO_LIMIT,
   singleActiveConsumer: false,
   filter: "",
@@ -98,6 +100,7 @@ function settingFields(initial, form) {
       ${field("Maximum deliveries", limit("deliveriesMax", 1))}
       ${field("Maximum length per partition", limit("lengthMax", 0))}
     </div>
+    ${configField("delayMillis", String(initial.delayMillis), form, DELAY)}
     ${field("Dead letters", html`<input name="deadLetters" required value=${initial.deadLetters} spellcheck="false" autocapitalize="off" />`, "keep, discard, queue:NAME or exchange:NAME")}
     ${field("Filter", html`<textarea name="filter" class="mono" rows="2" spellcheck="false" placeholder="json.total > 100" .defaultValue=${initial.filter}></textarea>`)}
     ${checkbox("singleActiveConsumer", "Only one consumer is active at a time", initial.singleActiveConsumer)}`;
@@ -114,6 +117,7 @@ function changes(initial, form) {
   const entered = {
     leaseMillis: Number(configValue("leaseMillis", form, LEASE)),
     ttlMillis: Number(configValue("ttlMillis", form, TTL)),
+    delayMillis: Number(configValue("delayMillis", form, DELAY)),
     deliveriesMax: Number(formText(form, "deliveriesMax") || NO_LIMIT),
     lengthMax: Number(formText(form, "lengthMax") || NO_LIMIT),
     deadLetters: formText(form, "deadLetters"),
