@@ -108,7 +108,9 @@ export function configField(name, initial, form, spec = CONFIGS[name]) {
   const { amount, unit } =
     initial === null || initial === noLimitValue
       ? { amount: "", unit: initial ? noLimit : suggested }
-      : inUnits(initial, units);
+      : initial === "0"
+        ? { amount: 0, unit: suggested }
+        : inUnits(initial, units);
   const unlimited = (form.get(`${name}/unit`) ?? unit) === noLimit;
   return html`<div class="amount">
     ${field(label, html`<input name=${name} type="number" min="0" step="any" required value=${amount} ?disabled=${unlimited} />`)}
