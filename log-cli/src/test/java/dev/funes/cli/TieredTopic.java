@@ -7,6 +7,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.record.Compression;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ record TieredTopic(String servers, String name) {
   }
 
   ClientConfig config() {
-    return ClientConfig.builder().servers(servers).build();
+    return ClientConfig.builder().servers(servers).compression(Compression.NONE).build();
   }
 
   ProducerRecord record(int number) {
