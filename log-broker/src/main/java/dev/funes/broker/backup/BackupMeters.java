@@ -13,14 +13,14 @@ final class BackupMeters {
 
   BackupMeters(MeterRegistry registry) {
     this.uploadedBytes =
-        Counter.builder("funes.backup.uploaded.bytes")
+        Counter.builder("backup.uploaded.bytes")
             .description("Bytes that this node has uploaded for backups")
             .register(registry);
     this.failures =
-        Counter.builder("funes.backup.failures")
+        Counter.builder("backup.failures")
             .description("Failed backups that this node coordinated")
             .register(registry);
-    Gauge.builder("funes.backup.last.success.timestamp.seconds", newestMillis, at -> at.get() / 1e3)
+    Gauge.builder("backup.last.success.timestamp.seconds", newestMillis, at -> at.get() / 1e3)
         .description("The time of the last complete backup that this node coordinated, or 0")
         .register(registry);
   }
