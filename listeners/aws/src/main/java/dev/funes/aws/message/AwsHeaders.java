@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.aws.api.AwsText;
 import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ public final class AwsHeaders {
   /** The system attribute AWSTraceHeader. */
   public static final String TRACE = "funes-aws-trace";
 
+  /** The attribute that marks a body as base64. */
+  public static final String ENCODING = "funes-encoding";
+
   private static final String RESERVED = "funes-";
 
   /** Precedes an attribute's name that Funes would otherwise interpret. */
@@ -33,7 +37,7 @@ public final class AwsHeaders {
 
   /** The reserved headers that are also attributes. */
   private static final Set<String> SHARED =
-      Set.of("funes-correlation-id", "funes-reply-to", "funes-reply-topic");
+      Set.of(MessageHeaders.CORRELATION_ID, MessageHeaders.REPLY_TO, "funes-reply-topic");
 
   private AwsHeaders() {}
 

@@ -125,7 +125,7 @@ final class SnsNotification implements Notification {
     Optional<String> text = Utf8.decode(body, body.length);
     List<MessageAttribute> attributes = new ArrayList<>(attributes());
     if (text.isEmpty()) {
-      attributes.add(MessageAttribute.ofText("funes-encoding", "base64"));
+      attributes.add(MessageAttribute.ofText(AwsHeaders.ENCODING, "base64"));
     }
     envelope.put("Message", text.orElseGet(() -> Base64.getEncoder().encodeToString(body)));
     for (MessageAttribute each : attributes) {

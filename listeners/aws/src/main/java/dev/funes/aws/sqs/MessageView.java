@@ -30,7 +30,6 @@ import java.util.UUID;
 
 /** Shows records of any protocol as SQS messages, with only the attributes that a request names. */
 final class MessageView {
-  private static final String ENCODING = "funes-encoding";
   private static final int ID_LENGTH_MAX = 100;
 
   private final Set<String> systemNames = new HashSet<>();
@@ -127,7 +126,7 @@ final class MessageView {
     Map<String, MessageAttribute> all = new HashMap<>();
     AwsHeaders.attributes(message.headers()).all().forEach(each -> all.put(each.name(), each));
     if (isEncoded) {
-      all.put(ENCODING, MessageAttribute.ofText(ENCODING, "base64"));
+      all.put(AwsHeaders.ENCODING, MessageAttribute.ofText(AwsHeaders.ENCODING, "base64"));
     }
     if (!message.exchange().isEmpty()
         && !message.routingKey().isEmpty()

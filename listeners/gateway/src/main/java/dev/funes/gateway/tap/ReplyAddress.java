@@ -1,5 +1,7 @@
 package dev.funes.gateway.tap;
 
+import static dev.funes.record.MessageHeaders.CORRELATION_ID;
+import static dev.funes.record.MessageHeaders.REPLY_TO;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.exchange.ResourceNames;
@@ -18,9 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record ReplyAddress(String topic, String requester) {
   public static final String PREFIX = "funes.reply.";
 
-  private static final String CORRELATION_ID = "funes-correlation-id";
   private static final String REPLY_TOPIC = "funes-reply-topic";
-  private static final String REPLY_TO = "funes-reply-to";
   private static final String REPLY_STATUS = "funes-reply-status";
   private static final int NAME_BYTES_MAX = 255;
 
