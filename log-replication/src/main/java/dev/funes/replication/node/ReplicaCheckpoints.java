@@ -25,7 +25,7 @@ public final class ReplicaCheckpoints {
     parts.catchUp().readFrom(others);
   }
 
-  /** The copy of a raft group's checkpoint that is under way here; null when none is. */
+  /** Returns the progress of this node's copy of a checkpoint, or null if it is not copying one. */
   public @Nullable CopyProgress copying(RaftGroupId id) {
     return parts.copying(id);
   }

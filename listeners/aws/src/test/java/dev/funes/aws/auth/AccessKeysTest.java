@@ -141,10 +141,10 @@ class AccessKeysTest {
         Pem.certificates(CLUSTER.certificateFile("admin")).toArray(Certificate[]::new));
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store, new char[0]);
-    try (SqsClient nobody = sqs(1, AnonymousCredentialsProvider.create(), null);
+    try (SqsClient unsigned = sqs(1, AnonymousCredentialsProvider.create(), null);
         SqsClient certified =
             sqs(1, AnonymousCredentialsProvider.create(), keys.getKeyManagers())) {
-      assertError(nobody::listQueues, "MissingAuthenticationToken");
+      assertError(unsigned::listQueues, "MissingAuthenticationToken");
       assertThat(certified.listQueues(list -> list.queueNamePrefix("none")).queueUrls()).isEmpty();
     }
   }
