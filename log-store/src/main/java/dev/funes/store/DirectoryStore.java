@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,10 +17,13 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -31,6 +35,10 @@ import java.util.UUID;
 final class DirectoryStore implements ObjectStore {
   private static final String UNFINISHED = ".upload-";
   private static final int BUFFER_BYTES = 1 << 20;
+
+  /** Objects hold records and secrets. The umask decides about the group. */
+  private static final FileAttribute<?> NO_ACCESS_FOR_OTHERS =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxrwx---"));
 
   private final Path root;
 
@@ -53,7 +61,7 @@ final class DirectoryStore implements ObjectStore {
         () -> {
           requireRoot();
           try {
-            Files.createDirectories(file.resolveSibling(""));
+            Files.createDirectories(file.resolveSibling(""), NO_ACCESS_FOR_OTHERS);
             write(temporary, key, sizeBytes, source);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
           } finally {
@@ -149,6 +157,9 @@ final class DirectoryStore implements ObjectStore {
     List<ObjectInfo> files = new ArrayList<>();
     Files.walkFileTree(
         top.resolve(StoreCalls.prefix(prefix)),
+        // Reads follow links, and an object that is not listed counts as deleted.
+        Set.of(FileVisitOption.FOLLOW_LINKS),
+        Integer.MAX_VALUE,
         new SimpleFileVisitor<>() {
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {

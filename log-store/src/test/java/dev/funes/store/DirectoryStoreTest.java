@@ -6,6 +6,7 @@ import dev.funes.store.StoreException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,22 @@ class DirectoryStoreTest extends StoreContract {
     assertFails(Kind.UNAVAILABLE, "mount", () -> store.stat("a/b"));
     assertFails(Kind.UNAVAILABLE, "mount", () -> store.list(""));
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void otherUsersCannotReachTheObjects() throws IOException {
+    store().put("a/b/c", new byte[1]);
+
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("a"))))
+        .endsWith("---");
+  }
+
+  @Test
+  void objectsBehindALinkAreListed(@TempDir Path elsewhere) throws IOException {
+    Files.createSymbolicLink(directory.resolve("a"), elsewhere);
+    store().put("a/b", new byte[1]);
+
+    assertThat(store().list("a/")).extracting(ObjectInfo::key).containsExactly("a/b");
   }
 
   @Test

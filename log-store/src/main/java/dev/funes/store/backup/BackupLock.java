@@ -29,7 +29,14 @@ public final class BackupLock implements AutoCloseable {
   private final ObjectStore store;
   private final String key;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile long renewedNanos = System.nanoTime();
+  private volatile Moment renewed = Moment.now();
+
+  /** A time by two clocks, because the monotonic one stands still while the host is suspended. */
+  private record Moment(long nanos, long millis) {
+    static Moment now() {
+      return new Moment(System.nanoTime(), System.currentTimeMillis());
+    }
+  }
 
   /** The other kind of operation is running. */
   public static final class BusyException extends IOException {
@@ -84,7 +91,10 @@ public final class BackupLock implements AutoCloseable {
   }
 
   private boolean isValid() {
-    return System.nanoTime() - renewedNanos < VALIDITY.toNanos();
+    Moment last = renewed;
+    Moment now = Moment.now();
+    return now.nanos - last.nanos < VALIDITY.toNanos()
+        && now.millis - last.millis < VALIDITY.toMillis();
   }
 
   private void keep() {
@@ -98,11 +108,11 @@ public final class BackupLock implements AutoCloseable {
   }
 
   private synchronized void renew() {
-    long startNanos = System.nanoTime();
+    Moment start = Moment.now();
     try {
       if (closed.getCount() > 0) {
         store.put(key, new byte[1]);
-        renewedNanos = isValid() ? startNanos : renewedNanos;
+        renewed = isValid() ? start : renewed;
       }
     } catch (StoreException e) {
       LOG.warn("cannot renew a backup lock: {}", e.getMessage());

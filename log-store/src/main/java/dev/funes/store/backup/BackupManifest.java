@@ -29,6 +29,10 @@ public record BackupManifest(
 
   public BackupManifest {
     parts = List.copyOf(parts);
+    // The name is printed.
+    if (parts.isEmpty() || !cluster.matches("[ -~]+")) {
+      throw new IllegalArgumentException("a backup needs a cluster name and its metadata");
+    }
   }
 
   /** Returns an id such as {@code 20261226-191500-3fa9}. */
