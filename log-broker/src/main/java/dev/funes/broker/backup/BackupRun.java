@@ -80,6 +80,7 @@ final class BackupRun implements Runnable {
   @Override
   public void run() {
     try {
+      LOG.info("backup {} started; this node coordinates it", status.getId());
       BackupStore backups = new BackupStore(context.store().get());
       BackupManifest backup;
       try (BackupLock lock = BackupLock.toCreate(backups.store())) {

@@ -65,6 +65,10 @@ final class LocalPart {
       started = true;
       shared.threads().execute(() -> run(request));
     }
+    if (progress.getListChunksCount() == 0 && capture.withholdsNeededSpace()) {
+      progress.setProblem(
+          "the leader is low on disk space, and the backup kept it from deleting old segments");
+    }
     return progress.build();
   }
 

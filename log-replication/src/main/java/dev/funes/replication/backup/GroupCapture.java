@@ -69,6 +69,11 @@ public final class GroupCapture implements AutoCloseable {
     resumed.complete(null);
   }
 
+  /** Whether the disk is at its reserve, and closing the capture would free space. */
+  public boolean withholdsNeededSpace() {
+    return group.groupState().checkpointer().withholdsNeededSpace();
+  }
+
   /** Writes the manifest, which takes fsyncs and therefore waits until the pause is over. */
   Checkpoint checkpoint() throws IOException {
     long index = captured().manifest().index();

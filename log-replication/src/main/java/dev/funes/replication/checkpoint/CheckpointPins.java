@@ -112,15 +112,22 @@ final class CheckpointPins {
   /** Runs something that deletes, unless somebody copies; then the next checkpoint will do it. */
   synchronized void deleteUnlessPinned(Deletion deletion) throws IOException {
     dropOld();
-    if (pins.isEmpty() && holds.get() == 0) {
+    if (pins.isEmpty() && !isHeld()) {
       deletion.run();
     }
   }
 
-  /** Postpones deletions, but not the purge of the Raft log, until the result is run once. */
-  Runnable hold() {
+  /** Postpones deletions, but not the purge of the Raft log, until the matching release. */
+  void hold() {
     holds.incrementAndGet();
-    return holds::decrementAndGet;
+  }
+
+  void release() {
+    holds.decrementAndGet();
+  }
+
+  boolean isHeld() {
+    return holds.get() > 0;
   }
 
   interface Deletion {

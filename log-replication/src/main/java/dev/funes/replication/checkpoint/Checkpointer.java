@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,9 @@ public final class Checkpointer {
   private volatile long latestMillis;
   private volatile CheckpointTotals totals = CheckpointTotals.NONE; // written under the lock
   private volatile boolean running;
+  private volatile boolean keepsDropped; // written under the lock
   private boolean closed; // guarded by this
+  private @Nullable Job undeleted; // guarded by this
   private TermIndexed captured = TermIndexed.NONE; // apply thread only, as all below
   private @Nullable Job lastJob;
   private long capturedMillis;
@@ -177,7 +180,26 @@ public final class Checkpointer {
 
   /** Keeps every segment file that is in use now, until the result is run once. Any thread. */
   public Runnable holdSegments() {
-    return pins.hold();
+    pins.hold();
+    return () -> {
+      pins.release();
+      try {
+        // An idle Raft group, or one whose disk is full, may not take another checkpoint.
+        background.execute(this::deleteInBackground);
+      } catch (RejectedExecutionException _) {
+        // The node is shutting down.
+      }
+    };
+  }
+
+  /** Whether {@link #holdSegments} is in effect. Any thread. */
+  public boolean isHeld() {
+    return pins.isHeld();
+  }
+
+  /** Whether dropped segments are being kept although the disk is at its reserve. Any thread. */
+  public boolean withholdsNeededSpace() {
+    return keepsDropped && diskIsShort.getAsBoolean();
   }
 
   /** Opens a file of a checkpoint that is kept. Any thread. */
@@ -195,6 +217,7 @@ public final class Checkpointer {
       long timeMillis,
       long startNanos,
       long appliedBytes,
+      boolean dropped,
       List<Captured> partitions) {}
 
   private Job capture(TermIndexed applied, long appliedBytes) throws IOException {
@@ -203,7 +226,9 @@ public final class Checkpointer {
     captured = applied;
     capturedBytes = appliedBytes;
     capturedMillis = clock.millis();
-    return new Job(applied, capturedMillis, startNanos, appliedBytes, partitions.capture());
+    boolean dropped = partitions.hasDropped();
+    return new Job(
+        applied, capturedMillis, startNanos, appliedBytes, dropped, partitions.capture());
   }
 
   private void finishInBackground(Job job) {
@@ -237,11 +262,33 @@ public final class Checkpointer {
         new CheckpointTotals(
             totals.count() + 1, totals.nanos() + System.nanoTime() - job.startNanos);
     keeping.add(job.at, job.timeMillis, job.appliedBytes);
-    pins.deleteUnlessPinned(
-        () -> {
-          partitions.deleteRetired(job.partitions, index);
-          store.deleteOlderThan(index);
-        });
+    undeleted = job;
+    deleteObsolete();
+    if (undeleted != null && job.dropped) {
+      keepsDropped = true;
+    }
     copied.dropIncoming(index);
+  }
+
+  private void deleteInBackground() {
+    try {
+      deleteObsolete();
+    } catch (IOException | RuntimeException e) {
+      fatal.fatal("raft group " + name + " cannot delete its old files: " + e, e);
+    }
+  }
+
+  /** Deletes what only checkpoints before the newest one need, unless it is pinned or held. */
+  private synchronized void deleteObsolete() throws IOException {
+    Job job = undeleted;
+    if (!closed && job != null) {
+      pins.deleteUnlessPinned(
+          () -> {
+            partitions.deleteRetired(job.partitions, job.at.index());
+            store.deleteOlderThan(job.at.index());
+            undeleted = null;
+            keepsDropped = false;
+          });
+    }
   }
 }

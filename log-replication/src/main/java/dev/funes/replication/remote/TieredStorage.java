@@ -213,6 +213,9 @@ public final class TieredStorage implements AutoCloseable {
         sweeps.remove(group.id());
         continue;
       }
+      if (group.groupState().checkpointer().isHeld()) {
+        continue; // A backup may still copy the segments that the tiers have dropped.
+      }
       Sweep sweep = sweeps.get(group.id());
       if (sweep == null || sweep.term() != term) {
         sweep = new Sweep(store, namespace, term, limits.deleteDelayMillis(), clock);

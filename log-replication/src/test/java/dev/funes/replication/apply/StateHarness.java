@@ -41,6 +41,7 @@ public final class StateHarness {
   public final List<String> fatal = new ArrayList<>();
   public final AtomicLong nowMillis = new AtomicLong(5_000_000);
   public DataGroupState state;
+  public boolean diskIsShort;
 
   public StateHarness(Path directory, long checkpointBytes) throws IOException {
     this.directory = directory;
@@ -59,7 +60,7 @@ public final class StateHarness {
             background::add,
             (message, _) -> fatal.add(message),
             2,
-            () -> false,
+            () -> diskIsShort,
             new CatchUp(
                 1L << 30,
                 (message, _) -> fatal.add(message),

@@ -42,6 +42,30 @@ class TrimmedFilesTest {
     replica.state.close();
   }
 
+  @Test
+  void stayForABackupAndGoWhenItEnds() throws IOException {
+    StateHarness replica = new StateHarness(directory, 1);
+    PartitionFiles files = new PartitionFiles(directory.resolve(PartitionFiles.DIRECTORY));
+    Path segment = SegmentPrefix.file(files.directory(ID, "orders"), 0);
+    replica.diskIsShort = true;
+    replica.apply(0, entry(new Command.PutPartition(ID, "orders", TestCommands.SMALL)));
+    replica.apply(1, entry(new Command.Append(ID, TestCommands.batch("a", "b"))));
+    var capture = replica.state.capture(directory.resolve("capture"));
+    replica.finishCheckpoints();
+    assertThat(replica.state.checkpointer().withholdsNeededSpace()).isFalse();
+
+    replica.apply(2, entry(new Command.TrimBefore(ID, 2)));
+    replica.finishCheckpoints();
+    assertThat(segment).exists();
+    assertThat(replica.state.checkpointer().withholdsNeededSpace()).isTrue();
+
+    capture.release().run();
+    replica.finishCheckpoints();
+    assertThat(segment).doesNotExist();
+    assertThat(replica.state.checkpointer().withholdsNeededSpace()).isFalse();
+    replica.state.close();
+  }
+
   private static Entry entry(Command command) {
     return new Entry(1_000, List.of(command));
   }

@@ -64,6 +64,23 @@ class BatcherTest {
   }
 
   @Test
+  void commandsQueueUntilTheLastPauseEnds() throws InterruptedException {
+    Batcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
+    propose(batcher, append(0, 10));
+    batcher.pause();
+    batcher.pause();
+    assertThat(batcher.awaitIdle(1)).isFalse();
+    raft.commit(0);
+    batcher.resume();
+
+    propose(batcher, append(1, 10));
+    assertThat(batcher.awaitIdle(60_000)).isTrue();
+    assertThat(raft.sent).hasSize(1);
+    batcher.resume();
+    raft.awaitSent(2);
+  }
+
+  @Test
   void anAppendThatMeetsNothingIsSentByItsOwnThread() {
     Batcher batcher = batcher(1 << 20, 8, 1 << 26, 60_000);
 
