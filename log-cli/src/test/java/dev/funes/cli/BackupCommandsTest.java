@@ -1,6 +1,5 @@
 package dev.funes.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,9 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
-import dev.funes.client.ProducerRecord;
-import dev.funes.client.Transaction;
-import dev.funes.client.TransactionAbortedException;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.cluster.Topic;
 import dev.funes.io.Directories;
@@ -52,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupCommandsTest {
   private static final Duration WAIT = Duration.ofSeconds(90);
   private static final Path STORE = temporaryDirectory();
-  private static final int LEDGER_PARTITIONS = 4;
   private static final List<String> UNCHANGED =
       List.of(
           "consume orders -o start -e -f json",
@@ -78,7 +73,9 @@ class BackupCommandsTest {
     AtomicInteger committed = new AtomicInteger();
     AtomicBoolean stop = new AtomicBoolean();
     try (var thread = Executors.newSingleThreadExecutor()) {
-      var load = CompletableFuture.runAsync(() -> transfer(committed, stop), thread);
+      var load =
+          CompletableFuture.runAsync(
+              () -> Ledger.write(config(SOURCE.addresses()), committed, stop), thread);
       try {
         await().atMost(WAIT).until(() -> committed.get() > 0 || load.isDone());
         source("backup create");
@@ -102,7 +99,7 @@ class BackupCommandsTest {
             () ->
                 SOURCE.nodes().stream()
                     .allMatch(node -> node.replica().placement().readyRaftGroupCount() == 4));
-    source("topic create ledger -p " + LEDGER_PARTITIONS);
+    source("topic create ledger -p " + Ledger.PARTITIONS);
     source("topic create orders --retention 9d");
     source("produce orders a b c d");
     source("topic trim orders --offset 1 --yes");
@@ -146,26 +143,6 @@ class BackupCommandsTest {
     return log.localStartOffset() == 2;
   }
 
-  /** Writes the numbers from 0 on to every partition, one number in each transaction. */
-  private static void transfer(AtomicInteger committed, AtomicBoolean stop) {
-    try (var producer = TransactionalProducer.open(config(SOURCE.addresses()), "bank")) {
-      while (!stop.get()) {
-        try (Transaction transaction = producer.begin()) {
-          byte[] value = ("" + committed.get()).getBytes(UTF_8);
-          for (int partition = 0; partition < LEDGER_PARTITIONS; partition++) {
-            transaction.send(
-                new ProducerRecord("ledger", partition, null, value, List.of(), ProducerRecord.NOW),
-                (_, _) -> {});
-          }
-          transaction.commit();
-          committed.incrementAndGet();
-        } catch (TransactionAbortedException _) {
-          // The next transaction writes the same number.
-        }
-      }
-    }
-  }
-
   @AfterEach
   void stopRestored() {
     restored.parallelStream().forEach(FunesNode::close);
@@ -180,7 +157,18 @@ class BackupCommandsTest {
   void everythingComesBackOnOtherNodes() throws IOException {
     Path config = newCluster();
     offline("restore latest --all-nodes --store " + STORE + " --config " + config).succeeded();
-    Cli cli = start(config);
+    restored.add(start(config, 1));
+    Path aside = Files.move(directory.resolve("node-2"), directory.resolve("aside"));
+    assertThatThrownBy(() -> start(config, 2)).hasMessageContaining("'funes restore' for node 2");
+    offline(
+            "restore %s --node 2 --label other --store %s --config %s"
+                .formatted(backup.id(), STORE, config))
+        .succeeded();
+    assertThatThrownBy(() -> start(config, 2)).hasMessageContaining("node 1 was not restored");
+    Directories.deleteTree(directory.resolve("node-2"));
+    Files.move(aside, directory.resolve("node-2"));
+    restored.add(start(config, 2));
+    Cli cli = new Cli(restored.getFirst().config().endpoint().clientAddress());
 
     for (String command : UNCHANGED) {
       assertThat(run(cli, command).text())
@@ -201,7 +189,7 @@ class BackupCommandsTest {
     }
     int count = ledger(cli, 0).size();
     assertThat(count).isGreaterThanOrEqualTo(committedBefore);
-    for (int partition = 0; partition < LEDGER_PARTITIONS; partition++) {
+    for (int partition = 0; partition < Ledger.PARTITIONS; partition++) {
       assertThat(ledger(cli, partition))
           .isEqualTo(IntStream.range(0, count).mapToObj(Integer::toString).toList());
     }
@@ -237,8 +225,7 @@ class BackupCommandsTest {
     assertThat(directory.resolve("tier")).isEmptyDirectory();
 
     assertThat(offline(restore + " --no-verify").exitCode()).isEqualTo(ExitCode.FAILED);
-    assertThatThrownBy(() -> FunesNode.start(NodeConfig.load(config, 1), (_, _) -> {}))
-        .hasMessageContaining("a restore was interrupted");
+    assertThatThrownBy(() -> start(config, 1)).hasMessageContaining("a restore was interrupted");
     Files.write(chunk, intact);
     assertThat(offline(restore).succeeded().err()).contains("resuming node 1");
     assertThat(offline(restore).succeeded().text()).contains("already restored");
@@ -311,17 +298,8 @@ class BackupCommandsTest {
             .formatted(directory, ports.get(0), ports.get(1), ports.get(2), ports.get(3)));
   }
 
-  private Cli start(Path config) {
-    try (var threads = Executors.newCachedThreadPool()) {
-      NodeConfig.loadAll(config, false).stream()
-          .map(
-              node ->
-                  CompletableFuture.supplyAsync(
-                      () -> FunesNode.start(node, (why, _) -> System.err.println(why)), threads))
-          .toList()
-          .forEach(started -> restored.add(started.join()));
-    }
-    return new Cli(restored.getFirst().config().endpoint().clientAddress());
+  private static FunesNode start(Path config, int node) {
+    return FunesNode.start(NodeConfig.load(config, node), (why, _) -> System.err.println(why));
   }
 
   private static List<String> ledger(Cli cli, int partition) {

@@ -7,13 +7,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * What the metadata raft group knows of the nodes beside where they are.
  *
  * @param founded whether the placement is stored. Before, each node has it from its configuration,
  *     and it cannot change
- * @param dataIds of the nodes that have registered: which data directory is theirs
+ * @param dataIds of the nodes that have registered: which data directory is theirs. A restored node
+ *     has a {@link #reservation} until then
  * @param duties of the nodes whose duty is not {@link NodeDuty.Active}
  * @param retired ids of removed nodes, which are never given again: nothing that such a node may
  *     still send must be taken for a newer one's
@@ -25,6 +27,8 @@ public record ClusterMembers(
     Map<NodeId, NodeDuty> duties,
     Set<NodeId> retired,
     boolean balancing) {
+
+  private static final String RESERVATION_END = "-0000-000000000000";
 
   /** Nothing is known yet. */
   public static final ClusterMembers NONE =
@@ -41,6 +45,27 @@ public record ClusterMembers(
   /** Which data directory is the node's; empty when it has not registered. */
   public String dataId(NodeId node) {
     return dataIds.getOrDefault(node, "");
+  }
+
+  /**
+   * Returns the data id that a restore stores for every node. It reserves the node for a directory
+   * whose id has the same upper half. No directory has this id, because it lacks the variant bits.
+   */
+  public static String reservation(long fingerprint) {
+    return new UUID(fingerprint, 0).toString();
+  }
+
+  public static boolean isReservation(String dataId) {
+    return dataId.endsWith(RESERVATION_END);
+  }
+
+  /** Whether a node may register with a data directory. */
+  public boolean admits(NodeId node, String dataId) {
+    String known = dataId(node);
+    return known.isEmpty()
+        || known.equals(dataId)
+        || (isReservation(known)
+            && known.regionMatches(0, dataId, 0, known.length() - RESERVATION_END.length()));
   }
 
   public NodeDuty duty(NodeId node) {

@@ -2,17 +2,13 @@ package dev.funes.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cluster.Placement;
 import dev.funes.replication.backup.RestorePlan;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
-import dev.funes.store.backup.BackupManifest;
-import dev.funes.store.backup.Chunks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,28 +26,11 @@ public final class NodeRestore {
 
   private final NodeConfig config;
   private final RestorePlan plan;
-  private final String backupId;
-  private final long fingerprint;
 
-  /**
-   * Prepares the restore without writing anything.
-   *
-   * @param label distinguishes restores that are otherwise alike; the same on every node
-   */
-  public NodeRestore(NodeConfig config, BackupManifest backup, RestorePlan plan, String label) {
+  /** Prepares the restore without writing anything. */
+  public NodeRestore(NodeConfig config, RestorePlan plan) {
     this.config = config;
     this.plan = plan;
-    this.backupId = backup.id();
-    Placement placement = plan.placement();
-    StringBuilder text = new StringBuilder(backupId + " " + placement.clusterId() + " " + label);
-    text.append('\n').append(placement.replicationFactor());
-    for (var node : placement.nodes()) {
-      text.append(
-          " %s %s %s %s"
-              .formatted(node.id(), node.clientAddress(), node.raftAddress(), node.zone()));
-    }
-    this.fingerprint =
-        HexFormat.fromHexDigitsToLong(Chunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
   }
 
   /** Returns the backup that a data directory is being filled from, or was; otherwise null. */
@@ -74,7 +53,7 @@ public final class NodeRestore {
     RestoreMark mark = RestoreMark.read(config.data());
     if (mark == null) {
       requireEmpty();
-    } else if (mark.fingerprint() != fingerprint) {
+    } else if (mark.fingerprint() != plan.fingerprint()) {
       throw new StartException(
           "%s: holds a restore of backup %s that differs in its backup, nodes or --label; use an empty directory"
               .formatted(config.data(), mark.backupId()));
@@ -101,12 +80,11 @@ public final class NodeRestore {
       }
       RestoreMark mark = RestoreMark.read(config.data());
       if (mark == null) {
-        mark = RestoreMark.create(backupId, fingerprint);
+        mark = RestoreMark.create(plan.backupId(), plan.fingerprint());
         mark.begin(config.data());
       }
       plan.write(
-          new RestorePlan.Target(config.self(), config.data(), config.raftData(), tier, name()),
-          progress);
+          new RestorePlan.Target(config.self(), config.data(), config.raftData(), tier), progress);
       if (tier != null) {
         requireUnclaimed(tier, mark);
         tier.put(claimKey(), claim(mark));
@@ -177,12 +155,8 @@ public final class NodeRestore {
     return plan.placement().hashedRaftGroups().size();
   }
 
-  private String name() {
-    return "restored-" + HexFormat.of().toHexDigits(fingerprint);
-  }
-
   private String claimKey() {
-    return "restores/" + name() + "-node-" + config.self();
+    return "restores/" + plan.name() + "-node-" + config.self();
   }
 
   private static byte[] claim(RestoreMark mark) {

@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.cluster.ClusterMembers;
 import dev.funes.replication.disk.Disk;
 import dev.funes.server.grpc.peer.FirstContact.Known;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -68,19 +68,15 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
   /** Rejects the first start if another node's cluster does not come from the same restore. */
   void requireSameRestore(NodeConfig config, Known known) {
     int self = config.self().value();
-    if (!known.dataIds().getOrDefault(self, "").isEmpty()) {
-      throw new StartException(
-          "node %d was restored from a backup, but the running cluster already knows it with other data; a backup cannot repair one node, so use 'funes cluster replace-node %d ...'"
-              .formatted(self, self));
+    String expected = known.dataIds().getOrDefault(self, "");
+    if (!known.founded() || expected.equals(ClusterMembers.reservation(fingerprint()))) {
+      return;
     }
-    String own = HexFormat.of().toHexDigits(fingerprint());
-    for (int node : config.placement().nodes().stream().map(each -> each.id().value()).toList()) {
-      String other = known.dataIds().getOrDefault(node, "").replace("-", "");
-      if (!other.isEmpty() && !other.startsWith(own)) {
-        throw new StartException(
-            "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration and --label"
-                .formatted(self, backupId, node));
-      }
-    }
+    throw new StartException(
+        expected.isEmpty() || ClusterMembers.isReservation(expected)
+            ? "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration and --label"
+                .formatted(self, backupId, known.respondedBy())
+            : "node %d was restored from a backup, but the running cluster already knows it with other data; a backup cannot repair one node, so use 'funes cluster replace-node %d ...'"
+                .formatted(self, self));
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
@@ -170,7 +171,13 @@ final class StartupCheck {
           "node %d was removed from the cluster; node ids cannot be reused, so choose a new id"
               .formatted(self));
     }
-    if (!known.dataIds().getOrDefault(self, "").isEmpty()) {
+    String dataId = known.dataIds().getOrDefault(self, "");
+    if (ClusterMembers.isReservation(dataId)) {
+      throw new StartException(
+          "the cluster was restored from a backup, but the data directory %s is empty; run 'funes restore' for node %d too"
+              .formatted(config.data(), self));
+    }
+    if (!dataId.isEmpty()) {
       throw new StartException(
           "node %d had data before, but its data directory %s is empty; use 'funes cluster replace-node %d ...' to replace it under a new id"
               .formatted(self, config.data(), self));

@@ -1,6 +1,7 @@
 package dev.funes.broker.cluster;
 
 import dev.funes.broker.PeerClient;
+import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -68,15 +69,18 @@ final class NodeRegistration {
       return;
     }
     String knownId = view.members().dataId(self);
-    if (!knownId.isEmpty() && !knownId.equals(dataId)) {
+    if (!view.members().admits(self, dataId)) {
       isOver = true;
       fatal.fatal(
-          "node %s is registered with a different data directory; if that directory is lost, replace the node under a new node id: funes cluster replace-node %s ..."
-              .formatted(self, self),
+          ClusterMembers.isReservation(knownId)
+              ? "the cluster was restored from a backup, but node %s was not restored like the others; empty its directories and run 'funes restore'"
+                  .formatted(self)
+              : "node %s is registered with a different data directory; if that directory is lost, replace the node under a new node id: funes cluster replace-node %s ..."
+                  .formatted(self, self),
           null);
       return;
     }
-    if (knownId.isEmpty() || !known.equals(replica.endpoint())) {
+    if (!knownId.equals(dataId) || !known.equals(replica.endpoint())) {
       warnOfAnotherAddress(known);
       register();
     }

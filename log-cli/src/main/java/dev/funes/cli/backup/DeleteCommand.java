@@ -23,7 +23,6 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "delete",
-    aliases = "rm",
     description = "Delete backups, and the chunks that no other backup needs.",
     footer = {
       "%nExamples:",

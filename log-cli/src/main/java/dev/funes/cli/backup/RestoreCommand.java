@@ -98,11 +98,12 @@ public final class RestoreCommand implements Callable<Integer> {
           "every node must get the same backup, so name it by its id; the latest is "
               + backup.id());
     }
-    RestorePlan plan = new RestorePlan(backups.store(), backup, configs.getFirst().placement());
+    RestorePlan plan =
+        new RestorePlan(backups.store(), backup, configs.getFirst().placement(), label);
     List<NodeRestore> nodes = new ArrayList<>();
     boolean begun = false;
     for (NodeConfig config : configs) {
-      nodes.add(new NodeRestore(config, backup, plan, label));
+      nodes.add(new NodeRestore(config, plan));
       begun |= nodes.getLast().check() != NodeRestore.Stage.EMPTY;
     }
     if (!begun && !noVerify) {

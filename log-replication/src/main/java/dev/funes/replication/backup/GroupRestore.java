@@ -20,6 +20,7 @@ import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.store.ByteSource;
+import dev.funes.store.ObjectStore;
 import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.Chunks;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one replica of a data Raft group as a copied checkpoint. All replicas get the same state,
@@ -40,13 +42,15 @@ record GroupRestore(Chunks chunks, List<BackupFile> files, Path directory) {
 
   /** Returns the term and index of the checkpoint. */
   TermIndexed run(
-      RestorePlan.Target target, Map<PartitionId, Long> endOffsets, LongConsumer progress)
+      @Nullable ObjectStore tier,
+      String namespace,
+      Map<PartitionId, Long> endOffsets,
+      LongConsumer progress)
       throws IOException {
-    String namespace = target.name() + "-" + chunks.raftGroup();
     Path staged = directory.resolve("restore.tmp");
     for (BackupFile file : files) {
       if (TierFiles.isOfTier(file)) {
-        TierFiles.restore(chunks, file, requireNonNull(target.tier()), namespace, progress);
+        TierFiles.restore(chunks, file, requireNonNull(tier), namespace, progress);
       } else {
         boolean isSegment = file.name().startsWith(PartitionFiles.DIRECTORY + "/");
         download(file, (isSegment ? directory : staged).resolve(file.name()), progress);

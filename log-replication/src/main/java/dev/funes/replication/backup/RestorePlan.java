@@ -1,16 +1,24 @@
 package dev.funes.replication.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.cluster.MetadataVoters;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.TopicName;
+import dev.funes.log.SegmentPosition;
+import dev.funes.log.SegmentPrefix;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.log.checkpoint.Manifest;
+import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import dev.funes.raft.storage.RestoredRaftLog;
 import dev.funes.replication.disk.Disk;
+import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.metadata.MetadataBackup;
 import dev.funes.store.ObjectStore;
@@ -22,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -34,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RestorePlan {
   private final ObjectStore source;
+  private final String backupId;
+  private final long fingerprint;
   private final MetadataBackup metadata;
   private final Map<RaftGroupId, List<BackupFile>> files = new HashMap<>();
   private final Map<PartitionId, Long> endOffsets = new HashMap<>();
@@ -42,18 +53,23 @@ public final class RestorePlan {
    * Where one node's replicas go.
    *
    * @param tier the node's object store; required if {@link #hasTier}
-   * @param name is the same on all nodes, and differs from that of any other restore
    */
-  public record Target(
-      NodeId node, Path data, Path raftData, @Nullable ObjectStore tier, String name) {}
+  public record Target(NodeId node, Path data, Path raftData, @Nullable ObjectStore tier) {}
 
-  public RestorePlan(ObjectStore source, BackupManifest backup, Placement configured)
+  /**
+   * Reads the lists of a backup, and checks that they fit together.
+   *
+   * @param label distinguishes restores that are otherwise alike; the same on every node
+   */
+  public RestorePlan(ObjectStore source, BackupManifest backup, Placement configured, String label)
       throws IOException {
     this.source = source;
+    this.backupId = backup.id();
+    this.fingerprint = fingerprint(backupId, configured, label);
     Chunks first = new Chunks(source, RaftGroupId.METADATA.value());
     this.metadata =
         MetadataBackup.decode(read(first, first.files(backup), MetadataBackup.FILE))
-            .placedOn(configured);
+            .placedOn(configured, fingerprint);
     if (backup.parts().size() != metadata.dataRaftGroupCount() + 1) {
       throw StoreException.damaged(backup.id(), "it does not have every raft group");
     }
@@ -62,13 +78,39 @@ public final class RestorePlan {
       List<BackupFile> listed = chunks.files(backup);
       files.put(group, listed);
       Manifest manifest = CheckpointStore.manifest(read(chunks, listed, CheckpointStore.MANIFEST));
-      manifest
-          .partitions()
-          .forEach(
-              each ->
-                  endOffsets.put(
-                      new PartitionId(each.topicId(), each.partition()),
-                      each.checkpoint().endOffset()));
+      Map<String, Long> sizes = new HashMap<>();
+      listed.forEach(file -> sizes.put(file.name(), file.sizeBytes()));
+      for (ManifestPartition each : manifest.partitions()) {
+        PartitionId id = new PartitionId(each.topicId(), each.partition());
+        requireListed(id, each, sizes);
+        endOffsets.put(id, each.checkpoint().endOffset());
+      }
+    }
+  }
+
+  private static long fingerprint(String backupId, Placement configured, String label) {
+    StringBuilder text = new StringBuilder(backupId + " " + configured.clusterId() + " " + label);
+    text.append('\n').append(configured.replicationFactor());
+    for (NodeEndpoint node : configured.nodes()) {
+      text.append(
+          " %s %s %s %s"
+              .formatted(node.id(), node.clientAddress(), node.raftAddress(), node.zone()));
+    }
+    return HexFormat.fromHexDigitsToLong(Chunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
+  }
+
+  private void requireListed(PartitionId id, ManifestPartition partition, Map<String, Long> sizes)
+      throws StoreException {
+    // The name becomes a directory.
+    if (TopicName.problem(partition.topicName()) != null) {
+      throw StoreException.damaged(backupId, "a topic has an invalid name");
+    }
+    Path directory = new PartitionFiles(Path.of("")).directory(id, partition.topicName());
+    for (SegmentPosition segment : partition.checkpoint().segments()) {
+      String name = PartitionFiles.name(SegmentPrefix.file(directory, segment));
+      if (sizes.getOrDefault(name, -1L) != segment.positionBytes()) {
+        throw StoreException.damaged(backupId, "it lacks " + name);
+      }
     }
   }
 
@@ -80,6 +122,20 @@ public final class RestorePlan {
       }
     }
     throw StoreException.damaged("list of Raft group " + chunks.raftGroup(), "it lacks " + name);
+  }
+
+  public String backupId() {
+    return backupId;
+  }
+
+  /** The same on all nodes, and different for another backup, cluster or label. */
+  public long fingerprint() {
+    return fingerprint;
+  }
+
+  /** The fingerprint as a part of a key. */
+  public String name() {
+    return "restored-" + HexFormat.of().toHexDigits(fingerprint);
   }
 
   public Placement placement() {
@@ -128,7 +184,10 @@ public final class RestorePlan {
       GroupRestore restore =
           new GroupRestore(
               new Chunks(source, group.value()), filesOf(group), layout.groupFiles(group));
-      writeRaftLog(target, group, restore.run(target, endOffsets, progress));
+      writeRaftLog(
+          target,
+          group,
+          restore.run(target.tier, name() + "-" + group.value(), endOffsets, progress));
     }
     metadata.write(layout.groupFiles(RaftGroupId.METADATA));
     writeRaftLog(target, RaftGroupId.METADATA, metadata.at());

@@ -1,6 +1,7 @@
 package dev.funes.replication.metadata;
 
 import dev.funes.cluster.ClusterMembers;
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.raft.TermIndexed;
@@ -43,8 +44,16 @@ public final class MetadataBackup {
     return bytes;
   }
 
-  /** Returns the same metadata for a new cluster, whose file may give any number of Raft groups. */
-  public MetadataBackup placedOn(Placement configured) {
+  /**
+   * Returns the same metadata for a new cluster, whose file may give any number of Raft groups.
+   *
+   * @param fingerprint only directories of the restore with this fingerprint may register
+   */
+  public MetadataBackup placedOn(Placement configured, long fingerprint) {
+    ClusterMembers members = ClusterMembers.NONE.withFounded();
+    for (NodeEndpoint node : configured.nodes()) {
+      members = members.withDataId(node.id(), ClusterMembers.reservation(fingerprint));
+    }
     Placement next =
         new Placement(
                 configured.clusterId(),
@@ -61,7 +70,7 @@ public final class MetadataBackup {
             snapshot.nextProducerId() + PRODUCER_IDS_SKIPPED,
             snapshot.topics(),
             next,
-            ClusterMembers.NONE.withFounded(),
+            members,
             snapshot.featureLevel(),
             snapshot.security(),
             snapshot.producerOwners(),

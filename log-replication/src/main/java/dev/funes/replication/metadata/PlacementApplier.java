@@ -80,8 +80,7 @@ final class PlacementApplier {
     if (view.placement().node(id) == null) {
       return unknownNode(view, id);
     }
-    String known = view.members().dataId(id);
-    if (!known.isEmpty() && !known.equals(register.dataId())) {
+    if (!view.members().admits(id, register.dataId())) {
       return invalid(view, "data_id", otherData(id));
     }
     return changed(
