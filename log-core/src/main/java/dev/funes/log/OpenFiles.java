@@ -8,6 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /**
  * The files that active segments have open for appends: of many partitions those that were written
@@ -23,7 +24,7 @@ public final class OpenFiles {
   /** That which is appended to, and that which is repaired meanwhile. */
   static final int FILES_MIN = 2;
 
-  private final int filesMax;
+  private final IntSupplier filesMax;
   private final long checkAgeMillis;
   private final Map<Segment, FileChannel> open = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -36,17 +37,22 @@ public final class OpenFiles {
     this(filesMax, CHECK_AGE_MILLIS_DEFAULT);
   }
 
+  /** With a fixed bound. */
+  public OpenFiles(int filesMax, long checkAgeMillis) {
+    this(() -> filesMax, checkAgeMillis);
+  }
+
   /**
    * For the logs of one apply thread.
    *
-   * @param filesMax from 2
+   * @param filesMax from 2; a lower value takes effect when the next file is opened
    * @param checkAgeMillis batches that were neither written nor checked for so long are checked
    *     before they are read; 0: always
    */
-  public OpenFiles(int filesMax, long checkAgeMillis) {
-    if (filesMax < FILES_MIN) {
+  public OpenFiles(IntSupplier filesMax, long checkAgeMillis) {
+    if (filesMax.getAsInt() < FILES_MIN) {
       throw new IllegalArgumentException(
-          "files-max must be " + FILES_MIN + " or more, was " + filesMax);
+          "files-max must be " + FILES_MIN + " or more, was " + filesMax.getAsInt());
     }
     if (checkAgeMillis < 0 || checkAgeMillis > CheckMarks.AGE_MILLIS_MAX) {
       throw new IllegalArgumentException(
@@ -69,7 +75,7 @@ public final class OpenFiles {
     if (known != null) {
       return known;
     }
-    while (open.size() >= filesMax) {
+    while (open.size() >= filesMax.getAsInt()) {
       Iterator<FileChannel> eldest = open.values().iterator();
       eldest.next().close(); // All is in the page cache by then: closing writes nothing.
       eldest.remove();

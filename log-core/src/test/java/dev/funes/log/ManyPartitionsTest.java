@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,8 @@ class ManyPartitionsTest {
   @Test
   void takeNoMappingUntilTheyAreReadAndFewOpenFiles() throws IOException {
     assumeTrue(Files.exists(Path.of("/proc/self/maps")));
-    OpenFiles files = new OpenFiles(OPEN_FILES_MAX);
+    AtomicInteger bound = new AtomicInteger(OPEN_FILES_MAX);
+    OpenFiles files = new OpenFiles(bound::get, OpenFiles.CHECK_AGE_MILLIS_DEFAULT);
     List<PartitionLog> logs = open(files, PartitionCheckpoint.EMPTY);
     for (int round = 0; round < 3; round++) {
       for (PartitionLog log : logs) {
@@ -43,9 +45,11 @@ class ManyPartitionsTest {
       logs.forEach(log -> log.unload(PARTITIONS));
     }
     assertThat(mappings()).as("idle").isZero();
+    bound.set(OPEN_FILES_MAX / 2);
     for (PartitionLog log : logs) {
       log.append(Batches.of(1, "a late record"), 1, 0);
     }
+    assertThat(files.count()).as("with a lower bound").isEqualTo(OPEN_FILES_MAX / 2);
     assertThat(logs.getFirst().endOffset()).isEqualTo(4);
     assertThat(ends(logs.getLast())).as("read again").isEqualTo(4);
 

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +59,7 @@ public final class DataGroupState implements GroupStateMachine {
       InstantSource clock,
       Executor background,
       FatalHandler fatal,
-      int openFilesMax,
+      IntSupplier openFilesMax,
       BooleanSupplier diskIsShort,
       CatchUp catchUp,
       SmallProducers smallProducers) {}

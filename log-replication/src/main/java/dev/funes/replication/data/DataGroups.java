@@ -4,7 +4,6 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
@@ -34,6 +33,9 @@ public final class DataGroups {
 
   private static final int UNLOAD_MILLIS = 2_000;
 
+  /** Open files for replicas that start before the others have closed their surplus. */
+  private static final int SPARE_SHARES = 2;
+
   private final ReplicaConfig config;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
@@ -45,6 +47,11 @@ public final class DataGroups {
   private final Map<RaftGroupId, Running> running = new ConcurrentSkipListMap<>();
   private final List<Consumer<PartitionId>> partitionListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<RaftGroupId>> leadershipListeners = new CopyOnWriteArrayList<>();
+
+  private final ProcessLimits processLimits = ProcessLimits.ofThisProcess();
+
+  /** The share of each replica. It is computed again whenever one starts. */
+  private volatile int openFilesMax;
 
   private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
 
@@ -67,17 +74,13 @@ public final class DataGroups {
     this.maintenance = maintenance;
     this.background = background;
     this.directory = config.data().resolve("groups");
-    // Some more than there are now may come, and a node that joins has none yet.
-    Placement placement = views.get().placement();
-    int placed = placement.dataRaftGroupsOf(config.self()).size();
-    int raftGroups = 2 + (placed > 0 ? placed : placement.partitions().hashedCount());
     this.context =
         new DataGroupState.Context(
             config.limits(),
             config.clock(),
             background,
             fatal,
-            ProcessLimits.ofThisProcess().openSegmentsMax(raftGroups),
+            () -> openFilesMax,
             disk::isShort,
             catchUp,
             new SmallProducers(System::nanoTime));
@@ -113,6 +116,9 @@ public final class DataGroups {
    * @throws IOException if its files are corrupt or unreadable; the Raft group does not run then
    */
   public void start(RaftGroupId id, List<NodeEndpoint> founders) throws IOException {
+    int placed = views.get().placement().dataRaftGroupsOf(config.self()).size();
+    openFilesMax =
+        processLimits.openSegmentsMax(SPARE_SHARES + Math.max(placed, running.size() + 1));
     DataGroupState state =
         DataGroupState.restore(
             id,

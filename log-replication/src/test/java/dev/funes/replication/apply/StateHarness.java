@@ -59,7 +59,7 @@ public final class StateHarness {
             clock,
             background::add,
             (message, _) -> fatal.add(message),
-            2,
+            () -> 2,
             () -> diskIsShort,
             new CatchUp(
                 1L << 30,

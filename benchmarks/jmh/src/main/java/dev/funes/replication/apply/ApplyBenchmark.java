@@ -82,7 +82,7 @@ public class ApplyBenchmark {
                 (message, cause) -> {
                   throw new IllegalStateException(message, cause);
                 },
-                64,
+                () -> 64,
                 () -> false,
                 new CatchUp(
                     1L << 30, (_, _) -> {}, () -> new DiskReserve.State(Long.MAX_VALUE, 0, false)),
