@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the status of every node and merges it into the health of the cluster. */
 final class ClusterStatus {
   private static final int RESPONSE_MILLIS_MAX = 2_000;
+  private static final String BEING_ADDED = "being added";
 
   private final Replica replica;
   private final NodeStatus self;
@@ -180,12 +181,13 @@ final class ClusterStatus {
     return response(responses, node) != null && (report == null || report.getReplicasCount() == 0);
   }
 
-  /** Data raft groups whose voters are not, or may not be, those that are wished. */
+  /** Data Raft groups that are being added, or whose voters may not be the desired ones. */
   static int moving(List<RaftGroup> groups) {
     int moving = 0;
     for (RaftGroup group : groups) {
       if (group.getRaftGroup() > 0
-          && !Set.copyOf(group.getVotersList()).equals(Set.copyOf(group.getWishedList()))) {
+          && (group.getState().startsWith(BEING_ADDED)
+              || !Set.copyOf(group.getVotersList()).equals(Set.copyOf(group.getWishedList())))) {
         moving++;
       }
     }
@@ -208,7 +210,7 @@ final class ClusterStatus {
       Map<NodeId, RaftGroup> seen) {
     List<String> states = new ArrayList<>();
     if (replica.placement().isFounding(new RaftGroupId(merged.getRaftGroup()))) {
-      states.add("being added");
+      states.add(BEING_ADDED);
     }
     if (merged.getVotersCount() > 0) {
       String moving = RaftGroupState.of(merged, desiredListeners(merged), behind);

@@ -63,6 +63,8 @@ class RaftGroupMovesTest {
   @Test
   void aRaftGroupThatMovesIsAMoveLeft() {
     assertThat(ClusterStatus.moving(List.of(METADATA, SETTLED))).isZero();
+    assertThat(ClusterStatus.moving(List.of(SETTLED.toBuilder().setState("being added").build())))
+        .isOne();
     assertThat(
             ClusterStatus.moving(
                 List.of(
