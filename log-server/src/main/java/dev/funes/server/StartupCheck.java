@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -114,17 +115,23 @@ final class StartupCheck {
   private static NodeIdentity checkBootstrap(
       NodeConfig config, int contactMillis, PeerDialer dialer) {
     List<NodeEndpoint> others = others(config);
-    int raftGroups = config.placement().dataRaftGroupCount();
-    if (contactMillis > 0 && !others.isEmpty()) {
-      for (Known known : ask(dialer, others, contactMillis)) {
-        requireUnknown(config, known);
-        if (known.founded()) {
-          // A late founder may have another default than the others had.
-          raftGroups = foundingCount(config, known);
-        }
-      }
-    }
-    return NodeIdentity.create(config, raftGroups, FeatureLevel.SUPPORTED);
+    List<Known> responses =
+        contactMillis > 0 && !others.isEmpty() ? ask(dialer, others, contactMillis) : List.of();
+    responses.forEach(known -> requireUnknown(config, known));
+    return NodeIdentity.create(config, foundingCount(config, responses), FeatureLevel.SUPPORTED);
+  }
+
+  /**
+   * Follows the founders that are already running, even before they have stored their placement,
+   * because an older version has another default.
+   */
+  static int foundingCount(NodeConfig config, List<Known> responses) {
+    return responses.stream()
+        .min(
+            Comparator.<Known, Boolean>comparing(known -> !known.founded())
+                .thenComparingInt(Known::foundingRaftGroupCount))
+        .map(known -> foundingCount(config, known))
+        .orElse(config.placement().dataRaftGroupCount());
   }
 
   private static int foundingCount(NodeConfig config, Known known) {

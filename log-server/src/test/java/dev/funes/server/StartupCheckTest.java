@@ -9,6 +9,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.peer.FirstContact.Known;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -16,6 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,25 +74,43 @@ class StartupCheckTest {
     assertRefused("the cluster was founded with 3 data raft groups", "test", true, true);
   }
 
-  private void assertRefused(
-      String message, String clusterId, boolean join, boolean raftGroupsGiven) {
+  @Test
+  void aFounderTakesTheNumberOfRaftGroupsFromTheFoundersThatRun() {
+    NodeConfig config = config("test", false, false);
+    Known older = new Known(1, "test", false, 3, Map.of(), Set.of(), 4);
+    Known newer = new Known(2, "test", false, 6, Map.of(), Set.of(), 5);
+    Known founded = new Known(2, "test", true, 6, Map.of(), Set.of(), 5);
+
+    assertThat(StartupCheck.foundingCount(config, List.of())).isEqualTo(7);
+    assertThat(StartupCheck.foundingCount(config, List.of(newer, older))).isEqualTo(3);
+    assertThat(StartupCheck.foundingCount(config, List.of(older, founded))).isEqualTo(6);
+    assertThatThrownBy(
+            () -> StartupCheck.foundingCount(config("test", false, true), List.of(older)))
+        .hasMessageContaining("'raft-groups' is 7");
+  }
+
+  private NodeConfig config(String clusterId, boolean join, boolean raftGroupsGiven) {
     NodeEndpoint newcomer = new NodeEndpoint(new NodeId(4), "127.0.0.1", 1, 2);
     Placement placement = CLUSTER.node(1).config().placement();
-    NodeConfig config =
-        new NodeConfig(
-            newcomer.id(),
-            new Placement(
-                clusterId,
-                Stream.concat(placement.nodes().stream(), Stream.of(newcomer)).toList(),
-                3,
-                7),
-            empty,
-            empty.resolve("raft"),
-            ApiLimits.DEFAULTS,
-            ReplicaLimits.DEFAULTS,
-            join,
-            raftGroupsGiven,
-            0);
+    return new NodeConfig(
+        newcomer.id(),
+        new Placement(
+            clusterId,
+            Stream.concat(placement.nodes().stream(), Stream.of(newcomer)).toList(),
+            3,
+            7),
+        empty,
+        empty.resolve("raft"),
+        ApiLimits.DEFAULTS,
+        ReplicaLimits.DEFAULTS,
+        join,
+        raftGroupsGiven,
+        0);
+  }
+
+  private void assertRefused(
+      String message, String clusterId, boolean join, boolean raftGroupsGiven) {
+    NodeConfig config = config(clusterId, join, raftGroupsGiven);
 
     assertThatThrownBy(
             () -> StartupCheck.identity(config, StartupCheck.CONTACT_MILLIS, PeerDialer.PLAINTEXT))

@@ -210,8 +210,8 @@ public final class DataGroup {
           || (topic != null && !topic.hasPartition(partition.partition()))) {
         return CompletableFuture.completedFuture(new UnknownPartition());
       }
-      if (topic == null || !knowsTopics()) {
-        // This node will hear of the topic soon: the caller has, so it is committed.
+      if (topic == null || !knowsTopics() || !view.placement().raftGroupOf(partition).equals(id)) {
+        // The partition is committed, but newer than this view or the one that chose this group.
         return CompletableFuture.completedFuture(new Busy(Batcher.BUSY_RETRY_MILLIS));
       }
       // Its outcome is that of the command behind it.

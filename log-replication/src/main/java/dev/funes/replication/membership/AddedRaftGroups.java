@@ -11,12 +11,17 @@ import java.io.IOException;
  * disk. Called on the thread of {@link Membership}.
  */
 public final class AddedRaftGroups {
-  /** Starts the local replica if it has files or this node is a founder; otherwise does nothing. */
-  public interface Starter {
+
+  /** The local replicas of the data Raft groups. */
+  public interface Replicas {
+    /** Starts the replica if it has files or this node is a founder; otherwise does nothing. */
     void start(RaftGroupId id) throws IOException;
+
+    /** Stops the replicas of Raft groups with a higher number than {@code count}. */
+    void stopAbove(int count) throws IOException;
   }
 
-  private final Starter starter;
+  private final Replicas replicas;
   private final FatalHandler fatal;
   private int known;
   private boolean failed;
@@ -26,22 +31,26 @@ public final class AddedRaftGroups {
    *
    * @param known the number of data Raft groups that the startup has handled
    */
-  public AddedRaftGroups(int known, Starter starter, FatalHandler fatal) {
+  public AddedRaftGroups(int known, Replicas replicas, FatalHandler fatal) {
     this.known = known;
-    this.starter = starter;
+    this.replicas = replicas;
     this.fatal = fatal;
   }
 
-  /** Returns false if a replica failed to start, which stops the node. */
+  /** Returns false if a replica failed to start or to stop, which stops the node. */
   boolean startAll(Placement placement) {
-    while (!failed && known < placement.dataRaftGroupCount()) {
-      RaftGroupId id = new RaftGroupId(++known);
-      try {
-        starter.start(id);
-      } catch (IOException | RuntimeException e) {
-        failed = true;
-        fatal.fatal("raft group " + id + " cannot start: " + e.getMessage(), e);
+    int count = placement.dataRaftGroupCount();
+    try {
+      if (!failed && known > count) {
+        replicas.stopAbove(count);
+        known = count;
       }
+      while (!failed && known < count) {
+        replicas.start(new RaftGroupId(++known));
+      }
+    } catch (IOException | RuntimeException e) {
+      failed = true;
+      fatal.fatal("raft group " + known + " cannot start or stop: " + e.getMessage(), e);
     }
     return !failed;
   }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * has a Raft log here. A damaged one is set aside and does not hold up the others; {@link
  * Membership} gets it back from them.
  */
-final class ReplicaStart {
+final class ReplicaStart implements AddedRaftGroups.Replicas {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaStart.class);
 
@@ -130,6 +130,7 @@ final class ReplicaStart {
             background,
             disk,
             catchUp);
+    stopAbove(placement.get().dataRaftGroupCount());
     for (RaftGroupId id : placement.get().dataRaftGroups()) {
       startData(id, founding);
     }
@@ -146,8 +147,7 @@ final class ReplicaStart {
             voterReconciler,
             fatal,
             metadataRuns,
-            new AddedRaftGroups(
-                placement.get().dataRaftGroupCount(), id -> startData(id, false), fatal));
+            new AddedRaftGroups(placement.get().dataRaftGroupCount(), this, fatal));
   }
 
   /** Null when the metadata raft group has to be joined first. */
@@ -179,28 +179,55 @@ final class ReplicaStart {
         metadataDirectory, config.placement(), config.limits(), config.clock(), catchUp);
   }
 
+  @Override
+  public void start(RaftGroupId id) throws IOException {
+    startData(id, false);
+  }
+
+  /**
+   * Another founder may have stored fewer Raft groups than this node began with. The surplus ones
+   * have no data, but their voters must not be taken for those of a Raft group that is added later.
+   */
+  @Override
+  public void stopAbove(int count) throws IOException {
+    for (int value = count + 1; value <= config.placement().dataRaftGroupCount(); value++) {
+      RaftGroupId id = new RaftGroupId(value);
+      dataGroups.stop(id);
+      // With the mark, the Raft group has been added, and the metadata is still being replayed.
+      if (!marks.hasSeen(id) && !quarantine.keep(id).isEmpty()) {
+        LOG.warn(
+            "raft group {}: set aside, because the cluster has {} data raft groups", id, count);
+      }
+    }
+  }
+
   /** Called once for each data Raft group, when this process first knows of it. */
   private void startData(RaftGroupId id, boolean foundsCluster) throws IOException {
     Placement now = metadataState.view().placement();
-    boolean founding = isAdded(id) ? now.isFounding(id) && !marks.hasSeen(id) : foundsCluster;
+    if (id.value() > now.dataRaftGroupCount()) {
+      return; // The stored placement has just arrived, and has fewer Raft groups.
+    }
+    boolean isAdded = isAdded(id, now);
+    boolean founding = isAdded ? now.isFounding(id) && !marks.hasSeen(id) : foundsCluster;
     boolean isHere = Files.exists(quarantine.raftFiles(id));
     boolean isFounder = founding && now.replicas(id).contains(config.self());
     if ((isHere || isFounder) && mayStart(id, founding)) {
       try {
-        dataGroups.start(id, isAdded(id) ? foundersOfAdded(id, now) : founders(id));
+        dataGroups.start(id, isAdded ? foundersOfAdded(id, now) : founders(id));
       } catch (IOException | CompletionException e) {
         heal(id, now, e);
       }
     }
-    if (isAdded(id)) {
+    if (isAdded) {
       // Not earlier: after a crash, a founder must find either its Raft log or no mark.
       marks.setSeen(id);
     }
   }
 
-  /** Whether the Raft group came after those with which the cluster was founded. */
-  private boolean isAdded(RaftGroupId id) {
-    return id.value() > config.placement().dataRaftGroupCount();
+  /** Whether the Raft group came after those with which this node and the cluster began. */
+  private boolean isAdded(RaftGroupId id, Placement now) {
+    int initial = Math.min(config.placement().dataRaftGroupCount(), now.partitions().hashedCount());
+    return id.value() > initial || marks.hasSeen(id);
   }
 
   /** Once the Raft group has had a leader, its Raft log names the voters. */
@@ -223,7 +250,7 @@ final class ReplicaStart {
       return false;
     }
     return Files.exists(quarantine.raftFiles(id))
-        || (!isAdded(id) && isAlone(config.placement(), id))
+        || (id.isMetadata() && isAlone(config.placement(), id))
         || (founding && !marks.hasJoined(id));
   }
 

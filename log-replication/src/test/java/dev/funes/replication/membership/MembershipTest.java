@@ -10,6 +10,8 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.disk.Disk;
 import dev.funes.replication.disk.ReplicaMarks;
@@ -124,30 +126,36 @@ class MembershipTest {
     }
   }
 
-  /** No placement driver runs here, so the Raft group stays in its founding state. */
+  /**
+   * No placement driver runs here, so the Raft group stays in its founding state. The late node is
+   * configured with more Raft groups than the cluster was founded with.
+   */
   @Test
   void anAddedRaftGroupIsFoundedOnceWhateverHappensToItsFounders() throws Exception {
     RaftGroupId added = new RaftGroupId(3);
     NodeId late = new NodeId(3);
-    try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
+    try (ReplicaTrio trio = ReplicaTrio.withLateFounder(directory)) {
       change(trio, metadata -> metadata.setFeatureLevel(FeatureLevel.GROWTH, trio.ids()));
       change(trio, metadata -> metadata.setRaftGroupTarget(3, false));
+      trio.start(late, 3);
+      Path raftLog = trio.raft(late).directory(added).path();
+      await().atMost(ReplicaTrio.PATIENCE).until(() -> Files.notExists(raftLog));
+      assertThat(trio.replica(late).isHere(added)).isFalse();
       trio.stop(late);
       trio.onAny(
           replica -> {
             replica.metadata().addRaftGroup(added, trio.ids()).join();
             return replica.isHere(added) ? replica.leader(added) : null;
           });
-      trio.start(late);
+      trio.start(late, 3);
       await().atMost(ReplicaTrio.PATIENCE).until(() -> trio.replica(late).isHere(added));
       ReplicaMarks marks = new ReplicaMarks(trio.replica(late).raftDirectory(), "trio");
       assertThat(marks.hasJoined(added)).isFalse();
 
       // A founder that has lost its votes must not found again.
-      Path raftLog = trio.raft(late).directory(added).path();
       trio.stop(late);
       Disk.deleteTree(raftLog);
-      trio.start(late);
+      trio.start(late, 3);
       await().atMost(ReplicaTrio.PATIENCE).until(() -> marks.hasJoined(added));
       awaitVoters(trio, added);
 
@@ -158,13 +166,25 @@ class MembershipTest {
         load.awaitAcknowledged(30);
       }
       trio.awaitEqualReplicas();
-      assertThat(trio.replica(late).view().partitionsOf(added)).hasSize(1);
+      List<PartitionId> placed = trio.replica(late).view().partitionsOf(added).toList();
+      assertThat(placed).hasSize(1);
+
+      // An outdated view may choose another Raft group, which must not create the partition.
+      Command.Append misplaced =
+          new Command.Append(placed.getFirst(), TestCommands.batch("a"), Command.Append.ANY_OFFSET);
+      Outcome outcome =
+          trio.onAny(
+              replica -> {
+                Outcome answer = replica.dataGroup(FIRST).append(misplaced, false).join();
+                return answer instanceof Outcome.NotLeader ? null : answer;
+              });
+      assertThat(outcome).isInstanceOf(Outcome.Busy.class);
 
       // After a power loss, no metadata snapshot may know the Raft group yet.
       trio.ids().forEach(trio::stop);
       for (NodeId id : trio.ids()) {
         Files.delete(trio.data(id).resolve("groups/0/metadata"));
-        trio.start(id);
+        trio.start(id, id.equals(late) ? 3 : 2);
       }
       await()
           .atMost(ReplicaTrio.PATIENCE)

@@ -73,6 +73,16 @@ public final class ReplicaTrio implements AutoCloseable {
   /** The election timeout is between {@code electionMillisMin} and twice that. */
   public ReplicaTrio(Path directory, ReplicaLimits limits, int electionMillisMin)
       throws IOException {
+    this(directory, limits, electionMillisMin, 3);
+  }
+
+  /** Starts only two of the three founders. */
+  public static ReplicaTrio withLateFounder(Path directory) throws IOException {
+    return new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 600, 2);
+  }
+
+  private ReplicaTrio(Path directory, ReplicaLimits limits, int electionMillisMin, int started)
+      throws IOException {
     this.electionMillisMin = electionMillisMin;
     this.directory = directory;
     this.limits = limits.withDirectAppends(1); // Of the same ways as the large ones.
@@ -83,7 +93,7 @@ public final class ReplicaTrio implements AutoCloseable {
               new NodeId(id), "127.0.0.1", ports.get(2 * id - 2), ports.get(2 * id - 1)));
     }
     this.placement = new Placement("trio", endpoints.subList(0, 3), 3, 2);
-    ids().forEach(this::start);
+    ids().subList(0, started).forEach(this::start);
   }
 
   /** A node that may still be added. */
@@ -96,6 +106,12 @@ public final class ReplicaTrio implements AutoCloseable {
   }
 
   public void start(NodeId id) {
+    start(id, placement.dataRaftGroupCount());
+  }
+
+  /** Starts a node whose configuration has this number of data Raft groups. */
+  public void start(NodeId id, int raftGroups) {
+    Placement configured = new Placement("trio", placement.nodes(), 3, raftGroups);
     Path data = data(id);
     RaftSettings settings =
         RaftSettings.in(data.resolve("raft"))
@@ -107,7 +123,7 @@ public final class ReplicaTrio implements AutoCloseable {
       Replica replica =
           Replica.start(
               new ReplicaConfig(
-                  endpoint(id.value()), placement, data, limits, InstantSource.system(), founding),
+                  endpoint(id.value()), configured, data, limits, InstantSource.system(), founding),
               settings,
               (message, _) -> fatal.add("node " + id + ": " + message));
       replica.checkpoints().copyFrom(checkpoints);
