@@ -347,6 +347,32 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "Compaction on a runs more than 90% of the time."}
 
+  - name: FunesBackupFailed
+    interval: 1m
+    input_series:
+      - {series: 'funes_backup_failures_total{job="funes", instance="a"}', values: 0x10 1x20}
+      - {series: 'funes_backup_failures_total{job="funes", instance="b"}', values: 1x30}
+    alert_rule_test:
+      - {alertname: FunesBackupFailed, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesBackupFailed
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "A backup that a coordinated has failed."}
+
+  - name: FunesBackupOld
+    interval: 1m
+    input_series:
+      - {series: 'funes_backup_last_success_timestamp_seconds{job="funes", instance="a"}', values: 0 60x10 0x2300}
+      - {series: 'funes_backup_last_success_timestamp_seconds{job="without", instance="b"}', values: 0x2300}
+    alert_rule_test:
+      - {alertname: FunesBackupOld, eval_time: 35h, exp_alerts: []}
+      - alertname: FunesBackupOld
+        eval_time: 37h
+        exp_alerts:
+          - exp_labels: {job: funes, severity: warning}
+            exp_annotations: {summary: "The newest backup of funes is older than 36 hours."}
+
   - name: FunesOpenFilesNearLimit
     interval: 1m
     input_series:

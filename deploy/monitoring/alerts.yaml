@@ -171,6 +171,20 @@ groups:
         annotations:
           summary: "Calls of the object store keep failing on {{ $labels.instance }}."
 
+  - name: funes-backups
+    rules:
+      - alert: FunesBackupFailed
+        expr: increase(funes_backup_failures_total[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup that {{ $labels.instance }} coordinated has failed."
+      # The range bridges restarts, after which the gauge is 0. The limit suits daily backups.
+      - alert: FunesBackupOld
+        expr: time() - (max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0) > 36 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The newest backup of {{ $labels.job }} is older than 36 hours."
+
   - name: funes-process
     rules:
       - alert: FunesOpenFilesNearLimit
