@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigSection {
   /** Top-level keys with this prefix are ignored; they are a place for anchors. */
-  private static final String EXTENSION_PREFIX = "x-";
+  static final String EXTENSION_PREFIX = "x-";
+
+  /** The key that results from a variable with a single underscore after a section. */
+  private static final String JOINED_KEY = "(nodes?|limits|security|tokens|object-store)-.*";
 
   private final Path file;
   private final ConfigVariables variables;
@@ -214,8 +217,7 @@ final class ConfigSection {
             section.isEmpty() ? "at the top level" : "under '" + section.replace("[0]", "") + "'";
         throw unknown(key, "it belongs " + place);
       }
-      if (variables.originOf(name(key)) != null
-          && sectionOfKey.containsValue(name(key.replaceFirst("-.*", "")))) {
+      if (variables.originOf(name(key)) != null && key.matches(JOINED_KEY)) {
         throw unknown(key, "write '__' between a section and its key");
       }
       throw unknown(

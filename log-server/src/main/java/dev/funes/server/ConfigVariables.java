@@ -38,6 +38,11 @@ public final class ConfigVariables {
     this.nodeId = nodeId;
   }
 
+  /** Returns whether a variable is for the entry of the node that starts. */
+  public static boolean isForOwnNode(String variable) {
+    return variable.startsWith(OWN_NODE);
+  }
+
   /**
    * Returns the names of the overriding variables in the order in which they apply: a section comes
    * before its keys, and a node's own entry is last.
@@ -47,7 +52,7 @@ public final class ConfigVariables {
         .filter(each -> each.getKey().startsWith(PREFIX) && !each.getValue().isBlank())
         .map(Map.Entry::getKey)
         .sorted(
-            Comparator.comparing((String name) -> name.startsWith(OWN_NODE))
+            Comparator.comparing(ConfigVariables::isForOwnNode)
                 .thenComparing(Comparator.naturalOrder()))
         .toList();
   }
@@ -59,8 +64,12 @@ public final class ConfigVariables {
         throw problem(
             variable, "write the key in upper case, with '_' for '-' and '__' after a section");
       }
-      if (nodeId != null || !variable.startsWith(OWN_NODE)) {
-        merged = (Mapping) set(merged, "", keys(variable), variable);
+      List<String> keys = keys(variable);
+      if (keys.getFirst().startsWith(ConfigSection.EXTENSION_PREFIX)) {
+        throw problem(variable, "anchors cannot be overridden; set the key where it is used");
+      }
+      if (nodeId != null || !isForOwnNode(variable)) {
+        merged = (Mapping) set(merged, "", keys, variable);
       }
     }
     return merged;
@@ -79,7 +88,7 @@ public final class ConfigVariables {
 
   private List<String> keys(String variable) {
     String path =
-        variable.startsWith(OWN_NODE)
+        isForOwnNode(variable)
             ? "NODES__" + nodeId + "__" + variable.substring(OWN_NODE.length())
             : variable.substring(PREFIX.length());
     return List.of(path.toLowerCase(Locale.ROOT).replace('_', '-').split("--", -1));

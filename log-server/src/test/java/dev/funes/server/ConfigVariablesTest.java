@@ -77,6 +77,9 @@ class ConfigVariablesTest {
           LIMITS__CONNECTIONS_MAX=0 | 'limits.connections-max' must be from 1 to
           LIMITS__CONECTIONS_MAX=5  | did you mean 'connections-max'?
           LIMITS_CONNECTIONS_MAX=5  | write '__' between a section and its key
+          OBJECT_STORE_URL=s3://abc | write '__' between a section and its key
+          NODE_ZONE=z               | write '__' between a section and its key
+          X_NODE__PORT=7            | anchors cannot be overridden
           LIMITS=5                  | 'limits' must be a mapping
           DATA__X=5                 | 'data' is not a section
           NODES__2__ZONE=z          | 'nodes' has no entry with the id 2

@@ -115,19 +115,17 @@ public final class ServerCommand implements Callable<Integer> {
       List<NodeConfig> nodes =
           id == null ? NodeConfig.loadAll(file, join) : List.of(NodeConfig.load(file, id, join));
       List<String> variables = ConfigVariables.names(System.getenv());
-      String overrides = "overrides from the environment: " + String.join(", ", variables);
       if (onlyChecks) {
         nodes.stream()
             .map(NodeConfig::security)
             .filter(Objects::nonNull)
             .forEach(SecurityConfig::load);
         print(nodes);
-        if (!variables.isEmpty()) {
-          spec.commandLine().getErr().println(overrides);
-        }
+        printOverrides(variables, id != null);
       } else {
         if (!variables.isEmpty()) {
-          LoggerFactory.getLogger(ServerCommand.class).info(overrides);
+          LoggerFactory.getLogger(ServerCommand.class)
+              .info("overrides from the environment: {}", String.join(", ", variables));
         }
         run(nodes.getFirst());
       }
@@ -190,6 +188,15 @@ public final class ServerCommand implements Callable<Integer> {
           each.data());
     }
     table.print(spec.commandLine().getOut());
+  }
+
+  private void printOverrides(List<String> variables, boolean forOneNode) {
+    for (String variable : variables) {
+      boolean applied = forOneNode || !ConfigVariables.isForOwnNode(variable);
+      spec.commandLine()
+          .getErr()
+          .println((applied ? "applied " : "not checked without --node: ") + variable);
+    }
   }
 
   private static Map<String, HostPort> listeners(NodeConfig node) {
