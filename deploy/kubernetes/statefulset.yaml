@@ -60,6 +60,9 @@ spec:
               valueFrom:
                 fieldRef: {fieldPath: metadata.namespace}
             - {name: FUNES_LOG_FORMAT, value: json}
+          # The credentials of an object store.
+          envFrom:
+            - secretRef: {name: funes-s3, optional: true}
           ports:
             - {name: grpc, containerPort: 7070}
             - {name: raft, containerPort: 7080}
