@@ -313,7 +313,7 @@
                       <src>${funes.distribution}/deploy/systemd/funes@.service</src>
                       <mapper>
                         <type>perm</type>
-                        <prefix>/lib/systemd/system</prefix>
+                        <prefix>/usr/lib/systemd/system</prefix>
                         <filemode>644</filemode>
                       </mapper>
                     </data>
