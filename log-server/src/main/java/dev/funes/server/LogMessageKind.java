@@ -20,6 +20,8 @@ final class LogMessageKind {
               "\\b\\d[\\d.,]*+(?= ?(?:ns|ms|s|seconds|bytes|entries|times|more)\\b)",
               // Positions in a Raft log, and the ids of calls.
               "(?<=(?:[iI]ndex|term|attempt|cid|callId|seq|Count|Time)[ =:]|#)\\d+",
+              // The number of a gRPC channel, which is replaced when it fails.
+              "(?<=Channel<)\\d+",
               // The port of a client.
               "(?<=(?:remote=|from |with )/[\\d.]{7,15}:)\\d+"));
 

@@ -52,6 +52,7 @@ class RepeatedLogFilterTest {
         "n1@group-1C5F563F2FF1: Failed appendEntries* n2->n1#{}-t3,previous=(t:3, i:7)",
         "n1@group-1C5F563F2FF1->n3: received INCONSISTENCY reply with nextIndex 7, errorCount={}",
         "raft group 2: no response from node 3; retrying in {} ms",
+        "[Channel<{}>: (funes-1.funes-nodes.funes.svc:7080)] Failed to resolve name.",
         "closed the Kafka connection from /10.0.0.7:{}: bad request"
       })
   void repeatsAreSuppressedAndCounted(String message) {
