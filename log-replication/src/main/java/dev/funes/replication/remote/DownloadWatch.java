@@ -12,7 +12,7 @@ public final class DownloadWatch {
     this.wake = wake;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Each download has one future.
+  @SuppressWarnings("ReferenceEquality") // Readers that wait for the same thing share a future.
   public void watch(NotCachedException miss) {
     if (miss.ready() != watched) {
       watched = miss.ready();

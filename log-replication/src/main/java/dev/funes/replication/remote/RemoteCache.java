@@ -31,7 +31,11 @@ final class RemoteCache {
   /** How long readers get a failure before the download is tried again. */
   static final long FAILURE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** Readers get a failure once no download has succeeded for this long, as with a hung mount. */
+  static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
   private static final long ROOM_RETRY_MILLIS = 20;
+  private static final long DOWNLOAD_RETRY_MILLIS = 2_000;
   private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /**
@@ -50,17 +54,23 @@ final class RemoteCache {
   record Figures(long sizeBytes, long downloadedBytes, long failures) {}
 
   private static final class Entry {
-    private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private final int sizeBytes;
     private final long unusedNanosMax;
+    private final long startNanos;
+    private CompletableFuture<Boolean> retry = CompletableFuture.completedFuture(true);
     private @Nullable Object value;
     private @Nullable String failure;
     private long doneNanos;
     private boolean used;
 
-    Entry(int sizeBytes, long unusedNanosMax) {
+    Entry(int sizeBytes, long unusedNanosMax, long startNanos) {
       this.unusedNanosMax = unusedNanosMax;
       this.sizeBytes = sizeBytes;
+      this.startNanos = startNanos;
+    }
+
+    boolean isDone() {
+      return value != null || failure != null;
     }
   }
 
@@ -75,19 +85,24 @@ final class RemoteCache {
   private long downloadedBytes;
   private long failures;
   private long warnedNanos;
+  private long succeededNanos;
+
+  /** Shared, or a reader of many partitions would be woken once for each, again and again. */
+  private CompletableFuture<Boolean> roomRetry = CompletableFuture.completedFuture(true);
 
   RemoteCache(long bytesMax, Executor downloads, LongSupplier nanos) {
     this.bytesMax = bytesMax;
     this.downloads = downloads;
     this.nanos = nanos;
-    this.warnedNanos = nanos.getAsLong() - WARNING_NANOS;
+    this.succeededNanos = nanos.getAsLong();
+    this.warnedNanos = succeededNanos - WARNING_NANOS;
   }
 
   /**
    * Returns the value, or starts its download.
    *
    * @throws NotCachedException if the caller has to wait
-   * @throws RemoteReadException if the download has just failed
+   * @throws RemoteReadException if the download has just failed, or the store does not respond
    */
   synchronized <T> T get(Item<T> item) {
     Entry entry = entries.get(item.key());
@@ -101,14 +116,18 @@ final class RemoteCache {
     }
     if (entry == null) {
       if (!makeRoom(item.sizeBytes())) {
-        throw new NotCachedException(
-            new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, ROOM_RETRY_MILLIS, TimeUnit.MILLISECONDS));
+        entries.values().forEach(this::requireResponse);
+        roomRetry = renewed(roomRetry, ROOM_RETRY_MILLIS);
+        throw new NotCachedException(roomRetry);
       }
       entry = start(item, UNUSED_NANOS_MAX);
     }
+    if (!entry.isDone()) {
+      requireResponse(entry);
+      entry.retry = renewed(entry.retry, DOWNLOAD_RETRY_MILLIS);
+    }
     if (entry.value == null) {
-      throw new NotCachedException(entry.ready);
+      throw new NotCachedException(entry.retry);
     }
     markUsed(entry);
     return item.type().cast(entry.value);
@@ -136,16 +155,40 @@ final class RemoteCache {
     return new Figures(bytes, downloadedBytes, failures);
   }
 
+  private static CompletableFuture<Boolean> renewed(CompletableFuture<Boolean> retry, long millis) {
+    return retry.isDone()
+        ? new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
+        : retry;
+  }
+
+  private void requireResponse(Entry entry) {
+    if (!entry.isDone()) {
+      long now = nanos.getAsLong();
+      if (Math.min(now - entry.startNanos, now - succeededNanos) >= SILENCE_NANOS_MAX) {
+        throw new RemoteReadException(
+            "no download has succeeded for %d s"
+                .formatted(TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS_MAX)));
+      }
+    }
+  }
+
   private void expireUnused() {
     entries.values().stream().filter(this::isEvictable).forEach(this::markUsed);
   }
 
   private boolean isEvictable(Entry entry) {
     return entry.used
-        || (entry.ready.isDone() && nanos.getAsLong() - entry.doneNanos >= entry.unusedNanosMax);
+        || (entry.isDone() && nanos.getAsLong() - entry.doneNanos >= entry.unusedNanosMax);
   }
 
+  /** Evicts nothing unless that makes enough room: the manifest of the chunk is still needed. */
   private boolean makeRoom(int needed) {
+    if (unusedBytes + needed > bytesMax) {
+      expireUnused();
+    }
+    if (unusedBytes > 0 && unusedBytes + needed > bytesMax) {
+      return false;
+    }
     for (Iterator<Entry> each = entries.values().iterator();
         bytes + needed > bytesMax && each.hasNext(); ) {
       Entry entry = each.next();
@@ -154,7 +197,7 @@ final class RemoteCache {
         release(entry);
       }
     }
-    return bytes + needed <= bytesMax || entries.isEmpty();
+    return true;
   }
 
   private void release(Entry entry) {
@@ -170,7 +213,7 @@ final class RemoteCache {
   }
 
   private Entry start(Item<?> item, long unusedNanosMax) {
-    Entry entry = new Entry(item.sizeBytes(), unusedNanosMax);
+    Entry entry = new Entry(item.sizeBytes(), unusedNanosMax, nanos.getAsLong());
     try {
       downloads.execute(() -> download(item, entry));
     } catch (RejectedExecutionException e) {
@@ -193,8 +236,12 @@ final class RemoteCache {
       if (finish(entry, value, failure)) {
         LOG.warn("cannot read from the object store: {}", failure);
       }
-      entry.ready.complete(true);
+      retryOf(entry).complete(true);
     }
+  }
+
+  private synchronized CompletableFuture<Boolean> retryOf(Entry entry) {
+    return entry.retry;
   }
 
   /** Returns true if a warning is due. */
@@ -203,6 +250,7 @@ final class RemoteCache {
     entry.value = value;
     if (value != null) {
       downloadedBytes += entry.sizeBytes;
+      succeededNanos = entry.doneNanos;
       return false;
     }
     entry.failure = failure;

@@ -78,6 +78,37 @@ class RemoteCacheTest {
     assertThat(cache.figures()).isEqualTo(new RemoteCache.Figures(10, 10, 1));
   }
 
+  @Test
+  void readersWithoutRoomEvictNothingAndShareOneTimer() {
+    Stream.of("a", "b", "c", "manifest").forEach(this::miss);
+    finishDownloads();
+    cache.get(item("manifest"));
+    var large = new RemoteCache.Item<>("large", String.class, 20, () -> "large");
+
+    var first = assertThrows(NotCachedException.class, () -> cache.get(large)).ready();
+    var second = assertThrows(NotCachedException.class, () -> cache.get(large)).ready();
+
+    assertThat(first)
+        .satisfiesAnyOf(it -> assertThat(it).isSameAs(second), it -> assertThat(it).isDone());
+    assertThat(cache.contains("manifest")).isTrue();
+    assertThat(downloads).isEmpty();
+  }
+
+  @Test
+  void aStoreThatHangsFailsItsReadersUntilItResponds() {
+    Stream.of("a", "b", "c", "d", "no room").forEach(this::miss);
+
+    nanos.addAndGet(RemoteCache.SILENCE_NANOS_MAX);
+
+    for (String key : List.of("a", "no room")) {
+      assertThatThrownBy(() -> cache.get(item(key)))
+          .hasMessageEndingWith("no download has succeeded for 10 s");
+    }
+    downloads.removeFirst().run();
+    assertThat(cache.get(item("a"))).isEqualTo("a");
+    miss("b");
+  }
+
   private boolean isRead(String key) {
     try {
       return cache.get(item(key)).equals(key);
