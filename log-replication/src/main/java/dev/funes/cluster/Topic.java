@@ -80,7 +80,7 @@ public record Topic(
 
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
-    LogSettings reported = localRetention().cap(reportedSettings());
+    LogSettings reported = reportedSettings();
     // Compaction leaves the last segment alone until it has reached its maximum age.
     long segmentMillis =
         isCompacted()
@@ -93,6 +93,11 @@ public record Topic(
             hasRetention() ? reported.retentionMillis() : LogSettings.UNLIMITED,
             hasRetention() ? reported.retentionBytes() : LogSettings.UNLIMITED)
         .cappedByRetention();
+  }
+
+  /** Like {@link #partitionSettings}, in a cluster where the local retention takes effect. */
+  public LogSettings tieredPartitionSettings() {
+    return localRetention().cap(partitionSettings());
   }
 
   /** False if {@code cleanup.policy} lacks {@code delete}, which turns retention off. */

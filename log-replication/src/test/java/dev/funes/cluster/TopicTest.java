@@ -34,6 +34,17 @@ class TopicTest {
     assertThat(settings(Map.of("max.compaction.lag.ms", "1"))).isEqualTo(settings(Map.of()));
   }
 
+  @Test
+  void theLocalRetentionCapsSegmentsOnlyWhereItTakesEffect() {
+    Map<String, String> configs = Map.of("local.retention.ms", "0", "local.retention.bytes", "0");
+    Topic topic = new Topic("prices", 1, 1, TopicConfigs.DEFAULT_SETTINGS, configs);
+
+    assertThat(topic.partitionSettings()).isEqualTo(settings(Map.of()));
+    assertThat(topic.tieredPartitionSettings())
+        .returns(1 << 20, LogSettings::segmentBytes)
+        .returns(60_000L, LogSettings::segmentMillis);
+  }
+
   private static LogSettings settings(Map<String, String> configs) {
     LogSettings stored = TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs);
     return new Topic("prices", 1, 1, stored, configs).partitionSettings();

@@ -114,7 +114,8 @@ public final class FunesNode implements AutoCloseable {
                   config.replicaLimits(),
                   InstantSource.system(),
                   identity.isFounding(),
-                  config.compactionLimits()),
+                  config.compactionLimits(),
+                  config.objectStore() != null),
               raft.apply(RaftSettings.in(config.raftData()))
                   .withEntriesPort(config.entriesPort())
                   .withBindHost(config.raftBindHost())

@@ -1,14 +1,15 @@
 package dev.funes.replication.data;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
-import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
@@ -27,7 +28,6 @@ import dev.funes.replication.propose.DirectAppends;
 import dev.funes.state.KeyedState;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.PartitionSlot;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +47,7 @@ public final class DataGroup {
   private final DataGroupState state;
   private final RaftNode raft;
   private final Supplier<ClusterView> views;
+  private final boolean hasObjectStore;
   private final Batcher batcher;
   private final RowWindow rowWindow = new RowWindow(command -> propose(command, false));
 
@@ -61,13 +62,13 @@ public final class DataGroup {
       DataGroupState state,
       RaftNode raft,
       Supplier<ClusterView> views,
-      InstantSource clock,
-      ReplicaLimits limits,
+      ReplicaConfig config,
       Supplier<BulkThrottle.Others> others) {
     this.id = id;
     this.state = state;
     this.raft = raft;
     this.views = views;
+    this.hasObjectStore = config.hasObjectStore();
     this.batcher =
         new Batcher(
             id.toString(),
@@ -76,9 +77,9 @@ public final class DataGroup {
                 close -> state.slots().writesMarker(close),
                 () -> raft.leaderTerm(id),
                 (command, data) -> raft.submit(id, command, data),
-                limits.directAppendBytes()),
-            clock,
-            limits,
+                config.limits().directAppendBytes()),
+            config.clock(),
+            config.limits(),
             new BulkThrottle(others, System::nanoTime),
             raft.stageTimes());
   }
@@ -215,7 +216,7 @@ public final class DataGroup {
         return CompletableFuture.completedFuture(new Busy(Batcher.BUSY_RETRY_MILLIS));
       }
       // Its outcome is that of the command behind it.
-      var _ = propose(new PutPartition(partition, topic.name(), topic.partitionSettings()));
+      var _ = propose(new PutPartition(partition, topic.name(), settingsOf(topic)));
       return propose(command);
     }
   }
@@ -226,8 +227,21 @@ public final class DataGroup {
       Topic topic = views.get().topic(partition.topicId());
       return topic == null
           ? null
-          : propose(new PutPartition(partition, topic.name(), topic.partitionSettings()));
+          : propose(new PutPartition(partition, topic.name(), settingsOf(topic)));
     }
+  }
+
+  /** The configs of tiered storage have no effect until the cluster can use them. */
+  LogSettings settingsOf(Topic topic) {
+    return hasObjectStore && views.get().featureLevel() >= FeatureLevel.GROWTH
+        ? topic.tieredPartitionSettings()
+        : topic.partitionSettings();
+  }
+
+  /** True if a partition has segments in an object store, but this node has none configured. */
+  boolean lacksObjectStore() {
+    return !hasObjectStore
+        && state.partitions().all().stream().anyMatch(each -> !each.log().tier().isEmpty());
   }
 
   /** Drops the partition when its topic is gone from the newest view; null when it is not. */

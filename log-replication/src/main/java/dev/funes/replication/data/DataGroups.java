@@ -134,14 +134,7 @@ public final class DataGroups {
       throw e;
     }
     DataGroup group =
-        new DataGroup(
-            id,
-            state,
-            raft,
-            views,
-            config.clock(),
-            config.limits(),
-            () -> context.smallProducers().seenFrom(id));
+        new DataGroup(id, state, raft, views, config, () -> context.smallProducers().seenFrom(id));
     lookAfter(group);
   }
 

@@ -51,6 +51,11 @@ final class Reconciler {
   /** Leadership came or went. */
   void leadershipChanged() {
     if (group.leads()) {
+      if (group.lacksObjectStore()) {
+        LOG.warn(
+            "raft group {} has tiered partitions, but the configuration of this node has no object-store; while the node leads, nothing is uploaded and Kafka clients and queues cannot read old records",
+            group.id());
+      }
       reconcile();
     } else {
       group.refuseQueued();
@@ -98,7 +103,7 @@ final class Reconciler {
   private boolean isAsWished(ClusterView view, PartitionId id) {
     PartitionLog log = group.log(id);
     Topic topic = view.topic(id.topicId());
-    return log != null && topic != null && log.settings().equals(topic.partitionSettings());
+    return log != null && topic != null && log.settings().equals(group.settingsOf(topic));
   }
 
   private void askForTopics() {

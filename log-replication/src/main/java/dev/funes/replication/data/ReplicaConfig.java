@@ -21,6 +21,7 @@ import java.time.InstantSource;
  *     group that is not here yet be made with the voters of the placement. A node that joins, or
  *     that was here before, starts such a raft group empty and waits to be added by its leader
  * @param compaction see {@link CompactionLimits}
+ * @param hasObjectStore false if the node cannot upload or read the segments of tiered topics
  */
 public record ReplicaConfig(
     NodeEndpoint endpoint,
@@ -29,7 +30,8 @@ public record ReplicaConfig(
     ReplicaLimits limits,
     InstantSource clock,
     boolean founding,
-    CompactionLimits compaction) {
+    CompactionLimits compaction,
+    boolean hasObjectStore) {
 
   public ReplicaConfig {
     if (founding && !endpoint.equals(placement.node(endpoint.id()))) {
@@ -37,7 +39,7 @@ public record ReplicaConfig(
     }
   }
 
-  /** A node with the default limits for compaction. */
+  /** A node with the default limits for compaction, and without an object store. */
   public ReplicaConfig(
       NodeEndpoint endpoint,
       Placement placement,
@@ -45,7 +47,7 @@ public record ReplicaConfig(
       ReplicaLimits limits,
       InstantSource clock,
       boolean founding) {
-    this(endpoint, placement, data, limits, clock, founding, CompactionLimits.DEFAULTS);
+    this(endpoint, placement, data, limits, clock, founding, CompactionLimits.DEFAULTS, false);
   }
 
   /** A node of a new cluster. */
