@@ -111,10 +111,7 @@ public final class Compactor implements AutoCloseable {
   private @Nullable Planned plan(DataGroup group, PartitionId id) {
     Partition partition = group.groupState().partitions().partition(id);
     Topic topic = node.metadata().view().topic(id.topicId());
-    if (partition == null
-        || topic == null
-        || !topic.isCompacted()
-        || !partition.log().tier().isEmpty()) {
+    if (partition == null || topic == null || !topic.isCompacted()) {
       return null;
     }
     try {
@@ -202,6 +199,9 @@ public final class Compactor implements AutoCloseable {
     running = id;
     try {
       host.requireCurrentTopic();
+      if (!log.tier().isEmpty()) { // The node that accepted the policy may have had no replica.
+        throw PassStopped.failed("the partition has segments in the object store");
+      }
       Pass.Result result =
           Pass.run(
               host,
