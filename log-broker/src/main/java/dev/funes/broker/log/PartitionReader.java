@@ -18,8 +18,6 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
-import dev.funes.record.LogRecord;
-import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.DownloadWatch;
@@ -254,18 +252,9 @@ final class PartitionReader {
             new RecordChunk.Wanted(range.topic(), range.partition(), offset, until, filter),
             bytesMax,
             System::nanoTime);
-    long reached = found.nextOffset();
+    long reached;
     try {
-      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
-        if (hidden.contains(batch)) {
-          continue;
-        }
-        batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, chunk);
-        if (chunk.isFull()) {
-          reached = chunk.nextOffset();
-          break;
-        }
-      }
+      reached = chunk.fill(found, hidden);
     } catch (InvalidBatchException | FilterCostException e) {
       if (chunk.nextOffset() == offset) {
         if (e instanceof InvalidBatchException && isolated != null && doubted != offset) {
@@ -279,14 +268,7 @@ final class PartitionReader {
       reached = chunk.nextOffset(); // what was good goes first; the next chunk begins with the rest
     }
     offset = Math.min(reached, until);
-    return found(chunk.records(), filter != null);
-  }
-
-  private FetchResult found(List<LogRecord> records, boolean filtered) {
-    return result(
-        filtered && records.isEmpty()
-            ? new FetchResult.Progress(offset)
-            : new FetchResult.Records(records, offset));
+    return result(chunk.content(offset));
   }
 
   private BrokerError problem(RuntimeException e) {

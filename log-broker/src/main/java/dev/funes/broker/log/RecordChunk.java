@@ -1,8 +1,12 @@
 package dev.funes.broker.log;
 
+import dev.funes.broker.FetchResult;
+import dev.funes.broker.routing.HiddenBatches;
 import dev.funes.filter.Filter;
+import dev.funes.log.PartitionLog;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import dev.funes.record.RecordBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +68,25 @@ final class RecordChunk implements Predicate<LogRecord> {
     this.wanted = wanted;
     this.bytesMax = bytesMax;
     this.nextOffset = wanted.from;
+  }
+
+  /** Decodes batches until the chunk is full. Returns the offset at which to continue. */
+  long fill(PartitionLog.Fetch.Batches found, HiddenBatches hidden) {
+    for (RecordBatch batch : RecordBatch.split(found.bytes())) {
+      if (!hidden.contains(batch)) {
+        batch.forEachWhile(RecordBatch.UNCOMPRESSED_BYTES_MAX, this);
+        if (isFull()) {
+          return nextOffset;
+        }
+      }
+    }
+    return found.nextOffset();
+  }
+
+  FetchResult.Content content(long reachedOffset) {
+    return wanted.filter != null && records.isEmpty()
+        ? new FetchResult.Progress(reachedOffset)
+        : new FetchResult.Records(records, reachedOffset);
   }
 
   /** Takes the record if it is wanted; false when it was the last one. */
