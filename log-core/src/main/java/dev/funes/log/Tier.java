@@ -49,6 +49,11 @@ public record Tier(String prefix, long startOffset, List<RemoteSegment> segments
     return low;
   }
 
+  /** The segment that holds an offset which this tier {@link #contains}. */
+  public RemoteSegment segmentOf(long offset) {
+    return segments.get(indexOf(offset));
+  }
+
   /** The segments that end at or before an offset. */
   public List<RemoteSegment> before(long offset) {
     return segments.subList(0, indexOf(offset));

@@ -63,6 +63,7 @@ record ClusterChecks(List<Node> nodes, List<Probed> probes) {
       clock(probed, findings);
       HostRules.openFiles(report, findings);
       HostRules.mappings(report, findings);
+      HostRules.objectStore(report, findings);
     } else if (!probed.isOld) {
       findings
           .warning("response", "The node did not report on its host in time.")

@@ -12,6 +12,7 @@ import dev.funes.proto.v1.HostReport;
 import dev.funes.proto.v1.PortProbe;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
+import dev.funes.replication.remote.TieredStorage;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -77,6 +78,12 @@ final class HostReports {
     RecentReplication.Latency fsync = recent.get().raftLogFsync();
     if (fsync.count() >= RECENT_FSYNCS_MIN) {
       report.setRecentFsyncMillis(fsync.meanMillis());
+    }
+    TieredStorage tiers = replica.tieredStorage();
+    if (tiers != null) {
+      report
+          .setTierUploadFailure(tiers.uploadFailure())
+          .setTierBacklogBytes(tiers.status().backlogBytes());
     }
     if (!probe) {
       return CompletableFuture.completedFuture(report.build());

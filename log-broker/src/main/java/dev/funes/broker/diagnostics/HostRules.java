@@ -120,6 +120,19 @@ final class HostRules {
     finding.with(Figures.count("limit", limit));
   }
 
+  /** Adds a finding only while uploads fail. */
+  static void objectStore(HostReport report, Findings findings) {
+    if (!report.getTierUploadFailure().isEmpty()) {
+      findings
+          .warning(
+              "object-store",
+              "Uploads to the object store fail, so segments stay on the nodes: %s."
+                  .formatted(report.getTierUploadFailure()))
+          .advice("Check the store and the object-store settings before the disks fill.")
+          .with(Figures.bytes("backlog", report.getTierBacklogBytes()));
+    }
+  }
+
   /** The total is 0 if it is unknown. */
   static void disk(DiskReserve.State disk, long totalBytes, Findings findings) {
     String text =

@@ -85,7 +85,7 @@ public final class TieredStorage implements AutoCloseable {
     this.groups = groups;
     this.metadata = metadata;
     this.clock = clock;
-    this.uploads = new Uploads(store, scrubber);
+    this.uploads = new Uploads(store, scrubber::suspect);
     this.cache = new RemoteCache(limits.cacheBytes(), downloaders, System::nanoTime);
     this.reader = new RemoteReader(store, cache);
   }
@@ -117,6 +117,11 @@ public final class TieredStorage implements AutoCloseable {
         cached.sizeBytes(),
         deletedObjects.sum(),
         sweepFailures.sum());
+  }
+
+  /** Why uploads fail; empty if they do not. */
+  public String uploadFailure() {
+    return uploads.failure();
   }
 
   private void round() {
@@ -151,10 +156,12 @@ public final class TieredStorage implements AutoCloseable {
   }
 
   private void carryOut(DataGroup group, Partition partition, TierPlan plan) {
-    if (plan.offloadOffset() > 0) {
+    boolean offloads = plan.offloadOffset() > 0;
+    if (offloads && uploads.skipsConfirmation()) {
+      // The uploads were verified, and an outage must not fill the disks sooner than necessary.
       var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
     }
-    if (plan.upload() != null
+    if ((offloads || plan.upload() != null)
         && !uploads.isPaused(partition.id())
         && uploading.add(partition.id())) {
       enqueue(group, partition);
@@ -168,7 +175,7 @@ public final class TieredStorage implements AutoCloseable {
           () -> {
             boolean more = false;
             try {
-              more = uploadNext(group, partition);
+              more = advance(group, partition);
             } catch (StateClosedException e) {
               LOG.debug("the replica is being replaced or the node is shutting down", e);
             } catch (RuntimeException e) {
@@ -187,12 +194,21 @@ public final class TieredStorage implements AutoCloseable {
     }
   }
 
-  /** Returns true if it made progress. */
-  private boolean uploadNext(DataGroup group, Partition partition) {
+  /** Offloads what is due and uploads one segment. Returns true if another may follow at once. */
+  private boolean advance(DataGroup group, Partition partition) {
     long term = group.readyTerm();
     TierPlan plan = plan(partition);
-    SegmentInfo segment = plan == null ? null : plan.upload();
-    if (term < 0 || segment == null || uploads.isPaused(partition.id())) {
+    if (term < 0 || plan == null || uploads.isPaused(partition.id())) {
+      return false;
+    }
+    if (plan.offloadOffset() > 0) {
+      if (!uploads.confirm(partition.id(), partition.log(), plan.offloadOffset())) {
+        return false;
+      }
+      var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
+    }
+    SegmentInfo segment = plan.upload();
+    if (segment == null) {
       return false;
     }
     String namespace = TierRows.namespace(group.state().rows());
@@ -201,12 +217,13 @@ public final class TieredStorage implements AutoCloseable {
       return group.propose(new TierCommand.SetNamespace(chosen)).join() instanceof Outcome.Done;
     }
     return uploads.upload(
-        new Uploads.Job(group, term, namespace, partition.id(), partition.log(), segment));
+        new Uploads.Leadership(group, term),
+        namespace,
+        new Uploads.Source(partition.id(), partition.log(), segment));
   }
 
   private void sweep() {
     for (DataGroup group : groups.get()) {
-
       long term = group.readyTerm();
       String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
       if (namespace == null) {

@@ -6,18 +6,20 @@ import dev.funes.log.PartitionLog;
 import dev.funes.log.RemoteSegment;
 import dev.funes.log.SegmentExport;
 import dev.funes.log.SegmentInfo;
+import dev.funes.log.Tier;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ByteSource;
+import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreException;
 import dev.funes.store.StoredFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,22 +34,33 @@ final class Uploads {
 
   private static final long PAUSE_MILLIS_MIN = 500;
   private static final long PAUSE_MILLIS_MAX = 15_000;
+  private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(2);
   private static final long REPAIR_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** A segment to upload while this node leads in a term. */
-  record Job(
-      DataGroup group,
-      long term,
-      String namespace,
-      PartitionId id,
-      PartitionLog log,
-      SegmentInfo segment) {}
+  /** A local segment to upload. */
+  record Source(PartitionId id, PartitionLog log, SegmentInfo segment) {
+    boolean isGone() {
+      return log.isClosed() || log.localStartOffset() >= segment.nextOffset();
+    }
+  }
+
+  /** This node's leadership of a Raft group in one term. */
+  record Leadership(DataGroup group, long term) {}
+
+  /** Starts the repair of a corrupt segment. */
+  @FunctionalInterface
+  interface Repairs {
+    void suspect(PartitionId id, PartitionLog log, long offset);
+  }
 
   private final ObjectStore store;
-  private final Scrubber scrubber;
+  private final Repairs repairs;
 
   /** The keys that may yet be added to a tier. One whose outcome is unknown stays for its term. */
-  private final Map<String, Job> inFlight = new ConcurrentHashMap<>();
+  private final Map<String, Leadership> inFlight = new ConcurrentHashMap<>();
+
+  /** The segments of a tier that the store lacks, until they have been uploaded again. */
+  private final Map<String, Source> missing = new ConcurrentHashMap<>();
 
   /**
    * When a partition's next segment was found corrupt. Checking it again at once would be wasted.
@@ -60,14 +73,15 @@ final class Uploads {
   // Guarded by this. The pause is 0 unless the last upload failed.
   private long pauseMillis;
   private long failedNanos;
+  private String failure = "";
 
-  Uploads(ObjectStore store, Scrubber scrubber) {
+  Uploads(ObjectStore store, Repairs repairs) {
     this.store = store;
-    this.scrubber = scrubber;
+    this.repairs = repairs;
   }
 
   Set<String> inFlight() {
-    inFlight.values().removeIf(job -> job.group().readyTerm() > job.term());
+    inFlight.values().removeIf(each -> each.group().readyTerm() > each.term());
     return Set.copyOf(inFlight.keySet());
   }
 
@@ -77,6 +91,11 @@ final class Uploads {
 
   long failures() {
     return failures.sum();
+  }
+
+  /** Why uploads fail; empty unless the last one did, and recently. */
+  synchronized String failure() {
+    return pauseMillis > 0 && System.nanoTime() - failedNanos < REPORT_NANOS ? failure : "";
   }
 
   /** True for a while after the store has failed, or the partition needed a repair. */
@@ -90,13 +109,63 @@ final class Uploads {
         && System.nanoTime() - failedNanos < TimeUnit.MILLISECONDS.toNanos(pauseMillis);
   }
 
+  /** True while the store is failing, unless it is known to lack a segment. */
+  boolean skipsConfirmation() {
+    missing.values().removeIf(Source::isGone);
+    return isPaused() && missing.isEmpty();
+  }
+
+  /**
+   * Returns true if the store has the local segments below an offset, and uploads again those that
+   * it lacks. Their uploads may be hours old, or may have gone to another store.
+   */
+  boolean confirm(PartitionId id, PartitionLog log, long offset) {
+    Tier tier = log.tier();
+    for (SegmentInfo local : log.segments()) {
+      if (local.nextOffset() > offset) {
+        break;
+      }
+      long last = local.nextOffset() - 1;
+      if (!tier.contains(last)
+          || !confirm(new Source(id, log, local), tier.key(tier.segmentOf(last)))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean confirm(Source source, String key) {
+    try {
+      if (!missing.containsKey(key)) {
+        if (store.stat(key + StoredFile.MANIFEST).isPresent()
+            && store.stat(key + StoredFile.DATA).map(ObjectInfo::sizeBytes).orElse(-1L)
+                == source.segment().sizeBytes()) {
+          return true;
+        }
+        LOG.warn(
+            "uploading {} again, because the object store lacks it; check that all nodes use the same store",
+            key);
+        missing.put(key, source);
+      }
+    } catch (StoreException e) {
+      failed(e);
+      return false;
+    }
+    if (transfer(source, key).isEmpty()) {
+      return false;
+    }
+    missing.remove(key);
+    return true;
+  }
+
   /** Returns true if the segment has joined the tier. */
-  boolean upload(Job job) {
-    SegmentInfo local = job.segment();
-    String name = TierKeys.newName(local.baseOffset(), job.term());
-    String key = TierKeys.partition(job.namespace(), job.id()) + name;
-    inFlight.put(key, job);
-    OptionalLong records = transfer(job, key);
+  boolean upload(Leadership leadership, String namespace, Source source) {
+    SegmentInfo local = source.segment();
+    long term = leadership.term();
+    String name = TierKeys.newName(local.baseOffset(), term);
+    String key = TierKeys.partition(namespace, source.id()) + name;
+    inFlight.put(key, leadership);
+    OptionalLong records = transfer(source, key);
     if (records.isEmpty()) {
       inFlight.remove(key);
       return false;
@@ -111,21 +180,23 @@ final class Uploads {
             local.maxTimestampMillis(),
             name);
     Outcome outcome =
-        job.group()
+        leadership
+            .group()
             .propose(
-                new TierCommand.AddRemoteSegment(job.id(), job.term(), local.generation(), segment))
+                new TierCommand.AddRemoteSegment(source.id(), term, local.generation(), segment))
             .join();
-    if (outcome instanceof Outcome.Applied) {
+    if (!(outcome instanceof Outcome.UnknownOutcome
+        || (outcome instanceof Outcome.NotLeader lost && lost.unknownOutcome()))) {
       inFlight.remove(key);
     }
     return outcome instanceof Outcome.Done;
   }
 
   /** Returns the number of records in the segment, or nothing after a failure. */
-  private OptionalLong transfer(Job job, String key) {
-    int sizeBytes = job.segment().sizeBytes();
+  private OptionalLong transfer(Source source, String key) {
+    int sizeBytes = source.segment().sizeBytes();
     try {
-      SegmentExport export = new SegmentExport(job.log(), job.segment());
+      SegmentExport export = new SegmentExport(source.log(), source.segment());
       SegmentExport.Contents contents = export.check();
       try (FileChannel file = export.open()) {
         var _ =
@@ -138,13 +209,13 @@ final class Uploads {
       return OptionalLong.of(contents.recordCount());
     } catch (CorruptSegmentException e) {
       failures.increment();
-      corruptNanos.put(job.id(), System.nanoTime());
+      corruptNanos.put(source.id(), System.nanoTime());
       LOG.warn("cannot upload a segment until it is repaired: {}", e.corruption());
-      scrubber.suspect(job.id(), job.log(), e.corruption().offset());
-    } catch (IllegalStateException e) {
-      LOG.debug("segment {} was deleted during its upload", key, e);
-    } catch (IOException | UncheckedIOException e) {
-      if (!job.log().isClosed() && job.log().localStartOffset() < job.segment().nextOffset()) {
+      repairs.suspect(source.id(), source.log(), e.corruption().offset());
+    } catch (IOException | RuntimeException e) {
+      if (source.isGone()) {
+        LOG.debug("segment {} was deleted during its upload", key, e);
+      } else {
         failed(e);
       }
     }
@@ -160,9 +231,9 @@ final class Uploads {
 
   private synchronized void failed(Exception e) {
     failures.increment();
+    failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
     if (pauseMillis == 0) {
-      LOG.warn(
-          "cannot upload to the object store, so segments stay on the nodes: {}", e.getMessage());
+      LOG.warn("cannot upload to the object store, so segments stay on the nodes: {}", failure);
     }
     if (!isPaused()) {
       pauseMillis = Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);

@@ -226,6 +226,19 @@ class TierTest {
   }
 
   @Test
+  void aSegmentThatTheStoreLacksIsUploadedAgainBeforeItIsOffloaded() throws IOException {
+    commit(upload(0));
+    long end = log().tier().endOffset();
+    StoredFile.delete(store, log().tier().key(log().tier().segmentOf(0)));
+
+    assertThat(new Uploads(store, (_, _, _) -> {}).confirm(ID, log(), end)).isTrue();
+
+    commit(new Offload(ID, end));
+    assertThat(((Fetch.Batches) whenCached(() -> reader.fetch(log(), 0, 1))).bytes())
+        .isEqualTo(((Fetch.Batches) replica.log(TWIN).fetch(0, 1)).bytes());
+  }
+
+  @Test
   void aSweepDeletesOnlyWhatCanNeverBeReferencedAndOnlyAfterTheDelay() throws IOException {
     offload(2);
     Tier tier = log().tier();
