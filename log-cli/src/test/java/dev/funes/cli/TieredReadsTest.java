@@ -91,6 +91,14 @@ class TieredReadsTest {
   }
 
   @Test
+  void lagIsEstimatedFromTheListOfSegments() {
+    cli.run("offsets", "commit", "late", "events/0=1").succeeded();
+    assertThat(cli.run("group", "describe", "late", "-f", "json").succeeded().text())
+        .containsPattern("\"lagRecords\": ?2[34]\\d")
+        .containsPattern("\"lagMillis\": ?[1-9]");
+  }
+
+  @Test
   void kafka() {
     Map<String, Object> settings =
         Map.of(

@@ -25,9 +25,6 @@ final class LocalOffsets {
   /** Shorter than the timeout of a forwarded request. */
   private static final long STORE_WAIT_MILLIS = 4_000;
 
-  /** Lag is sampled for many partitions at once, and its count does not need the store. */
-  private static final long LAG_STORE_WAIT_MILLIS = 250;
-
   private final Replica replica;
   private final Executor executor;
 
@@ -38,9 +35,7 @@ final class LocalOffsets {
 
   /** Never fails: the other queries of a request still need their results. */
   CompletableFuture<OffsetResult> lookUp(OffsetQuery query) {
-    long millis =
-        query.position() instanceof OffsetQuery.Unread ? LAG_STORE_WAIT_MILLIS : STORE_WAIT_MILLIS;
-    return lookUp(query, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
+    return lookUp(query, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STORE_WAIT_MILLIS));
   }
 
   /** Repeats the lookup whenever a download from the object store has ended. */
@@ -94,11 +89,6 @@ final class LocalOffsets {
       if (mayWait && e instanceof NotCachedException) {
         throw e;
       }
-      if (query.position() instanceof OffsetQuery.Unread(long offset, long until)) {
-        long from = Math.max(offset, log.logStartOffset());
-        long records = RecordCounts.stored(log, from, Math.min(until, isolated.end()));
-        return new Found(from, OptionalLong.empty(), OptionalLong.of(records));
-      }
       return new Failed(Errors.unavailable(String.valueOf(e.getMessage())));
     } catch (CorruptSegmentException e) {
       // A retry succeeds once this replica is repaired or another one leads.
@@ -117,7 +107,7 @@ final class LocalOffsets {
       case OffsetQuery.AtOffset(long offset) -> RecordSearch.atOffset(log, offset);
       case OffsetQuery.Unread(long offset, long until) -> {
         long end = Math.min(until, log.end());
-        Found first = RecordSearch.atOffset(log, offset);
+        Found first = RecordSearch.firstUnread(log, offset);
         long records = RecordCounts.between(log, first.offset(), end);
         yield new Found(first.offset(), first.timestampMillis(), OptionalLong.of(records));
       }

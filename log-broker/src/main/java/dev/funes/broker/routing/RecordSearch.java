@@ -2,6 +2,7 @@ package dev.funes.broker.routing;
 
 import dev.funes.broker.OffsetResult.Found;
 import dev.funes.log.PartitionLog.TimestampHit;
+import dev.funes.log.Tier;
 import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,21 @@ final class RecordSearch {
    */
   static Found atOffset(IsolatedLog log, long offset) {
     return first(log, offset, Long.MIN_VALUE);
+  }
+
+  /**
+   * Like {@link #atOffset}, but never reads the object store, because the lag of many partitions is
+   * looked up again and again. There, the timestamp is the greatest one of the offset's segment.
+   */
+  static Found firstUnread(IsolatedLog log, long offset) {
+    long localStart = log.log().localStartOffset();
+    Tier tier = log.log().tier();
+    long from = Math.max(offset, tier.startOffset());
+    if (from >= localStart || !tier.contains(from)) {
+      return atOffset(log, offset);
+    }
+    long millis = tier.segmentOf(from).maxTimestampMillis();
+    return millis < 0 ? new Found(from) : new Found(from, OptionalLong.of(millis));
   }
 
   /** After too many aborted records, returns the first of them. Reading from there is correct. */
