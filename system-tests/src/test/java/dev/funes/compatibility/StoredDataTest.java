@@ -14,14 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Data directories that released builds left behind after kill -9 open with the same content,
- * before and after the feature level is raised, and accept new writes. The script {@code
- * write-data} makes such a fixture.
+ * before and after the feature level is raised, and accept new writes. The scripts {@code
+ * write-data} and {@code write-messaging-data} make the fixtures.
  */
 @Tag("slow")
 class StoredDataTest {
@@ -32,24 +31,16 @@ class StoredDataTest {
 
   @TempDir Path directory;
 
-  static List<Path> fixtures() throws IOException {
-    try (Stream<Path> files = Files.list(Baselines.DIRECTORY)) {
-      return files.filter(file -> file.toString().endsWith(".tar.gz")).sorted().toList();
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("fixtures")
-  void opensWithIdenticalContent(Path fixture) throws Exception {
-    var tar = new ProcessBuilder("tar", "-xzf", fixture.toString(), "-C", directory.toString());
-    assertThat(tar.start().waitFor()).isZero();
+  @Test
+  void recordsAndOffsetsOfFormat3OpenWithIdenticalContent() throws Exception {
+    unpack("data-format-3.tar.gz");
     Path config = directory.resolve("cluster.yaml");
     String ports = "{id: 1, mqtt-port: %d, stomp-port: %d,".formatted(MQTT_PORT, STOMP_PORT);
     Files.writeString(config, Files.readString(config).replace("{id: 1,", ports));
 
     try (Distribution funes = new Distribution(directory)) {
       funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173");
-      List<Process> nodes = startNodes(funes);
+      List<Process> nodes = startNodes(funes, 3);
       assertPrintsWhatTheReleasedBuildPrinted(funes);
       assertMqttAndStompAskForTheUpgrade();
 
@@ -60,7 +51,7 @@ class StoredDataTest {
       assertThat(funes.run("cluster upgrade --yes").getLast())
           .startsWith("raised the feature level");
       stop(nodes);
-      nodes = startNodes(funes);
+      nodes = startNodes(funes, 3);
       assertThat(funes.run("cluster upgrade").getLast()).startsWith("the cluster is already at");
       assertPrintsWhatTheReleasedBuildPrinted(funes);
 
@@ -70,14 +61,42 @@ class StoredDataTest {
       stop(nodes);
       assertReplicasAreEqual(funes);
     }
+    assertNothingWasQuarantined();
+  }
+
+  @Test
+  void queuesTransactionsAndSchemasOfLevel4OpenWithIdenticalContent() throws Exception {
+    unpack("data-level-4.tar.gz");
+    try (Distribution funes = new Distribution(directory)) {
+      funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171");
+      List<Process> nodes = startNodes(funes, 1);
+      assertThat(funes.run("queue consume first -e")).containsExactly("waiting");
+      assertThat(funes.run("cluster upgrade --yes").getLast())
+          .startsWith("raised the feature level");
+      stop(nodes);
+
+      startNodes(funes, 1);
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+      assertThat(funes.run("queue consume second -e")).containsExactly("waiting");
+    }
+    assertNothingWasQuarantined();
+  }
+
+  private void unpack(String fixture) throws Exception {
+    String archive = Baselines.DIRECTORY.resolve(fixture).toString();
+    var tar = new ProcessBuilder("tar", "-xzf", archive, "-C", directory.toString());
+    assertThat(tar.start().waitFor()).isZero();
+  }
+
+  private void assertNothingWasQuarantined() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       assertThat(files).as("quarantined data").noneMatch(file -> file.endsWith("set-aside"));
     }
   }
 
-  private static List<Process> startNodes(Distribution funes) throws Exception {
+  private static List<Process> startNodes(Distribution funes, int count) throws Exception {
     List<Process> nodes = new ArrayList<>();
-    for (int node = 1; node <= 3; node++) {
+    for (int node = 1; node <= count; node++) {
       nodes.add(funes.start("server --config cluster.yaml --node " + node));
     }
     funes.run("cluster status --wait-healthy --timeout 2m");
