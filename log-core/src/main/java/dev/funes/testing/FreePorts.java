@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * therefore get separate ranges, selected by the system property {@code funes.test.fork}.
  */
 public final class FreePorts {
-  private static final int RANGES = 4;
-  private static final int RANGE_SIZE = 3_000;
+  private static final int RANGES = 8;
+  private static final int RANGE_SIZE = 1_500;
   private static final int FIRST =
       20_000 + RANGE_SIZE * Math.floorMod(Integer.getInteger("funes.test.fork", 0), RANGES);
 

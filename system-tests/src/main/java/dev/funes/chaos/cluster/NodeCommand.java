@@ -36,7 +36,8 @@ public final class NodeCommand {
     options
         .environment()
         .forEach((key, value) -> environment.put(key, value.replace("{home}", home(log))));
-    environment.put("FUNES_JAVA_OPTS", JVM_FLAGS + classPath(options));
+    String inherited = System.getenv().getOrDefault("FUNES_JAVA_OPTS", "");
+    environment.put("FUNES_JAVA_OPTS", JVM_FLAGS + classPath(options) + " " + inherited);
     return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

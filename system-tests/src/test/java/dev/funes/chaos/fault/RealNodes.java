@@ -100,7 +100,7 @@ public final class RealNodes implements AutoCloseable {
             config.toString(),
             "--node",
             Integer.toString(node));
-    builder.environment().put("FUNES_JAVA_OPTS", "-Xmx192m");
+    builder.environment().put("FUNES_JAVA_OPTS", "-Xmx192m -XX:TieredStopAtLevel=1");
     builder.environment().putAll(environment);
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log(node).toFile()));
