@@ -277,7 +277,9 @@ final class Connections implements AutoCloseable {
       channels.clear();
     }
     open.forEach(ManagedChannel::shutdownNow);
-    // Daemon threads: nobody has to wait for them.
-    var unused = eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    // The threads are daemons, so close does not wait for them. They stay for a second, because a
+    // blocking call that has just failed still cancels its stream, and gRPC logs an error if it
+    // cannot.
+    var unused = eventLoops.shutdownGracefully(1, 2, TimeUnit.SECONDS);
   }
 }
