@@ -170,7 +170,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.USAGE), "invalid arguments or input");
     codes.put(
         Integer.toString(ExitCode.NOT_FOUND),
-        "topic, partition, group, queue, exchange, schema, offset, bookmark, transactional id, user, profile or file not found");
+        "the named topic, group, queue, backup, file or other object does not exist");
     codes.put(
         Integer.toString(ExitCode.CONFLICT),
         "conflict: already exists, or in use by another client or operation");
@@ -181,6 +181,7 @@ public final class FunesCommandLine {
     codes.put(
         Integer.toString(ExitCode.DENIED), "TLS or authentication failed, or permission denied");
     codes.put(Integer.toString(ExitCode.UNHEALTHY), "the cluster is not healthy");
+    codes.put(Integer.toString(ExitCode.NOT_ALLOWED), "acl test: the rules deny the operation");
     codes.put("130", "interrupted by Ctrl-C");
     document(commandLine, codes);
   }
