@@ -33,7 +33,7 @@ public final class FeatureLevel {
   /** Adds the schema registry, and topics that have a schema. */
   public static final int SCHEMAS = 4;
 
-  /** Adds data Raft groups in a running cluster, and the stored placement of partitions. */
+  /** Adds new Raft groups, stored placement, metadata listeners, tiered storage and backups. */
   public static final int GROWTH = 5;
 
   /** The highest level that this build supports. */
