@@ -10,7 +10,7 @@ public interface AppliedIndexes {
 
   /**
    * Raft index of the last entry of the raft group that the node has applied. Bounded in time;
-   * fails when the node does not answer.
+   * fails when the node does not answer, and with {@link NodeStoppingException} while it stops.
    */
   CompletableFuture<Long> ask(NodeId node, RaftGroupId id);
 }

@@ -204,18 +204,16 @@ public final class FunesNode implements AutoCloseable {
 
   /**
    * Shuts the node down gracefully: transfers leadership of its Raft groups to other nodes, so that
-   * they need not detect a failure, and then closes it. If this takes more than 20 seconds, the
+   * they need not detect a failure, and then closes it. The transfer takes at most 8 seconds. If closing takes more than 20 seconds, the
    * {@link FatalHandler} is called.
    */
   @Override
   public void close() {
     if (isFirstToClose()) {
-      try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
-        try {
-          replica.handOverLeads(); // First, while the API can still redirect clients.
-        } finally {
-          closeParts();
-        }
+      try {
+        replica.handOverLeads(); // First, while the API can still redirect clients.
+      } finally {
+        closeParts();
       }
     }
   }
@@ -226,9 +224,7 @@ public final class FunesNode implements AutoCloseable {
    */
   void closeAtOnce() {
     if (isFirstToClose()) {
-      try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
-        closeParts();
-      }
+      closeParts();
     }
   }
 
@@ -240,7 +236,7 @@ public final class FunesNode implements AutoCloseable {
   }
 
   private void closeParts() {
-    try {
+    try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
       release(directory, reloader, replica, broker);
     } finally {
       closed.countDown();

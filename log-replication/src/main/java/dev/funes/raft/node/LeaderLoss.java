@@ -96,7 +96,8 @@ final class LeaderLoss implements AutoCloseable {
     }
   }
 
-  private static boolean isGone(NodeEndpoint endpoint) {
+  /** True if the node's machine responds and nothing listens on its Raft port. May block. */
+  static boolean isGone(NodeEndpoint endpoint) {
     try (Socket socket = new Socket()) {
       socket.connect(
           new InetSocketAddress(endpoint.host(), endpoint.raftPort()), CONNECT_MILLIS_MAX);

@@ -424,7 +424,7 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Gives all leads of this node to replicas that have kept up, before it is closed; it goes on as
-   * their follower. Returns within a second or so; what it could not give away it leads on.
+   * their follower. Returns within eight seconds; what it could not give away it leads on.
    */
   public void handOverLeads() {
     LeadershipTransfer.run(endpoint.id(), placements.get(), groups.values());

@@ -360,7 +360,7 @@ public final class Replica implements AutoCloseable {
     return compactor;
   }
 
-  /** Before it is closed: has others lead what it leads, as far as that works within a second. */
+  /** Before it is closed: has others lead what it leads, as far as that works in eight seconds. */
   public void handOverLeads() {
     parts.raft().handOverLeads();
   }

@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.peer;
 
+import dev.funes.raft.NodeStoppingException;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -67,7 +68,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .withDeadlineAfter(APPLIED_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<DescribeReplicaResponse>call(
             observer -> stub.describeReplica(request, observer))
-        .thenApply(DescribeReplicaResponse::getAppliedIndex);
+        .thenCompose(response -> response.getStopping() ? CompletableFuture.failedFuture(new NodeStoppingException("node " + of.id() + " is shutting down")) : CompletableFuture.completedFuture(response.getAppliedIndex()));
   }
 
   private static VoterRemovalOutcome outcome(ForgetReplicaResponse response) {

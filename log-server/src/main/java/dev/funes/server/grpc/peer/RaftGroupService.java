@@ -126,6 +126,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
             CompletableFuture.completedFuture(
                 DescribeReplicaResponse.newBuilder()
                     .setAppliedIndex(appliedIndex(raftGroup(request.getRaftGroup())))
+                    .setStopping(replica.monitor().isShuttingDown())
                     .build()));
   }
 
