@@ -52,8 +52,12 @@ public record RaftGroupStatus(
    * @param silentMillisMax one that has not answered for this long does not count
    */
   public boolean keepsUp(NodeId node, long silentMillisMax) {
-    return isCaughtUp(node, silentMillisMax)
-        && followers.stream().noneMatch(each -> each.listener() && each.node().equals(node));
+    return isCaughtUp(node, silentMillisMax) && !isListener(node);
+  }
+
+  /** Only the leader knows this; it is false on every other replica. */
+  public boolean isListener(NodeId node) {
+    return followers.stream().anyMatch(each -> each.listener() && each.node().equals(node));
   }
 
   /** As {@link #keepsUp}, but also true for a listener. */

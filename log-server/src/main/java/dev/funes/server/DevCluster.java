@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * with its own data directory and loopback ports. This class is not thread-safe.
  */
 public final class DevCluster implements AutoCloseable {
-  /** The maximum number of nodes in a cluster. */
+  /** The maximum number of nodes in one process. */
   public static final int NODES_MAX = 7;
 
   private static final String CLUSTER_ID = "dev";

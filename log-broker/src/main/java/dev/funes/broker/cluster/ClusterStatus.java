@@ -165,10 +165,11 @@ final class ClusterStatus {
   }
 
   private List<Integer> desiredListeners(RaftGroup.Builder group) {
-    List<Integer> nodes =
-        ClusterNodes.values(replica.placement().replicas(new RaftGroupId(group.getRaftGroup())));
-    return nodes.stream()
-        .filter(node -> group.getRaftGroup() == 0 && !group.getWishedList().contains(node))
+    if (group.getRaftGroup() != 0) {
+      return List.of();
+    }
+    return ClusterNodes.values(replica.placement().replicas(RaftGroupId.METADATA)).stream()
+        .filter(node -> !group.getWishedList().contains(node))
         .toList();
   }
 

@@ -86,7 +86,6 @@ final class NodeStatus {
             .addProblems("raft group " + group + " has no leader known to this node");
       }
     }
-
     return response.build();
   }
 

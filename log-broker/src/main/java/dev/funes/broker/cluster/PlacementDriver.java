@@ -1,5 +1,6 @@
 package dev.funes.broker.cluster;
 
+import java.util.List;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeId;
@@ -138,7 +139,7 @@ final class PlacementDriver {
       if (!group.hasLeader()) {
         return name + "no leader";
       }
-      if (!group.getState().isEmpty()) {
+      if (!group.getState().isEmpty() && !lacksOnlyLeavingNodes(view, group)) {
         return name + group.getState();
       }
       if (group.getVotersCount() == 0) {
@@ -153,6 +154,26 @@ final class PlacementDriver {
       }
     }
     return "";
+  }
+
+  /**
+   * True if a Raft group is waiting to add or promote nodes that are down and are to leave. Only
+   * the moves that take those nodes out of the cluster end that wait.
+   */
+  private static boolean lacksOnlyLeavingNodes(ClusterView view, RaftGroup group) {
+    List<RaftReplica> lacking =
+        group.getReplicasList().stream()
+            .filter(replica -> isAwaited(group, replica.getAddress().getNodeId()))
+            .toList();
+    return !lacking.isEmpty()
+        && lacking.stream().noneMatch(
+            replica -> replica.hasAppliedIndex() || view.members().duty(new NodeId(replica.getAddress().getNodeId())).isActive());
+  }
+
+  private static boolean isAwaited(RaftGroup group, int node) {
+    return !group.getVotersList().contains(node)
+        && (group.getWishedList().contains(node)
+            || (group.getRaftGroup() == 0 && !group.getListenersList().contains(node)));
   }
 
   private static CompletableFuture<PlacementOutcome> logIfRejected(

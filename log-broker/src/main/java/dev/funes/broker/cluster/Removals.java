@@ -30,7 +30,6 @@ final class Removals {
         return;
       }
     }
-
     for (RaftGroup group : now.getRaftGroupsList()) {
       if (group.getVotersCount() == 0) {
         throw notYet(

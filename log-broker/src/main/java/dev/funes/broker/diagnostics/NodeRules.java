@@ -50,9 +50,10 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
     return node.getAddress().getNodeId();
   }
 
+  /** Every node replicates the metadata, even if it does not vote on it. */
   private List<RaftGroup> raftGroups() {
     return cluster.raftGroups().stream()
-        .filter(each -> ClusterFacts.voters(each).contains(id()))
+        .filter(each -> each.getRaftGroup() == 0 || ClusterFacts.voters(each).contains(id()))
         .toList();
   }
 

@@ -45,6 +45,12 @@ class NodeRulesTest {
   }
 
   @Test
+  void listenerIsNotHealthyWhileTheMetadataHasNoLeader() {
+    cluster.raftGroup(0).clearLeader().clearVoters().clearWished().addWished(2).addWished(3);
+    assertThat(codes(explain())).containsExactly("no-leader");
+  }
+
+  @Test
   void replicasThatTrailAreReported() {
     cluster.replica(1, 1).setLagEntries(5_000);
     cluster.replica(2, 1).setLagEntries(90_000).getCopyingBuilder().setFromNodeId(2);

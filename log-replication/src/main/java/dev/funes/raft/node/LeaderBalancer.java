@@ -64,7 +64,7 @@ final class LeaderBalancer {
       RaftGroupStatus status = group.status();
       if (shouldTransfer(status)) {
         RaftGroupId id = status.group();
-        NodeId to = placements.get().preferredLeader(id);
+        NodeId to = preferred(status);
         LOG.info("raft group {}: transferring leadership to preferred leader node {}", id, to);
         moving =
             group
@@ -84,7 +84,7 @@ final class LeaderBalancer {
   /** Also notes what it saw, so it must be asked regularly. */
   boolean shouldTransfer(RaftGroupStatus status) {
     Wait wait = waits.computeIfAbsent(status.group(), id -> new Wait());
-    NodeId preferred = placements.get().preferredLeader(status.group());
+    NodeId preferred = preferred(status);
     long now = nanoTime.getAsLong();
     if (!status.leaderReady()
         || preferred.equals(self)
@@ -105,6 +105,14 @@ final class LeaderBalancer {
     wait.sinceNanos = now;
     wait.factor = Math.min(2 * wait.factor, WAIT_FACTOR_MAX);
     return true;
+  }
+
+  /** The first node of a large cluster is a metadata listener while it is drained. */
+  private NodeId preferred(RaftGroupStatus status) {
+    return placements.get().replicas(status.group()).stream()
+        .filter(node -> !status.isListener(node))
+        .findFirst()
+        .orElse(self);
   }
 
   private long balanceNanos(Wait wait) {

@@ -268,7 +268,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
 
   /** Those who have answered this leader of late; none when it leads not. */
   Set<RaftPeerId> answering(long millisMax) {
-    return followers(info()).stream()
+    return Followers.of(division).stream()
         .filter(follower -> follower.silentMillis() <= millisMax)
         .map(follower -> RatisIds.peerId(follower.node()))
         .collect(Collectors.toSet());
@@ -311,30 +311,7 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
         info.getLastAppliedIndex(),
         leader(),
         isLeaderReady(),
-        followers(info));
-  }
-
-  private List<RaftGroupStatus.Follower> followers(DivisionInfo info) {
-    long[] matchIndices = info.getFollowerMatchIndices();
-    RoleInfoProto role = info.getRoleInfoProto();
-    // Both lists are in the order of the leader's appenders; a change of role between the two
-    // calls shows as a different length.
-    if (matchIndices == null
-        || !role.hasLeaderInfo()
-        || role.getLeaderInfo().getFollowerInfoCount() != matchIndices.length) {
-      return List.of();
-    }
-    List<RaftGroupStatus.Follower> followers = new ArrayList<>();
-    for (int i = 0; i < matchIndices.length; i++) {
-      ServerRpcProto follower = role.getLeaderInfo().getFollowerInfo(i);
-      followers.add(
-          new RaftGroupStatus.Follower(
-              RatisIds.node(follower.getId().getId().toStringUtf8()),
-              matchIndices[i],
-              follower.getLastRpcElapsedTimeMs(),
-              RatisIds.isListener(division, RaftPeerId.valueOf(follower.getId().getId()))));
-    }
-    return followers;
+        Followers.of(division));
   }
 
   private DivisionInfo info() {

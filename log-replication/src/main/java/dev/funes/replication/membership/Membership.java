@@ -125,7 +125,7 @@ public final class Membership implements AutoCloseable {
               LOG.error("metadata raft group: cannot write the rejoin marker", e);
             }
             fatal.fatal(
-                "this node is no longer a voter of the metadata raft group; it will ask to rejoin when it restarts",
+                "this node is no longer a member of the metadata raft group; it will ask to rejoin when it restarts",
                 null);
           });
       return;
@@ -229,7 +229,7 @@ public final class Membership implements AutoCloseable {
         quarantine.keep(id);
         dataGroups.start(id, List.of());
       }
-      LOG.info("raft group {}: created an empty replica, waiting to be added as a voter", id);
+      LOG.info("raft group {}: created an empty replica, waiting for the leader to add it", id);
     } catch (IOException | RuntimeException e) {
       LOG.error("raft group {}: failed to create the local replica; will retry", id, e);
     }

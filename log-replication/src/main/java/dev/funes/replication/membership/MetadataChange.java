@@ -46,6 +46,8 @@ record MetadataChange(Kind kind, NodeId node) {
           .filter(node -> !now.listeners().contains(node) || current.test(node))
           .sorted(Comparator.comparing(node -> !now.listeners().contains(node)))
           .forEach(node -> changes.add(new MetadataChange(Kind.VOTE, node)));
+      // A removed node does not wait for a successor that is down, or neither could ever leave.
+      changes.addAll(departures(leader, now, nodes, nodes, current));
     }
     now.listeners().stream()
         .filter(node -> !nodes.contains(node))
@@ -60,15 +62,15 @@ record MetadataChange(Kind kind, NodeId node) {
       NodeId leader,
       RaftVoters now,
       List<NodeId> nodes,
-      List<NodeId> desired,
+      List<NodeId> staying,
       Predicate<NodeId> current) {
     List<NodeId> surplus =
         now.nodes().stream()
-            .filter(node -> !desired.contains(node) && !node.equals(leader))
+            .filter(node -> !staying.contains(node) && !node.equals(leader))
             .sorted(Comparator.comparing(current::test))
             .toList();
-    if (surplus.isEmpty()) {
-      return desired.stream()
+    if (surplus.isEmpty() && !staying.contains(leader)) {
+      return staying.stream()
           .filter(node -> now.contains(node) && current.test(node))
           .map(node -> new MetadataChange(Kind.LEAD, node))
           .toList();

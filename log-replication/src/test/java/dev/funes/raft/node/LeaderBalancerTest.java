@@ -108,6 +108,19 @@ class LeaderBalancerTest {
   }
 
   @Test
+  void prefersTheFirstVoterIfTheFirstNodeIsAListener() {
+    NodeId third = new NodeId(3);
+    List<RaftGroupStatus.Follower> followers =
+        List.of(new RaftGroupStatus.Follower(PREFERRED, 1, 0, true), new RaftGroupStatus.Follower(SELF, 1, 0));
+    Asked metadata = new Asked(new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers), new CompletableFuture<>());
+    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 0, nanos::get);
+
+    onThird.look(List.of(metadata));
+
+    assertThat(metadata.leads).containsExactly(SELF);
+  }
+
+  @Test
   void movesOneLeadAtATime() {
     Asked first = new Asked(leading(GROUP, 1, 1, 0), new CompletableFuture<>());
     Asked second = new Asked(leading(new RaftGroupId(4), 1, 1, 0), new CompletableFuture<>());

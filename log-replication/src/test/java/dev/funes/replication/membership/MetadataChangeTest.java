@@ -36,6 +36,13 @@ class MetadataChangeTest {
   }
 
   @Test
+  void aRemovedVoterLeavesEvenIfItsSuccessorIsDown() {
+    assertThat(steps("12345", "6", "12346", "12346", "6")).containsExactly("removing node 5");
+    assertThat(steps("12345", "6", "23456", "23456", "6")).hasSize(2).endsWith("removing node 1");
+    assertThat(steps("12345", "6", "12346", "12346", "346")).isEmpty();
+  }
+
+  @Test
   void noVoterLeavesThatTheQuorumNeeds() {
     assertThat(steps("1234567", "", "1234567", "12345", "345")).isEmpty();
   }
