@@ -46,6 +46,7 @@ final class CoalescingAppender extends RetryingAppender {
     this.entries = new Coalescer(adapter::proposedBytes, System::nanoTime);
     this.commits = new Coalescer(adapter::proposedBytes, System::nanoTime);
     adapter.appenders().put(follower.getId(), this);
+    LateAppenders.countTowardsCommits(leader);
   }
 
   @Override
@@ -133,7 +134,7 @@ final class CoalescingAppender extends RetryingAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    AddedListeners.endBootstrap(this);
+    LateAppenders.endBootstrap(this);
     AppendEntriesRequestProto request = next(callId, heartbeat);
     if (request != null) {
       timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());

@@ -1,5 +1,8 @@
 package dev.funes.raft.ratis;
 
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -67,6 +70,9 @@ final class EntryIntake implements InvocationHandler {
       if (arguments[0] instanceof RequestVoteRequestProto request) {
         return vote(request);
       }
+      if (arguments[0] instanceof ReadIndexRequestProto request) {
+        return readIndex(request);
+      }
       if (arguments[0] instanceof InstallSnapshotRequestProto request) {
         return inTurn(request.getServerRequest(), () -> server.installSnapshot(request));
       }
@@ -89,6 +95,27 @@ final class EntryIntake implements InvocationHandler {
             && RatisIds.isListener(division(header), RaftPeerId.valueOf(header.getRequestorId()))
         ? reply.toBuilder().setShouldShutdown(false).build()
         : reply;
+  }
+
+  /**
+   * A leader that is not ready yet responds once it has applied its first entry, without asking the
+   * voters. It may have been replaced by then, so the read is repeated.
+   */
+  private CompletableFuture<ReadIndexReplyProto> readIndex(ReadIndexRequestProto request) {
+    try {
+      DivisionInfo info = division(request.getServerRequest()).getInfo();
+      long term = info.getCurrentTerm();
+      boolean wasReady = info.isLeaderReady();
+      return server
+          .readIndexAsync(request)
+          .thenCompose(
+              reply ->
+                  reply.getServerReply().getSuccess() && !(wasReady && info.getCurrentTerm() == term)
+                      ? readIndex(request)
+                      : CompletableFuture.completedFuture(reply));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {

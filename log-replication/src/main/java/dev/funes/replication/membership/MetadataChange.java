@@ -37,6 +37,12 @@ record MetadataChange(Kind kind, NodeId node) {
     List<MetadataChange> changes = new ArrayList<>();
     if (now.nodes().size() > desired.size()) {
       changes.addAll(departures(leader, now, nodes, desired, current));
+    } else if (now.listeners().stream().filter(desired::contains).anyMatch(current)) {
+      // A voter that is down goes before its successor comes. Otherwise the quorum could need the
+      // successor, which rejects every candidate until a leader has told it of its promotion.
+      departures(leader, now, nodes, desired, current).stream()
+          .filter(change -> !current.test(change.node()))
+          .forEach(changes::add);
     }
     // A surplus voter that cannot leave yet may need its successor for a quorum.
     if (changes.isEmpty()) {

@@ -259,9 +259,11 @@ class RaftNodeTest {
   }
 
   @Test
-  void givesItsLeadAwayWithoutAnElectionTimeout() throws Exception {
+  void commitsAfterItsSendersRestartAndGivesItsLeadAwayWithoutAnElectionTimeout() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
+      ReplicaProbe probe = ReplicaProbe.of(cluster.node(first), GROUP);
+      cluster.placement().replicas(GROUP).forEach(probe::restartSending);
       cluster.commit(GROUP, first, "before");
       long term = cluster.node(first).status(GROUP).term();
 

@@ -31,6 +31,12 @@ class MetadataChangeTest {
   }
 
   @Test
+  void votersThatAreDownLeaveBeforeTheirSuccessorsCome() {
+    assertThat(steps("12345", "67", "1234567", "12367", "45"))
+        .containsExactly("demoting node 4", "demoting node 5", "promoting node 6", "promoting node 7");
+  }
+
+  @Test
   void aListenerThatIsBehindIsNotPromotedAndItsPredecessorStays() {
     assertThat(steps("12345", "6", "123456", "12346", "6")).isEmpty();
   }
