@@ -204,8 +204,8 @@ public final class FunesNode implements AutoCloseable {
 
   /**
    * Shuts the node down gracefully: transfers leadership of its Raft groups to other nodes, so that
-   * they need not detect a failure, and then closes it. The transfer takes at most 8 seconds. If closing takes more than 20 seconds, the
-   * {@link FatalHandler} is called.
+   * they need not detect a failure, and then closes it. The transfer takes at most 8 seconds. If
+   * closing takes more than 20 seconds, the {@link FatalHandler} is called.
    */
   @Override
   public void close() {

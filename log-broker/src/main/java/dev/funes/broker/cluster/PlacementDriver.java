@@ -1,6 +1,5 @@
 package dev.funes.broker.cluster;
 
-import java.util.List;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeId;
@@ -13,6 +12,7 @@ import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
 import dev.funes.replication.metadata.PlacementOutcome;
 import dev.funes.replication.node.Replica;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -166,8 +166,13 @@ final class PlacementDriver {
             .filter(replica -> isAwaited(group, replica.getAddress().getNodeId()))
             .toList();
     return !lacking.isEmpty()
-        && lacking.stream().noneMatch(
-            replica -> replica.hasAppliedIndex() || view.members().duty(new NodeId(replica.getAddress().getNodeId())).isActive());
+        && lacking.stream()
+            .noneMatch(
+                replica ->
+                    replica.hasAppliedIndex()
+                        || view.members()
+                            .duty(new NodeId(replica.getAddress().getNodeId()))
+                            .isActive());
   }
 
   private static boolean isAwaited(RaftGroup group, int node) {

@@ -1,12 +1,12 @@
 package dev.funes.broker.cluster;
 
-import dev.funes.cluster.NodeDuty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -47,16 +47,25 @@ class RaftGroupMovesTest {
 
   @Test
   void nothingWaitsForANodeThatIsDownAndLeaving() {
-    ClusterView drained = VIEW.with(VIEW.placement(), VIEW.members().withDuty(FOUR, new NodeDuty.Drained()));
+    ClusterView drained =
+        VIEW.with(VIEW.placement(), VIEW.members().withDuty(FOUR, new NodeDuty.Drained()));
     RaftGroup.Builder metadata =
-        raftGroup(0, List.of(1, 2, 3, 4), List.of(1, 2, 3)).toBuilder().addListeners(4).setState("promoting node 4");
-    assertThat(PlacementDriver.waitsFor(drained, cluster(metadata.build()))).endsWith("promoting node 4");
+        raftGroup(0, List.of(1, 2, 3, 4), List.of(1, 2, 3)).toBuilder()
+            .addListeners(4)
+            .setState("promoting node 4");
+    assertThat(PlacementDriver.waitsFor(drained, cluster(metadata.build())))
+        .endsWith("promoting node 4");
 
     metadata.setReplicas(3, replica(4, false));
-    assertThat(PlacementDriver.waitsFor(VIEW, cluster(metadata.build()))).endsWith("promoting node 4");
+    assertThat(PlacementDriver.waitsFor(VIEW, cluster(metadata.build())))
+        .endsWith("promoting node 4");
     assertThat(PlacementDriver.waitsFor(drained, cluster(metadata.build()))).isEmpty();
 
-    metadata.clearListeners().clearWished().addAllWished(List.of(1, 2, 3)).setState("adding node 4");
+    metadata
+        .clearListeners()
+        .clearWished()
+        .addAllWished(List.of(1, 2, 3))
+        .setState("adding node 4");
     assertThat(PlacementDriver.waitsFor(drained, cluster(metadata.build()))).isEmpty();
   }
 

@@ -111,8 +111,13 @@ class LeaderBalancerTest {
   void prefersTheFirstVoterIfTheFirstNodeIsAListener() {
     NodeId third = new NodeId(3);
     List<RaftGroupStatus.Follower> followers =
-        List.of(new RaftGroupStatus.Follower(PREFERRED, 1, 0, true), new RaftGroupStatus.Follower(SELF, 1, 0));
-    Asked metadata = new Asked(new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers), new CompletableFuture<>());
+        List.of(
+            new RaftGroupStatus.Follower(PREFERRED, 1, 0, true),
+            new RaftGroupStatus.Follower(SELF, 1, 0));
+    Asked metadata =
+        new Asked(
+            new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
+            new CompletableFuture<>());
     LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 0, nanos::get);
 
     onThird.look(List.of(metadata));

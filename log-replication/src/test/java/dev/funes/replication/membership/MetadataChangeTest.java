@@ -33,7 +33,8 @@ class MetadataChangeTest {
   @Test
   void votersThatAreDownLeaveBeforeTheirSuccessorsCome() {
     assertThat(steps("12345", "67", "1234567", "12367", "45"))
-        .containsExactly("demoting node 4", "demoting node 5", "promoting node 6", "promoting node 7");
+        .containsExactly(
+            "demoting node 4", "demoting node 5", "promoting node 6", "promoting node 7");
   }
 
   @Test

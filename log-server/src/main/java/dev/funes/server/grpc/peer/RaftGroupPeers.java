@@ -1,6 +1,5 @@
 package dev.funes.server.grpc.peer;
 
-import dev.funes.raft.NodeStoppingException;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -10,6 +9,7 @@ import dev.funes.proto.v1.DescribeReplicaResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
 import dev.funes.proto.v1.ForgetReplicaResponse;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.raft.NodeStoppingException;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.server.grpc.transport.FutureObserver;
@@ -68,7 +68,12 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .withDeadlineAfter(APPLIED_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<DescribeReplicaResponse>call(
             observer -> stub.describeReplica(request, observer))
-        .thenCompose(response -> response.getStopping() ? CompletableFuture.failedFuture(new NodeStoppingException("node " + of.id() + " is shutting down")) : CompletableFuture.completedFuture(response.getAppliedIndex()));
+        .thenCompose(
+            response ->
+                response.getStopping()
+                    ? CompletableFuture.failedFuture(
+                        new NodeStoppingException("node " + of.id() + " is shutting down"))
+                    : CompletableFuture.completedFuture(response.getAppliedIndex()));
   }
 
   private static VoterRemovalOutcome outcome(ForgetReplicaResponse response) {
