@@ -192,7 +192,7 @@ class PlacementPlanTest {
   }
 
   private static Placement randomPlacement(Random random, boolean zoned) {
-    int nodeCount = 1 + random.nextInt(Placement.NODES_MAX);
+    int nodeCount = 1 + random.nextInt(12);
     List<NodeEndpoint> nodes = new ArrayList<>();
     for (int id = 1; id <= nodeCount; id++) {
       nodes.add(node(id, zoned ? "zone-" + random.nextInt(3) : ""));

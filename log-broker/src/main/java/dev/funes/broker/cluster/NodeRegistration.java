@@ -5,6 +5,7 @@ import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.RegisterNodeRequest;
 import dev.funes.proto.v1.RegisterNodeResponse;
 import dev.funes.raft.FatalHandler;
@@ -32,6 +33,7 @@ final class NodeRegistration {
   private final RegistrationWarnings warnings = new RegistrationWarnings(System::nanoTime);
   private final RegistrationAttempts attempts = new RegistrationAttempts(System::nanoTime);
   private boolean isLogged;
+  private boolean isWaitLogged;
   private boolean isOver;
 
   NodeRegistration(
@@ -53,7 +55,7 @@ final class NodeRegistration {
 
   void check() {
     ClusterView view = replica.view();
-    if (isOver || !view.members().founded()) {
+    if (isOver) {
       return;
     }
     NodeId self = replica.self();
@@ -62,10 +64,18 @@ final class NodeRegistration {
       if (view.members().retired().contains(self)) {
         isOver = true;
         LOG.warn("node {} was removed from the cluster; it can be stopped", self);
-      } else if (!isLogged) {
-        isLogged = true;
-        LOG.info("node {} is waiting to be added: funes cluster add-node --id {} ...", self, self);
+      } else if (!isWaitLogged
+          && replica.voters().movement(RaftGroupId.METADATA).voters().isEmpty()) {
+        // A node that knows the voters has been added, and is only replaying older entries.
+        isWaitLogged = true;
+        LOG.info(
+            "node {} is waiting to join; if it has not been added yet, run: funes cluster add-node --id {} ...",
+            self,
+            self);
       }
+      return;
+    }
+    if (!view.members().founded()) {
       return;
     }
     String knownId = view.members().dataId(self);

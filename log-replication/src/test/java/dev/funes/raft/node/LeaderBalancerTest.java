@@ -118,8 +118,10 @@ class LeaderBalancerTest {
         new Asked(
             new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
             new CompletableFuture<>());
-    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 0, nanos::get);
+    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 1_000, nanos::get);
 
+    onThird.look(List.of(metadata));
+    nanos.set(1_000_000_000L);
     onThird.look(List.of(metadata));
 
     assertThat(metadata.leads).containsExactly(SELF);

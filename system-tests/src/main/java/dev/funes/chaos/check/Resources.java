@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p>Shorter looks are judged by the samples of nodes at rest: the median of the first three
  * against that of the last three, without the disk. The disk is judged only when every topic has a
  * retention, and from when it has what that leaves: else it has to grow.
+ *
+ * <p>A scale-out changes how many replicas each node has, so only later samples are compared.
  */
 final class Resources implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -42,6 +44,12 @@ final class Resources implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     Map<Integer, List<Op.Sample>> nodes = new TreeMap<>();
+    long scaledNanos =
+        history.all(Op.Fault.class).stream()
+            .filter(fault -> fault.name().startsWith("scale-out"))
+            .mapToLong(Op.Fault::endedNanos)
+            .max()
+            .orElse(Long.MIN_VALUE);
     for (Op.Sample sample : history.all(Op.Sample.class)) {
       verdict.count("samples", 1);
       verdict.most("most heap, MiB", sample.heapBytes() >> 20);
@@ -49,7 +57,9 @@ final class Resources implements Check {
       verdict.most("most descriptors", sample.descriptors());
       verdict.most("most threads", sample.threads());
       verdict.most("most disk, MiB", sample.diskBytes() >> 20);
-      nodes.computeIfAbsent(sample.node(), _ -> new ArrayList<>()).add(sample);
+      if (sample.invokedNanos() >= scaledNanos) {
+        nodes.computeIfAbsent(sample.node(), _ -> new ArrayList<>()).add(sample);
+      }
     }
     Growth growth =
         new Growth(
