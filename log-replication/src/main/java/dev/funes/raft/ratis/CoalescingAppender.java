@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * slow. Both followers also apply small entries in batches.
  */
 final class CoalescingAppender extends RetryingAppender {
+
+  /** How long the calls of a stopped appender have to end by themselves. */
+  private static final int CALLS_END_SECONDS = 10;
 
   private final Coalescer entries;
   private final Coalescer commits;
@@ -51,11 +55,14 @@ final class CoalescingAppender extends RetryingAppender {
 
   @Override
   public void run() throws IOException {
-    Context previous = calls.attach();
+    Context.CancellableContext own = calls.withCancellation();
+    Context previous = own.attach();
     try {
       super.run();
     } finally {
-      calls.detach(previous);
+      own.detach(previous);
+      // Ratis leaves some calls open, and each would keep a removed replica in memory.
+      CompletableFuture.delayedExecutor(CALLS_END_SECONDS, TimeUnit.SECONDS).execute(own::close);
     }
   }
 
