@@ -185,7 +185,22 @@ final class EntryIntake implements InvocationHandler {
   /** By the server they would be handed to another thread, for which this one would wait. */
   private static CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
-    return ((RaftServerAsynchronousProtocol) division).appendEntriesAsync(request);
+    return ((RaftServerAsynchronousProtocol) division).appendEntriesAsync(withSafeCommit(request));
+  }
+
+  /**
+   * Without a previous entry, Ratis takes the logs to match up to index 0 instead of -1. A
+   * heartbeat would then commit the first entry of a deposed leader, and it could never be
+   * replaced.
+   */
+  private static AppendEntriesRequestProto withSafeCommit(AppendEntriesRequestProto request) {
+    if (request.hasPreviousLog()) {
+      return request;
+    }
+    long matched = RaftLog.INVALID_LOG_INDEX + request.getEntriesCount();
+    return request.toBuilder()
+        .setLeaderCommit(Math.min(request.getLeaderCommit(), matched))
+        .build();
   }
 
   private static AppendEntriesReplyProto confirmed(

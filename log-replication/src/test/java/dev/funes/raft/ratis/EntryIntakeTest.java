@@ -107,6 +107,22 @@ class EntryIntakeTest {
     assertThat(leader.replies.getFirst().getMatchIndex()).isZero();
   }
 
+  @Test
+  void aHeartbeatDoesNotCommitTheFirstEntryOfADeposedLeader() {
+    Leader before = new Leader();
+    before.begin().onNext(entry(FIRST, TERM));
+    await().atMost(PATIENCE).until(() -> !before.replies.isEmpty());
+    Leader after = new Leader();
+    var stream = after.begin();
+
+    stream.onNext(entry(SECOND, TERM + 1).toBuilder().clearEntries().setLeaderCommit(0).build());
+    await().atMost(PATIENCE).until(() -> after.replies.size() == 1);
+    stream.onNext(entry(SECOND, TERM + 1));
+
+    await().atMost(PATIENCE).until(() -> after.replies.size() == 2);
+    assertThat(after.replies.getLast().getResult()).isEqualTo(AppendResult.SUCCESS);
+  }
+
   /** Else the old entry could replace the new one, which may be committed. */
   @Test
   void entriesOfTwoLeadersAreTakenOneAfterTheOther() throws Exception {
