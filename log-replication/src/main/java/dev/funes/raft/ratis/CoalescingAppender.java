@@ -50,7 +50,6 @@ final class CoalescingAppender extends RetryingAppender {
     this.entries = new Coalescer(adapter::proposedBytes, System::nanoTime);
     this.commits = new Coalescer(adapter::proposedBytes, System::nanoTime);
     adapter.appenders().put(follower.getId(), this);
-    LateAppenders.countTowardsCommits(leader);
   }
 
   @Override

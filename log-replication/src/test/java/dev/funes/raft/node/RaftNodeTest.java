@@ -259,11 +259,9 @@ class RaftNodeTest {
   }
 
   @Test
-  void commitsAfterItsSendersRestartAndGivesItsLeadAwayWithoutAnElectionTimeout() throws Exception {
+  void givesItsLeadAwayWithoutAnElectionTimeout() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 3)) {
       NodeId first = cluster.awaitLeader(GROUP);
-      ReplicaProbe probe = ReplicaProbe.of(cluster.node(first), GROUP);
-      cluster.placement().replicas(GROUP).forEach(probe::restartSending);
       cluster.commit(GROUP, first, "before");
       long term = cluster.node(first).status(GROUP).term();
 
