@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CoalescingAppender extends RetryingAppender {
 
-  /** How long the calls of a stopped appender have to end by themselves. */
-  private static final int CALLS_END_SECONDS = 10;
+  /** How long the calls of a stopped appender get to end normally. */
+  private static final long CALLS_END_MILLIS = 250;
 
   private final Coalescer entries;
   private final Coalescer commits;
@@ -60,8 +60,10 @@ final class CoalescingAppender extends RetryingAppender {
       super.run();
     } finally {
       own.detach(previous);
-      // Ratis leaves some calls open, and each would keep a removed replica in memory.
-      CompletableFuture.delayedExecutor(CALLS_END_SECONDS, TimeUnit.SECONDS).execute(own::close);
+      // Ratis leaves some calls open. Each would keep a removed replica in memory, and delay the
+      // closing of its channel by 3 s.
+      CompletableFuture.delayedExecutor(CALLS_END_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(own::close);
     }
   }
 
