@@ -291,7 +291,8 @@ public final class TestCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    up().forEach(this::stopNode);
+    List.copyOf(nodes.values()).parallelStream().forEach(RaftNode::close);
+    nodes.clear();
   }
 
   private static List<NodeEndpoint> endpoints(int count) throws IOException {

@@ -2,7 +2,9 @@ package dev.funes.replication.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
@@ -15,6 +17,7 @@ import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.node.ReplicaLoad;
 import dev.funes.replication.node.ReplicaTrio;
+import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -41,81 +44,63 @@ class RejoinTest {
 
   @TempDir private Path directory;
 
-  /** What is done to the node while it is down. */
+  /** What is done to one replica of the node while it is down. */
   private interface Damaging {
-    void to(Path data, String clusterId) throws IOException;
-  }
-
-  @Test
-  void damageOfTheRaftLog() throws Exception {
-    heals(
-        List.of(
-            (data, cluster) -> flip(logFile(data, cluster, FIRST), 200),
-            (data, cluster) -> Files.delete(logFile(data, cluster, new RaftGroupId(2)))));
-  }
-
-  /** Nothing that is left is wrong, but there was more: the node had acknowledged it. */
-  @Test
-  void theEndOfTheRaftLogIsGone() throws Exception {
-    heals(
-        List.of(
-            (data, cluster) -> cutInHalf(logFile(data, cluster, FIRST)),
-            (data, cluster) -> cutInHalf(logFile(data, cluster, RaftGroupId.METADATA))));
-  }
-
-  @Test
-  void aBitOfTheVoteAndOneOfTheVotersIsWrong() throws Exception {
-    heals(
-        List.of(
-            (data, cluster) -> flip(current(data, cluster, FIRST).resolve("raft-meta"), 9),
-            (data, cluster) ->
-                flip(current(data, cluster, new RaftGroupId(2)).resolve("raft-meta.conf"), 30)));
+    void to(Path raftFiles, Path groupFiles) throws IOException;
   }
 
   @Test
   void damageOfTermVoteAndVoters() throws Exception {
     heals(
-        List.of(
-            (data, cluster) -> Files.delete(current(data, cluster, FIRST).resolve("raft-meta")),
-            (data, cluster) ->
-                Files.write(
-                    current(data, cluster, new RaftGroupId(2)).resolve("raft-meta"), new byte[0])));
+        Map.of(
+            1, (raft, _) -> flip(raft.resolve("raft-meta"), 9),
+            2, (raft, _) -> flip(raft.resolve("raft-meta.conf"), 30),
+            3, (raft, _) -> Files.delete(raft.resolve("raft-meta")),
+            4, (raft, _) -> Files.write(raft.resolve("raft-meta"), new byte[0])));
   }
 
+  /** In a log that is cut, nothing is wrong, but the node had acknowledged more. */
   @Test
-  void damageOfACheckpoint() throws Exception {
+  void damageOfTheRaftLogs() throws Exception {
     heals(
-        List.of(
-            (data, cluster) -> flip(find(data.resolve("groups/1/checkpoints"), "manifest"), 30),
-            (data, cluster) ->
-                Files.delete(find(data.resolve("groups/2/checkpoints"), "CURRENT"))));
+        Map.of(
+            0, (raft, _) -> cutInHalf(find(raft, "log_")),
+            1, (raft, _) -> cutInHalf(find(raft, "log_")),
+            2, (raft, _) -> flip(find(raft, "log_"), 200),
+            3, (raft, _) -> Files.delete(find(raft, "log_"))));
   }
 
+  /** The last file of the metadata's Raft log may hold only one entry, which a crash may tear. */
   @Test
-  void damageOfASegmentBeforeTheCheckpoint() throws Exception {
+  void damageOfTheMetadataOfCheckpointsAndOfASegmentBeforeTheCheckpoint() throws Exception {
     heals(
-        List.of(
-            (data, cluster) -> truncate(find(data.resolve("groups/1/partitions"), ".log"), 10)));
+        Map.of(
+            0, (raft, _) -> flip(findAll(raft, "log_").getFirst(), 100),
+            1, (_, group) -> flip(find(group.resolve("checkpoints"), "manifest"), 30),
+            2, (_, group) -> Files.delete(find(group.resolve("checkpoints"), "CURRENT")),
+            3, (_, group) -> truncate(find(group.resolve("partitions"), ".log"), 10)));
   }
 
-  @Test
-  void damageOfTheMetadata() throws Exception {
-    heals(
-        List.of(
-            (data, cluster) -> flip(firstLogFile(data, cluster, RaftGroupId.METADATA), 100),
-            (data, cluster) -> flip(logFile(data, cluster, FIRST), 200)));
-  }
-
-  private void heals(List<Damaging> kinds) throws Exception {
+  /**
+   * @param kinds by Raft group; the others stay intact
+   */
+  private void heals(Map<Integer, Damaging> kinds) throws Exception {
     Map<Integer, Map<Long, String>> acknowledged = new ConcurrentHashMap<>();
     ReplicaLimits limits = ReplicaLimits.DEFAULTS.withCheckpoints(100_000, 1_000);
-    try (ReplicaTrio trio = new ReplicaTrio(directory, limits)) {
+    // A new leader would start a new file of the Raft log, too short to be damaged.
+    try (ReplicaTrio trio =
+        new ReplicaTrio(directory, limits, 4, raft -> raft.withBalanceMillis(0))) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       try (ReplicaLoad load = new ReplicaLoad(trio, topic, acknowledged)) {
-        load.awaitAcknowledged(300);
+        await()
+            .atMost(ReplicaTrio.PATIENCE)
+            .until(
+                () -> acknowledged.values().stream().allMatch(partition -> partition.size() > 75));
         trio.stop(VICTIM);
-        for (Damaging each : kinds) {
-          each.to(trio.data(VICTIM), "trio");
+        Path data = trio.data(VICTIM);
+        for (Map.Entry<Integer, Damaging> kind : kinds.entrySet()) {
+          RaftGroupId group = new RaftGroupId(kind.getKey());
+          kind.getValue().to(current(data, "trio", group), data.resolve("groups/" + group));
         }
         load.awaitMore(100);
         trio.start(VICTIM);
@@ -129,6 +114,7 @@ class RejoinTest {
       try (Stream<Path> aside = Files.list(trio.data(VICTIM).resolve("set-aside"))) {
         assertThat(aside).hasSize(kinds.size());
       }
+
       // It is a replica like any other now, with the next start too.
       trio.stop(VICTIM);
       trio.start(VICTIM);
@@ -140,10 +126,9 @@ class RejoinTest {
   @Test
   void aDamagedOnlyReplicaIsRefusedAndLeftAlone() throws Exception {
     Path data = directory.resolve("alone");
-    Placement placement;
-    try (ReplicaTrio trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
-      placement = new Placement("alone", List.of(trio.endpoint(5)), 1, 1);
-    }
+    List<Integer> ports = FreePorts.pick(2);
+    NodeEndpoint node = new NodeEndpoint(new NodeId(5), "127.0.0.1", ports.get(0), ports.get(1));
+    Placement placement = new Placement("alone", List.of(node), 1, 1);
     ReplicaConfig config =
         new ReplicaConfig(
             new NodeId(5), placement, data, ReplicaLimits.DEFAULTS, InstantSource.system());
@@ -162,15 +147,6 @@ class RejoinTest {
 
   private static Path current(Path data, String clusterId, RaftGroupId group) {
     return RaftGroupDirectory.of(data.resolve("raft"), clusterId, group).path().resolve("current");
-  }
-
-  private static Path logFile(Path data, String clusterId, RaftGroupId group) {
-    return find(current(data, clusterId, group), "log_");
-  }
-
-  /** Of a log that has few entries: its last file may hold one alone, and that a crash may tear. */
-  private static Path firstLogFile(Path data, String clusterId, RaftGroupId group) {
-    return findAll(current(data, clusterId, group), "log_").getFirst();
   }
 
   private static Path find(Path root, String part) {

@@ -56,7 +56,7 @@ class CatchUpTest {
 
   @Test
   void itCopiesTheCheckpointsAndThenLeadsAndServes() throws Exception {
-    try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
+    try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
       Topic prices = createCompactedTopic(trio);
@@ -107,7 +107,7 @@ class CatchUpTest {
 
   @Test
   void aCopyGoesOnAfterTheNodeWasStopped() throws Exception {
-    try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
+    try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
       NodeId away = trio.ids().get(2);
@@ -132,7 +132,7 @@ class CatchUpTest {
 
   @Test
   void aNewLeaderIsAskedWhenTheOldOneDoesNotLeadAnyMore() throws Exception {
-    try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
+    try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
       NodeId away = trio.ids().get(2);
@@ -156,7 +156,7 @@ class CatchUpTest {
 
   @Test
   void aReplicaThatComesBackEmptyCopiesAllOfIt() throws Exception {
-    try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
+    try (ReplicaTrio trio = start()) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
       write(trio, topic, 4);
       NodeId away = trio.ids().get(2);
@@ -177,7 +177,7 @@ class CatchUpTest {
 
   @Test
   void theTopicsComeTheSameWay() throws Exception {
-    try (ReplicaTrio trio = new ReplicaTrio(directory, TINY_LOG)) {
+    try (ReplicaTrio trio = start()) {
       trio.createTopic("first", 1, TestCommands.SMALL);
       NodeId away = trio.ids().get(2);
       CatalogKey gone = CatalogKind.QUEUE.key("gone");
@@ -228,6 +228,11 @@ class CatchUpTest {
           .atMost(ReplicaTrio.PATIENCE)
           .until(() -> trio.replica(away).view().topics().size() == count + 1);
     }
+  }
+
+  /** Only the tests move leadership. */
+  private ReplicaTrio start() throws IOException {
+    return new ReplicaTrio(directory, TINY_LOG, 2, raft -> raft.withBalanceMillis(0));
   }
 
   /** Lets so many pieces pass, and holds the next until the copy is given up or goes on. */

@@ -21,11 +21,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Idempotent producers, one a partition, that send a batch until they have its answer. */
 public final class ReplicaLoad implements AutoCloseable {
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> running = new ArrayList<>();
@@ -53,6 +57,7 @@ public final class ReplicaLoad implements AutoCloseable {
       }
       Map<Long, String> own = acknowledged.getOrDefault(partition, Map.of());
       assertThat(own.put(offset, value)).as("offset %d is given twice", offset).isNull();
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 

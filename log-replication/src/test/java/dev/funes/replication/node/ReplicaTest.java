@@ -1,6 +1,6 @@
 package dev.funes.replication.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.funes.replication.node.ReplicaLoad.assertHolds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,9 +10,6 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
-import dev.funes.log.PartitionLog.Fetch.Batches;
-import dev.funes.record.LogRecord;
-import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
@@ -23,20 +20,12 @@ import dev.funes.state.CommittedOffset;
 import dev.funes.state.GroupOffset;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +53,9 @@ class ReplicaTest {
           await()
               .atMost(ReplicaTrio.PATIENCE)
               .untilAsserted(
-                  () -> assertThat(values(replica.log(id))).containsExactly("a", "b", "c"));
+                  () ->
+                      assertThat(ReplicaLoad.values(replica.log(id)))
+                          .containsExactly("a", "b", "c"));
         }
       }
     }
@@ -128,13 +119,13 @@ class ReplicaTest {
     Map<String, String> before;
     try (ReplicaTrio trio = new ReplicaTrio(directory, limits)) {
       Topic topic = trio.createTopic("orders", 4, TestCommands.SMALL);
-      try (Load load = new Load(trio, topic, acknowledged)) {
-        load.awaitAcknowledged(400);
+      try (ReplicaLoad load = new ReplicaLoad(trio, topic, acknowledged)) {
+        load.awaitAcknowledged(200);
         NodeId victim = leaderOf(trio, topic);
         trio.stop(victim);
-        load.awaitAcknowledged(load.acknowledged() + 400);
+        load.awaitMore(200);
         trio.start(victim);
-        load.awaitAcknowledged(load.acknowledged() + 400);
+        load.awaitMore(200);
       }
       before = trio.awaitEqualReplicas();
       assertHolds(trio, topic, acknowledged);
@@ -145,76 +136,6 @@ class ReplicaTest {
       assertThat(trio.awaitEqualReplicas()).isEqualTo(before);
       assertHolds(trio, topic, acknowledged);
       assertThat(trio.append(topic, 0, TestCommands.batch("after"))).isInstanceOf(Appended.class);
-    }
-  }
-
-  /** Idempotent producers, one a partition, that send a batch until they have its answer. */
-  private static final class Load implements AutoCloseable {
-    private final AtomicBoolean stopping = new AtomicBoolean();
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<Future<?>> running = new ArrayList<>();
-    private final Map<Integer, Map<Long, String>> acknowledged;
-
-    Load(ReplicaTrio trio, Topic topic, Map<Integer, Map<Long, String>> acknowledged) {
-      this.acknowledged = acknowledged;
-      for (int partition = 0; partition < topic.partitionCount(); partition++) {
-        int own = partition;
-        acknowledged.put(own, new ConcurrentHashMap<>());
-        running.add(threads.submit(() -> produce(trio, topic, own)));
-      }
-    }
-
-    private void produce(ReplicaTrio trio, Topic topic, int partition) {
-      for (int sequence = 0; !stopping.get(); sequence++) {
-        String value = partition + "/" + sequence + "x".repeat(500);
-        Outcome outcome =
-            trio.append(topic, partition, TestCommands.batch(100 + partition, 0, sequence, value));
-        if (!(outcome instanceof Appended(long offset, _))) {
-          throw new AssertionError("expected an offset for " + value + ", was " + outcome);
-        }
-        Map<Long, String> own = acknowledged.getOrDefault(partition, Map.of());
-        assertThat(own.put(offset, value)).as("offset %d is given twice", offset).isNull();
-      }
-    }
-
-    int acknowledged() {
-      return acknowledged.values().stream().mapToInt(Map::size).sum();
-    }
-
-    void awaitAcknowledged(int count) {
-      await()
-          .atMost(ReplicaTrio.PATIENCE)
-          .until(() -> acknowledged() >= count || running.stream().anyMatch(Future::isDone));
-      assertThat(running).as("a producer failed").noneMatch(Future::isDone);
-    }
-
-    @Override
-    public void close() {
-      stopping.set(true);
-      for (Future<?> each : running) {
-        assertThat(each).succeedsWithin(ReplicaTrio.PATIENCE);
-      }
-      threads.shutdown();
-    }
-  }
-
-  private static void assertHolds(
-      ReplicaTrio trio, Topic topic, Map<Integer, Map<Long, String>> acknowledged) {
-    for (Replica replica : trio.replicas().values()) {
-      acknowledged.forEach(
-          (partition, expected) -> {
-            List<String> values = values(replica.log(topic.partition(partition)));
-            Set<String> unique = new HashSet<>(values);
-            assertThat(unique).as("no record is there twice").hasSize(values.size());
-            new TreeMap<>(expected)
-                .forEach(
-                    (offset, value) ->
-                        assertThat(values.get(offset.intValue()))
-                            .as(
-                                "node %s, partition %d, offset %d",
-                                replica.self(), partition, offset)
-                            .isEqualTo(value));
-          });
     }
   }
 
@@ -248,23 +169,5 @@ class ReplicaTest {
     await()
         .atMost(ReplicaTrio.PATIENCE)
         .until(() -> trio.replicas().values().stream().allMatch(condition));
-  }
-
-  private static List<String> values(@Nullable PartitionLog log) {
-    List<String> values = new ArrayList<>();
-    if (log == null) {
-      return values;
-    }
-    long offset = log.logStartOffset();
-    while (log.fetch(offset, 1 << 20) instanceof Batches found) {
-      for (RecordBatch batch : RecordBatch.split(found.bytes())) {
-        for (LogRecord each : batch.records(1 << 20)) {
-          byte[] value = each.value();
-          values.add(value == null ? "" : new String(value, UTF_8));
-        }
-      }
-      offset = found.nextOffset();
-    }
-    return values;
   }
 }

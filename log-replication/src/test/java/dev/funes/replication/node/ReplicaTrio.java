@@ -44,6 +44,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Three replicas in one JVM, on loopback. */
@@ -57,7 +58,7 @@ public final class ReplicaTrio implements AutoCloseable {
   private final Placement placement;
   private final Path directory;
   private final ReplicaLimits limits;
-  private final int electionMillisMin;
+  private final UnaryOperator<RaftSettings> adjust;
   public final List<String> fatal = new CopyOnWriteArrayList<>();
   private final Map<NodeId, Replica> replicas = new ConcurrentSkipListMap<>();
 
@@ -67,23 +68,24 @@ public final class ReplicaTrio implements AutoCloseable {
   final LocalCheckpoints checkpoints = new LocalCheckpoints(replicas::get);
 
   public ReplicaTrio(Path directory, ReplicaLimits limits) throws IOException {
-    this(directory, limits, 600);
+    this(directory, limits, 2, UnaryOperator.identity());
   }
 
-  /** The election timeout is between {@code electionMillisMin} and twice that. */
-  public ReplicaTrio(Path directory, ReplicaLimits limits, int electionMillisMin)
+  /** The election timeout is 600 to 1,200 ms; {@code adjust} may change that. */
+  public ReplicaTrio(
+      Path directory, ReplicaLimits limits, int dataRaftGroups, UnaryOperator<RaftSettings> adjust)
       throws IOException {
-    this(directory, limits, electionMillisMin, 3);
+    this(directory, limits, dataRaftGroups, adjust, 3);
   }
 
   /** Starts only two of the three founders. */
   public static ReplicaTrio withLateFounder(Path directory) throws IOException {
-    return new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 600, 2);
+    return new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 2, UnaryOperator.identity(), 2);
   }
 
-  private ReplicaTrio(Path directory, ReplicaLimits limits, int electionMillisMin, int started)
+  private ReplicaTrio(Path directory, ReplicaLimits limits, int dataRaftGroups, UnaryOperator<RaftSettings> adjust, int started)
       throws IOException {
-    this.electionMillisMin = electionMillisMin;
+    this.adjust = adjust;
     this.directory = directory;
     this.limits = limits.withDirectAppends(1); // Of the same ways as the large ones.
     List<Integer> ports = FreePorts.pick(2 * NODES_MAX);
@@ -92,7 +94,7 @@ public final class ReplicaTrio implements AutoCloseable {
           new NodeEndpoint(
               new NodeId(id), "127.0.0.1", ports.get(2 * id - 2), ports.get(2 * id - 1)));
     }
-    this.placement = new Placement("trio", endpoints.subList(0, 3), 3, 2);
+    this.placement = new Placement("trio", endpoints.subList(0, 3), 3, dataRaftGroups);
     ids().subList(0, started).forEach(this::start);
   }
 
@@ -115,7 +117,7 @@ public final class ReplicaTrio implements AutoCloseable {
     Path data = data(id);
     RaftSettings settings =
         RaftSettings.in(data.resolve("raft"))
-            .withElectionMillis(electionMillisMin, 2 * electionMillisMin)
+            .withElectionMillis(600, 1_200)
             .withSegmentBytes(RaftSettings.SEGMENT_BYTES_MIN)
             .withCheckpointMillis(500);
     try {
@@ -124,7 +126,7 @@ public final class ReplicaTrio implements AutoCloseable {
           Replica.start(
               new ReplicaConfig(
                   endpoint(id.value()), configured, data, limits, InstantSource.system(), founding),
-              settings,
+              adjust.apply(settings),
               (message, _) -> fatal.add("node " + id + ": " + message));
       replica.checkpoints().copyFrom(checkpoints);
       replicas.put(id, replica);
@@ -256,6 +258,7 @@ public final class ReplicaTrio implements AutoCloseable {
     List<T> answers = new ArrayList<>();
     await()
         .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
         .until(
             () -> {
@@ -344,7 +347,7 @@ public final class ReplicaTrio implements AutoCloseable {
 
   @Override
   public void close() {
-    List.copyOf(replicas.keySet()).forEach(this::stop);
+    List.copyOf(replicas.keySet()).parallelStream().forEach(this::stop);
     assertThat(fatal).as("nothing stopped a node").isEmpty();
   }
 }

@@ -13,6 +13,7 @@ import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.node.ReplicaTrio;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,15 +35,20 @@ class StallRecoveryTest {
 
   @BeforeEach
   void start() throws IOException {
-    // An election would remove the injected fault, so a short pause of the JVM must not cause one.
-    trio = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 1_500);
-    topic = trio.createTopic("events", 1, TestCommands.SMALL);
-    group = trio.raftGroupOf(topic, 0);
-    leader = trio.replica(trio.ids().getFirst()).placement().preferredLeader(group);
-    follower = trio.ids().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
-    await().atMost(PATIENCE).until(() -> trio.raft(leader).isLeaderReady(group));
+    // A new leader would remove the injected fault, so a short pause of the JVM must not cause an
+    // election.
+    trio =
+        new ReplicaTrio(
+            directory,
+            ReplicaLimits.DEFAULTS,
+            2,
+            raft -> raft.withElectionMillis(1_500, 3_000).withBalanceMillis(0));
+    topic = trio.createTopic("events", 2, TestCommands.SMALL);
     append();
     trio.awaitEqualReplicas();
+    group = trio.raftGroupOf(topic, 0);
+    leader = leader(group);
+    follower = otherThan(leader, leader(trio.raftGroupOf(topic, 1)));
   }
 
   @AfterEach
@@ -50,29 +56,25 @@ class StallRecoveryTest {
     trio.close();
   }
 
+  /** Recovery starts after 20 s, so both faults run together, each in its own Raft group. */
   @Test
-  void followerThatRejectsEntriesRestartsAndRestoresTheQuorum() throws Exception {
+  void followerThatRejectsEntriesAndLeaderThatStoppedSendingBothRestart() throws Exception {
+    RaftGroupId unsent = trio.raftGroupOf(topic, 1);
+    NodeId sender = leader(unsent);
     Faults.rejectEntries(trio.raft(follower), group);
+    Faults.stopSending(trio.raft(sender), unsent, follower);
     append();
 
     await().atMost(PATIENCE).until(() -> trio.replica(follower).stalls(group).own() != null);
     assertThat(trio.replica(follower).stalls(group).own()).contains("gap between start index");
-    await().atMost(PATIENCE).until(() -> stalledForLeader());
-    awaitRecovery();
+    await().atMost(PATIENCE).until(() -> stalledFollowers(leader, group).contains(follower));
+    await().atMost(PATIENCE).until(() -> stalledFollowers(sender, unsent).contains(follower));
+    assertThat(stalledFollowers(sender, unsent)).containsOnly(follower);
 
-    trio.stop(third());
+    awaitRecovery();
+    trio.stop(otherThan(leader, follower));
     append();
     assertThat(trio.data(follower).resolve("set-aside")).doesNotExist();
-  }
-
-  @Test
-  void leaderThatStoppedSendingStartsAgain() {
-    Faults.stopSending(trio.raft(leader), group, follower);
-    append();
-
-    await().atMost(PATIENCE).until(() -> stalledForLeader());
-    assertThat(trio.replica(leader).stalls(group).followers()).containsOnlyKeys(follower);
-    awaitRecovery();
   }
 
   @Test
@@ -89,7 +91,7 @@ class StallRecoveryTest {
 
   @Test
   void nodeExitsOnlyWhenEveryRaftGroupKeepsItsQuorum() {
-    NodeId third = third();
+    NodeId third = otherThan(leader, follower);
     trio.stop(third);
     assertThat(trio.recovery(follower).exitIfSafe(group, "test")).isFalse();
     assertThat(trio.fatal).isEmpty();
@@ -109,24 +111,33 @@ class StallRecoveryTest {
         .until(
             () ->
                 trio.replicas().values().stream()
-                    .allMatch(replica -> replica.stalls(group).equals(Stalls.NONE)));
+                    .flatMap(
+                        replica ->
+                            replica.placement().dataRaftGroups().stream().map(replica::stalls))
+                    .allMatch(Stalls.NONE::equals));
     append();
     trio.awaitEqualReplicas();
     assertThat(trio.fatal).isEmpty();
   }
 
-  private boolean stalledForLeader() {
-    return trio.replica(leader).stalls(group).followers().containsKey(follower);
+  private Set<NodeId> stalledFollowers(NodeId node, RaftGroupId id) {
+    return trio.replica(node).stalls(id).followers().keySet();
   }
 
-  private NodeId third() {
+  private NodeId leader(RaftGroupId id) {
+    return trio.onAny(replica -> replica.status(id).leaderReady() ? replica.self() : null);
+  }
+
+  private NodeId otherThan(NodeId one, NodeId other) {
     return trio.ids().stream()
-        .filter(id -> !id.equals(leader) && !id.equals(follower))
+        .filter(id -> !id.equals(one) && !id.equals(other))
         .findFirst()
         .orElseThrow();
   }
 
   private void append() {
-    trio.append(topic, 0, TestCommands.batch("value"));
+    for (int partition = 0; partition < topic.partitionCount(); partition++) {
+      trio.append(topic, partition, TestCommands.batch("value"));
+    }
   }
 }
