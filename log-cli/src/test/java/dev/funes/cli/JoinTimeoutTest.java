@@ -1,13 +1,11 @@
 package dev.funes.cli;
 
-import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.server.testing.FunesCluster;
-import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,9 +27,7 @@ class JoinTimeoutTest {
             .findFirst()
             .orElseThrow();
     // Any node may win the first election. The kill must not take the metadata leader with it.
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> CLUSTER.node(survivor.value()).replica().metadata().leads());
+    CLUSTER.awaitPreferredLeaders();
     Cli cli = new Cli(CLUSTER.address(survivor.value()));
     cli.run("topic", "create", "orders", "-p", "1").succeeded();
     CLUSTER.kill(coordinator(placement, group).value());

@@ -29,7 +29,7 @@ class LocaleTest {
       set -e
       funes() {
         "$JAVA" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \\
-          -XX:TieredStopAtLevel=1 dev.funes.cli.Funes "$@"
+          -XX:TieredStopAtLevel=1 -XX:+UseSerialGC dev.funes.cli.Funes "$@"
       }
       trap 'rm -f WORD.txt' EXIT
       echo from-file >WORD.txt

@@ -7,7 +7,6 @@ import dev.funes.cli.console.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ClusterDescription;
-import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.server.FunesNode;
 import dev.funes.server.testing.FunesCluster;
@@ -31,6 +30,7 @@ class StalledReplicaTest {
   @Test
   void clusterIsUnhealthyUntilTheReplicaAdvances() throws Exception {
     Cli cli = new Cli(CLUSTER.address(1));
+    CLUSTER.awaitPreferredLeaders();
     await()
         .atMost(PATIENCE)
         .until(() -> CLUSTER.nodes().stream().allMatch(StalledReplicaTest::isSettled));
@@ -67,14 +67,10 @@ class StalledReplicaTest {
 
   /**
    * A healthy cluster may still be settling. A node repeats its registration, one metadata entry at
-   * a time, until it has applied it, and leadership moves to the preferred leaders.
+   * a time, until it has applied it.
    */
   private static boolean isSettled(FunesNode node) {
-    Placement placement = node.config().placement();
-    return node.replica().view().members().dataIds().size() == placement.nodes().size()
-        && placement.raftGroups().stream()
-            .filter(group -> placement.preferredLeader(group).equals(node.config().self()))
-            .allMatch(group -> node.replica().status(group).leaderReady());
+    return node.replica().view().members().dataIds().size() == CLUSTER.nodes().size();
   }
 
   /** While this lock is held, the replica responds to heartbeats and accepts no entries. */

@@ -7,6 +7,8 @@ import dev.funes.cli.console.StandardStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 class UsageTest {
+  /** Building every command is slow, so the cases of {@code funes help} share one command line. */
+  private static final CommandLine HELP = whole();
+
   @TempDir Path directory;
 
   private static Cli.Result run(String... args) {
@@ -196,7 +201,9 @@ class UsageTest {
     assertThat(help.text()).contains("Examples:").contains("Exit codes:");
     assertThat(help.err()).isEmpty();
     String[] asCommand = Stream.concat(Stream.of("help"), words.stream()).toArray(String[]::new);
-    assertThat(run(asCommand).succeeded().text()).isEqualTo(help.text());
+    StringWriter out = new StringWriter();
+    assertThat(HELP.setOut(new PrintWriter(out)).execute(asCommand)).isZero();
+    assertThat(out).hasToString(help.text());
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.TierLimits;
+import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
@@ -343,6 +344,37 @@ public final class DevCluster implements AutoCloseable {
     return await(
         () -> running.values().stream().noneMatch(FunesNode::isRaisingFeatureLevel) && hasLeaders(),
         timeoutMillis);
+  }
+
+  /**
+   * Transfers leadership of every Raft group to its preferred leader, and waits until each is
+   * ready.
+   *
+   * @return false if the timeout expired first
+   */
+  public boolean awaitPreferredLeaders(long timeoutMillis) {
+    return await(this::transferToPreferredLeaders, timeoutMillis);
+  }
+
+  /** Returns true if nothing was left to transfer. */
+  private boolean transferToPreferredLeaders() {
+    Placement current = running.firstEntry().getValue().replica().placement();
+    int settled = 0;
+    for (RaftGroupId group : current.raftGroups()) {
+      NodeId preferred = current.preferredLeader(group);
+      for (FunesNode node : running.values()) {
+        Replica replica = node.replica();
+        if (!replica.isHere(group) || !replica.status(group).leaderReady()) {
+          continue;
+        }
+        if (replica.self().equals(preferred)) {
+          settled++;
+        } else {
+          replica.transferLeadership(group, preferred).exceptionally(_ -> null).join();
+        }
+      }
+    }
+    return settled == current.raftGroups().size();
   }
 
   private static boolean await(BooleanSupplier condition, long timeoutMillis) {

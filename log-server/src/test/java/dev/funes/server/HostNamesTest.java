@@ -9,6 +9,7 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.raft.FatalHandler;
 import dev.funes.testing.FreePorts;
+import dev.funes.testing.TestJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,16 +45,7 @@ class HostNamesTest {
     Path log = directory.resolve("log");
 
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--sun-misc-unsafe-memory-access=allow",
-                "--enable-native-access=ALL-UNNAMED",
-                "-XX:TieredStopAtLevel=1",
-                "-Djdk.net.hosts.file=hosts",
-                "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
-                Scenario.class.getName())
+        new ProcessBuilder(TestJvm.command("-Djdk.net.hosts.file=hosts", Scenario.class.getName()))
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())

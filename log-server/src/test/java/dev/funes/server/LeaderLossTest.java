@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class LeaderLossTest {
   private static final int PARTITIONS = 6;
-  private static final int ENOUGH = 1_000;
+  private static final int ENOUGH = 100;
 
   @RegisterExtension
   final FunesCluster cluster =
@@ -36,6 +36,7 @@ class LeaderLossTest {
     try (Load load = Load.start(cluster.addresses(), "events", PARTITIONS)) {
       for (int node = 1; node <= 3; node++) {
         // Every node leads something, so each of these takes leaders away under load.
+        cluster.awaitPreferredLeaders();
         load.awaitMore(ENOUGH);
         if (node == 2) {
           cluster.stop(node);

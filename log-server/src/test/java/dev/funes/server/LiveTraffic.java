@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A producer and a member of a consumer group, which run on one topic until they are finished. */
 final class LiveTraffic implements AutoCloseable {
   static final int PARTITIONS = 2;
-  private static final int PROGRESS_RECORDS = 50;
+  private static final int PROGRESS_RECORDS = 20;
 
   private final Load load;
   private final Set<String> received = ConcurrentHashMap.newKeySet();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.testing.FreePorts;
+import dev.funes.testing.TestJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,17 +69,11 @@ final class ProcessCluster {
     processes.put(
         node,
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--sun-misc-unsafe-memory-access=allow",
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx192m",
-                "-XX:TieredStopAtLevel=1", // short lives, few cores
-                "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
-                "dev.funes.server.NodeProcess",
-                config.toString(),
-                Integer.toString(node))
+                TestJvm.command(
+                    "-Xmx192m",
+                    "dev.funes.server.NodeProcess",
+                    config.toString(),
+                    Integer.toString(node)))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start());

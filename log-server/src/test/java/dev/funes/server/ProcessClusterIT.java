@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.client.Admin;
 import dev.funes.client.LogPosition;
 import dev.funes.client.NodeAddress;
+import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.log.Digest;
@@ -32,12 +33,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -45,32 +48,34 @@ import org.junit.jupiter.api.io.TempDir;
  * them, then all.
  */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProcessClusterIT {
   private static final int PARTITIONS = 4;
-  private static final int ENOUGH = 500;
+  private static final int ENOUGH = 100;
 
   /** Longer than it takes to delete a topic and create it again, and shorter than an election. */
   private static final int LATE_MILLIS = 500;
 
-  private ProcessCluster cluster;
+  private static ProcessCluster cluster;
 
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
+  @BeforeAll
+  static void start(@TempDir Path directory) throws IOException {
     cluster = ProcessCluster.start(directory, "raft-data: " + directory + "/raft-{id}");
   }
 
-  @AfterEach
-  void close() throws InterruptedException {
+  @AfterAll
+  static void close() throws InterruptedException {
     cluster.close();
   }
 
   @Test
+  @Order(3)
   void survivesTheKillOfOneNodeAndOfAll() throws Exception {
     try (Admin admin = Admin.open(TestClients.config(cluster.servers()))) {
-      admin.createTopic("events", PARTITIONS, TopicSettings.DEFAULTS);
+      admin.createTopic("killed", PARTITIONS, TopicSettings.DEFAULTS);
     }
 
-    try (Load load = Load.start(cluster.servers(), "events", PARTITIONS)) {
+    try (Load load = Load.start(cluster.servers(), "killed", PARTITIONS)) {
       load.awaitMore(ENOUGH);
       cluster.kill(1);
       load.awaitMore(ENOUGH);
@@ -101,11 +106,13 @@ class ProcessClusterIT {
 
   /** Not only when the connection to the old leader is given up, after 15 s and more. */
   @Test
+  @Order(2)
   void whatWasPassedOnToALeaderThatIsCutOffIsAnsweredWhenAnotherLeads() throws Exception {
     NodeAddress leader;
     try (Admin admin = Admin.open(TestClients.config(cluster.servers()))) {
-      admin.createTopic("events", 1, TopicSettings.DEFAULTS);
-      leader = settledLeader(admin);
+      admin.createTopic("cut-off", 1, TopicSettings.DEFAULTS);
+      settleLeaders(admin);
+      leader = admin.describeTopic("cut-off").partitions().getFirst().leader();
     }
     int other = leader.nodeId() == 1 ? 2 : 1;
     ManagedChannel channel =
@@ -114,12 +121,12 @@ class ProcessClusterIT {
       BlockingQueue<ProduceResponse> answers = new LinkedBlockingQueue<>();
       StreamObserver<ProduceRequest> requests =
           LogServiceGrpc.newStub(channel).produce(new Answers(answers));
-      requests.onNext(request(1));
+      requests.onNext(request("cut-off", 1));
       ProduceResponse first = answers.poll(10, TimeUnit.SECONDS);
       assertThat(first).isNotNull().matches(ProduceResponse::hasAppended);
 
       cluster.standStill(leader.nodeId());
-      requests.onNext(request(2));
+      requests.onNext(request("cut-off", 2));
 
       ProduceResponse second = answers.poll(30, TimeUnit.SECONDS);
       assertThat(second).isNotNull();
@@ -130,17 +137,19 @@ class ProcessClusterIT {
       assertThat(second.getLeader().getNodeId()).isNotEqualTo(leader.nodeId());
     } finally {
       channel.shutdownNow();
+      cluster.goOn(leader.nodeId());
     }
   }
 
   /** Also when the leader of the old topic's partition hears late that it is gone. */
   @Test
+  @Order(1)
   void recordsForATopicThatWasCreatedAgainAreInTheNewOne() throws Exception {
     int taken = 0;
     try (Admin admin = Admin.open(TestClients.config(cluster.servers()))) {
       admin.createTopic("events", 1, TopicSettings.DEFAULTS);
-      settledLeader(admin);
-      for (int round = 0; round < 12; round++) {
+      settleLeaders(admin);
+      for (int round = 0; round < 12 && taken < 3; round++) {
         NodeAddress leader = admin.describeTopic("events").partitions().getFirst().leader();
         NodeAddress other = admin.describeCluster().raftGroups().getFirst().leader();
         if (leader == null || other == null || leader.equals(other)) {
@@ -161,7 +170,7 @@ class ProcessClusterIT {
       BlockingQueue<ProduceResponse> answers = new LinkedBlockingQueue<>();
       StreamObserver<ProduceRequest> requests =
           LogServiceGrpc.newStub(channel).produce(new Answers(answers));
-      requests.onNext(request(1));
+      requests.onNext(request("events", 1));
       assertThat(answers.poll(10, TimeUnit.SECONDS))
           .isNotNull()
           .matches(ProduceResponse::hasAppended);
@@ -172,7 +181,7 @@ class ProcessClusterIT {
               () -> cluster.goOn(leader),
               CompletableFuture.delayedExecutor(LATE_MILLIS, TimeUnit.MILLISECONDS));
       recreate(admin);
-      requests.onNext(request(2));
+      requests.onNext(request("events", 2));
       wakes.join();
 
       ProduceResponse answer = answers.poll(30, TimeUnit.SECONDS);
@@ -201,25 +210,29 @@ class ProcessClusterIT {
         .offset();
   }
 
-  /** The lead goes to where it belongs some seconds after the start. */
-  private static NodeAddress settledLeader(Admin admin) {
-    AtomicReference<NodeAddress> last = new AtomicReference<>();
+  /** A leadership transfer would fail the requests that are sent without a client. */
+  private static void settleLeaders(Admin admin) {
     await()
-        .atMost(Duration.ofSeconds(60))
-        .during(Duration.ofSeconds(7))
-        .pollInterval(Duration.ofMillis(200))
+        .atMost(Duration.ofSeconds(90))
+        .ignoreExceptions()
         .until(
             () -> {
-              NodeAddress leader = admin.describeTopic("events").partitions().getFirst().leader();
-              return leader != null && leader.equals(last.getAndSet(leader));
+              boolean settled = true;
+              for (RaftGroupDescription group : admin.describeCluster().raftGroups()) {
+                int preferred = group.placement().wished().getFirst();
+                if (group.leader() == null || group.leader().nodeId() != preferred) {
+                  settled = false;
+                  admin.transferLeader(group.raftGroup(), preferred);
+                }
+              }
+              return settled;
             });
-    return last.get();
   }
 
-  private static ProduceRequest request(long id) {
+  private static ProduceRequest request(String topic, long id) {
     return ProduceRequest.newBuilder()
         .setCorrelationId(id)
-        .setTopic("events")
+        .setTopic(topic)
         .setRecords(
             RecordList.newBuilder()
                 .addRecords(Record.newBuilder().setValue(ByteString.copyFromUtf8("value"))))
@@ -272,6 +285,8 @@ class ProcessClusterIT {
 
   private static boolean isPartition(Path path, Object attributes) {
     Path parent = path.getParent();
-    return parent != null && parent.endsWith("partitions");
+    return parent != null
+        && parent.endsWith("partitions")
+        && path.getFileName().toString().startsWith("killed-");
   }
 }

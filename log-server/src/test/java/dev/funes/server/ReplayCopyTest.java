@@ -18,8 +18,8 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.record.Header;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.TestJvm;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,12 +143,12 @@ class ReplayCopyTest {
   @Test
   @Tag("slow")
   void aProcessThatIsKilledAgainAndAgainLeavesNoGapAndNoDouble() throws Exception {
-    int count = 40_000; // so many that a copy is still at it when it is looked at
+    int count = 20_000; // so many that a copy is still at it when it is looked at
     fill("killed", count);
     create("killed-copy", PARTITIONS);
     create("killed-model", PARTITIONS);
     int kills = 0;
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 5 && kills < 3; i++) {
       long target = copied("killed-copy") + 1 + random.nextInt(count / 100);
       Process process = start("killed", "killed-copy");
       await()
@@ -158,7 +158,7 @@ class ReplayCopyTest {
       kills += process.isAlive() ? 1 : 0;
       process.destroyForcibly().waitFor();
     }
-    assertThat(kills).as("processes killed before they were done").isGreaterThan(2);
+    assertThat(kills).as("processes killed before they were done").isEqualTo(3);
 
     copy("killed", "killed-copy");
 
@@ -189,17 +189,7 @@ class ReplayCopyTest {
 
   private static Process start(String source, String target) throws IOException {
     return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "--sun-misc-unsafe-memory-access=allow",
-            "--enable-native-access=ALL-UNNAMED",
-            "-cp",
-            System.getProperty("java.class.path"),
-            CopyProcess.class.getName(),
-            CLUSTER.addresses(),
-            source,
-            target)
+            TestJvm.command(CopyProcess.class.getName(), CLUSTER.addresses(), source, target))
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start();

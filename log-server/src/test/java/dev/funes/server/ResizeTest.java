@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ResizeTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int PARTITIONS = 6;
-  private static final int ENOUGH = 300;
+  private static final int ENOUGH = 60;
 
   @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3);
 

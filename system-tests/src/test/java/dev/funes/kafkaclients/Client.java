@@ -34,6 +34,7 @@ record Client(String command, String probe, String installation) {
   static Client jvm(String profile) {
     return new Client(
         "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m"
+            + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
             + " -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp 'target/%s/*'".formatted(profile),
         "test -d target/" + profile,
         SCRIPT);

@@ -81,7 +81,8 @@ final class KafkaClientsTest {
             "BROKERS", CLUSTER.addresses("kafka"),
             "SCRATCH", scratch.toString());
     shell = new ShellSession(Client.DIRECTORY, scratch, environment);
-    awaitPreferredLeaders();
+    // A leadership transfer can make a client without idempotence write or read a record twice.
+    CLUSTER.awaitPreferredLeaders();
   }
 
   @AfterEach
@@ -287,14 +288,6 @@ final class KafkaClientsTest {
 
   private static TopicWithFillers compacted(String name) {
     return new TopicWithFillers(name + "-compacted");
-  }
-
-  /** A leadership transfer can make a client without idempotence write or read a record twice. */
-  private static void awaitPreferredLeaders() {
-    Placement placement = CLUSTER.node(1).replica().placement();
-    placement
-        .dataRaftGroups()
-        .forEach(group -> awaitLeader(group, placement.preferredLeader(group).value()));
   }
 
   private static void moveCoordinator(String transactionalId) {

@@ -310,6 +310,20 @@ public final class FunesCluster
     }
   }
 
+  /**
+   * Transfers leadership of every Raft group to its preferred leader, and waits until each is
+   * ready. Leadership then stays where it is, instead of moving a few seconds after the start.
+   *
+   * @throws IllegalStateException if that takes more than one minute, for example because a
+   *     preferred leader is not running
+   */
+  public void awaitPreferredLeaders() {
+    if (!running().awaitPreferredLeaders(LEADERS_MILLIS_MAX)) {
+      throw new IllegalStateException(
+          "a raft group is not led by its preferred leader after " + LEADERS_MILLIS_MAX + " ms");
+    }
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) {
     isForClass = true;

@@ -47,6 +47,7 @@ final class SecureClients implements AutoCloseable {
   SecureClients(FunesCluster cluster) {
     this.cluster = cluster;
     this.admin = Admin.open(config("admin"));
+    cluster.awaitPreferredLeaders();
     await().atMost(PATIENCE).until(this::isSettled);
   }
 

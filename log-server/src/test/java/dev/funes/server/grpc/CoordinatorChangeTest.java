@@ -5,7 +5,6 @@ import static dev.funes.server.grpc.RawMember.join;
 import static dev.funes.server.grpc.RawMember.names;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.AssignedPartition;
 import dev.funes.proto.v1.Assignment;
@@ -52,7 +51,7 @@ class CoordinatorChangeTest {
       channels.put(id, NettyChannelBuilder.forTarget(cluster.address(id)).usePlaintext().build());
     }
     // Just after the start leaders move to where they should be, and coordinators with them.
-    Awaitility.await().atMost(60, TimeUnit.SECONDS).until(this::leadersAreWhereTheyShouldBe);
+    cluster.awaitPreferredLeaders();
     TestTopics.create(channel(1), TOPIC, 6);
   }
 
@@ -192,18 +191,6 @@ class CoordinatorChangeTest {
       throw new IllegalStateException("expected node " + id);
     }
     return channel;
-  }
-
-  private boolean leadersAreWhereTheyShouldBe() {
-    Placement placement = cluster.nodes().getFirst().config().placement();
-    return placement.raftGroups().stream()
-        .allMatch(
-            each ->
-                cluster
-                    .node(placement.preferredLeader(each).value())
-                    .replica()
-                    .status(each)
-                    .leaderReady());
   }
 
   private RaftGroupId raftGroup() {

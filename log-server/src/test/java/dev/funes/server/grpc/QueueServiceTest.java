@@ -11,9 +11,6 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.NewQueue;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
-import dev.funes.cluster.NodeId;
-import dev.funes.cluster.Placement;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribeQueueRequest;
@@ -75,24 +72,9 @@ final class QueueServiceTest {
     ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
     admin = Admin.open(config);
     producer = Producer.open(config);
-    eventually(QueueServiceTest::moveLeadersToPreferredNodes);
+    // A lease that is lost in a later transfer would change delivery counts.
+    CLUSTER.awaitPreferredLeaders();
     create("checked", 1);
-  }
-
-  /** Otherwise they move during a test, and a lease that is lost then changes delivery counts. */
-  private static void moveLeadersToPreferredNodes() {
-    Placement placement = CLUSTER.node(1).replica().placement();
-    List<CompletableFuture<Void>> moves = new ArrayList<>();
-    for (RaftGroupId group : placement.raftGroups()) {
-      NodeId preferred = placement.preferredLeader(group);
-      NodeId leader = CLUSTER.node(preferred.value()).replica().leader(group);
-      assertThat(leader).isNotNull();
-      if (!preferred.equals(leader)) {
-        moves.add(CLUSTER.node(leader.value()).replica().transferLeadership(group, preferred));
-      }
-    }
-    moves.forEach(move -> move.exceptionally(_ -> null).join());
-    assertThat(moves).isEmpty();
   }
 
   @AfterAll

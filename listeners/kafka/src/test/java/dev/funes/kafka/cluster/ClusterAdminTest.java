@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.Topic;
-import dev.funes.kafka.PreferredLeaders;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
@@ -46,7 +45,7 @@ class ClusterAdminTest {
   @BeforeAll
   static void createTopic() {
     // The admin client does not retry every error that a leadership transfer causes.
-    PreferredLeaders.await(cluster);
+    cluster.awaitPreferredLeaders();
     try (dev.funes.client.Admin funes =
         dev.funes.client.Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
       funes.createTopic("orders", PARTITIONS, TopicSettings.DEFAULTS);

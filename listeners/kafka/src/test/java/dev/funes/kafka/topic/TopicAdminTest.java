@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.client.ClientConfig;
 import dev.funes.client.TopicSettings;
-import dev.funes.kafka.PreferredLeaders;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +52,7 @@ class TopicAdminTest {
   @BeforeAll
   static void open() {
     // The admin client does not retry every error that a leadership transfer causes.
-    PreferredLeaders.await(cluster);
+    cluster.awaitPreferredLeaders();
     admin = Admin.create(Map.of("bootstrap.servers", cluster.addresses("kafka")));
     funes =
         dev.funes.client.Admin.open(ClientConfig.builder().servers(cluster.addresses()).build());
