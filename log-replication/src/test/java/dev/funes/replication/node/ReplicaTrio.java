@@ -83,7 +83,12 @@ public final class ReplicaTrio implements AutoCloseable {
     return new ReplicaTrio(directory, ReplicaLimits.DEFAULTS, 2, UnaryOperator.identity(), 2);
   }
 
-  private ReplicaTrio(Path directory, ReplicaLimits limits, int dataRaftGroups, UnaryOperator<RaftSettings> adjust, int started)
+  private ReplicaTrio(
+      Path directory,
+      ReplicaLimits limits,
+      int dataRaftGroups,
+      UnaryOperator<RaftSettings> adjust,
+      int started)
       throws IOException {
     this.adjust = adjust;
     this.directory = directory;

@@ -103,17 +103,18 @@ class FailedForceTest {
       throws Exception {
     load.awaitMore(ENOUGH);
     int firedBefore = shim.fired().size();
-    shim.rules(new ShimRule(operation, error, HELD_MILLIS, 0, 1, 1_000, path));
+    boolean isOfTheRaftLog = path.startsWith("/log_");
+    int heldMillis = isOfTheRaftLog ? HELD_MILLIS : 0;
+    shim.rules(new ShimRule(operation, error, heldMillis, 0, 1, 1_000, path));
     await().atMost(Duration.ofSeconds(60)).until(() -> shim.fired().size() > firedBefore);
     Shim.Fired call = shim.fired().getLast();
-    boolean isOfTheRaftLog = path.startsWith("/log_");
     if (isOfTheRaftLog) {
       await().during(Duration.ofMillis(HELD_MILLIS / 2)).until(nodes.process(1)::isAlive);
     }
     int ackedBefore = load.ackedCount();
 
     assertThat(nodes.process(1).waitFor(60, TimeUnit.SECONDS)).as(nodes.tail(1)).isTrue();
-    long stoppedAfter = shim.lastAliveMillis(call.pid()) - call.atMillis() - HELD_MILLIS;
+    long stoppedAfter = shim.lastAliveMillis(call.pid()) - call.atMillis() - heldMillis;
 
     assertThat(nodes.process(1).exitValue())
         .as("%s\n%s", path, nodes.tail(1))
