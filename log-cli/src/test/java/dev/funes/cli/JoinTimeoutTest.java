@@ -1,6 +1,5 @@
 package dev.funes.cli;
 
-
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;

@@ -1,6 +1,5 @@
 package dev.funes.replication.metadata;
 
-
 import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 
