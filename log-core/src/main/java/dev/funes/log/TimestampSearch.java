@@ -61,7 +61,7 @@ public final class TimestampSearch {
           ? null
           : new TimestampHit(found[0].offset(), found[0].timestampMillis());
     } catch (InvalidBatchException e) {
-      // The header says that it is in here; whoever reads on from the batch will not miss it.
+      // The header places the timestamp in this batch, so a reader that starts here finds it.
       return new TimestampHit(Math.max(batch.baseOffset(), startOffset), batch.maxTimestamp());
     }
   }
