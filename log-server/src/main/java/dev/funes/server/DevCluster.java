@@ -4,13 +4,11 @@ import dev.funes.broker.TopicAutoCreation;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.TierLimits;
-import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
@@ -331,7 +329,7 @@ public final class DevCluster implements AutoCloseable {
    * @return false if the timeout expired first
    */
   public boolean awaitLeaders(long timeoutMillis) {
-    return await(this::hasLeaders, timeoutMillis);
+    return await(() -> DevLeaders.exist(placement, nodes()), timeoutMillis);
   }
 
   /**
@@ -342,7 +340,9 @@ public final class DevCluster implements AutoCloseable {
    */
   public boolean awaitReady(long timeoutMillis) {
     return await(
-        () -> running.values().stream().noneMatch(FunesNode::isRaisingFeatureLevel) && hasLeaders(),
+        () ->
+            running.values().stream().noneMatch(FunesNode::isRaisingFeatureLevel)
+                && DevLeaders.exist(placement, nodes()),
         timeoutMillis);
   }
 
@@ -353,28 +353,7 @@ public final class DevCluster implements AutoCloseable {
    * @return false if the timeout expired first
    */
   public boolean awaitPreferredLeaders(long timeoutMillis) {
-    return await(this::transferToPreferredLeaders, timeoutMillis);
-  }
-
-  /** Returns true if nothing was left to transfer. */
-  private boolean transferToPreferredLeaders() {
-    Placement current = running.firstEntry().getValue().replica().placement();
-    int settled = 0;
-    for (RaftGroupId group : current.raftGroups()) {
-      NodeId preferred = current.preferredLeader(group);
-      for (FunesNode node : running.values()) {
-        Replica replica = node.replica();
-        if (!replica.isHere(group) || !replica.status(group).leaderReady()) {
-          continue;
-        }
-        if (replica.self().equals(preferred)) {
-          settled++;
-        } else {
-          replica.transferLeadership(group, preferred).exceptionally(_ -> null).join();
-        }
-      }
-    }
-    return settled == current.raftGroups().size();
+    return await(() -> DevLeaders.transferToPreferred(nodes()), timeoutMillis);
   }
 
   private static boolean await(BooleanSupplier condition, long timeoutMillis) {
@@ -398,19 +377,6 @@ public final class DevCluster implements AutoCloseable {
                 .toArray(CompletableFuture<?>[]::new))
         .join();
     running.clear();
-  }
-
-  private boolean hasLeaders() {
-    for (RaftGroupId group : placement.raftGroups()) {
-      boolean led = false;
-      for (FunesNode node : running.values()) {
-        led |= node.replica().isHere(group) && node.replica().status(group).leaderReady();
-      }
-      if (!led) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private void startAll() {
