@@ -65,9 +65,10 @@ class DocumentedDefaultsTest {
     return settings;
   }
 
-  /** The default reserve depends on the file system, so the manual describes it in words. */
+  /** The manual describes in words the defaults that depend on the file system or the heap. */
   static List<Setting> settingsWithFixedDefault() throws IOException {
-    return settings().stream().filter(each -> !each.key().equals("disk-reserve-bytes")).toList();
+    List<String> computed = List.of("disk-reserve-bytes", "tier-cache-bytes");
+    return settings().stream().filter(each -> !computed.contains(each.key())).toList();
   }
 
   @Test
