@@ -14,9 +14,9 @@ import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.CreatedAccessKey;
 import dev.funes.client.QuotaLimits;
 import dev.funes.server.testing.FunesCluster;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -36,14 +36,16 @@ class SqsAccessTest {
   static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("aws");
 
   private static final long UNLIMITED = 1 << 30;
-  private static final List<Sqs> clients = new ArrayList<>();
+  private static final List<Sqs> clients = new CopyOnWriteArrayList<>();
   private static Secured secured;
+  private static CreatedAccessKey olgaKey;
   private static Sqs olga;
 
   @BeforeAll
   static void createOwner() throws Exception {
     secured = Secured.of(cluster);
-    olga = open(owner("olga"));
+    olgaKey = owner("olga");
+    olga = open(olgaKey);
   }
 
   @AfterAll
@@ -104,7 +106,7 @@ class SqsAccessTest {
     String url = olga.queue();
     limit("olga", QuotaLimits.NONE.withProduceBytesPerSecond(1024));
     olga.send(url, "x".repeat(500_000));
-    CompletableFuture<Void> delayed = start(() -> olga.send(url, "later"));
+    CompletableFuture<Void> delayed = start(() -> olgaOnNewConnection().send(url, "later"));
     olga.delete(url, olga.receive(url));
     assertThat(olga.poll(url, 1)).isEmpty();
 
@@ -120,7 +122,7 @@ class SqsAccessTest {
     olga.send(url, "x".repeat(500_000), "later");
     Message large = olga.receive(url);
     CompletableFuture<Void> delayed =
-        start(() -> assertThat(olga.receive(url).body()).isEqualTo("later"));
+        start(() -> assertThat(olgaOnNewConnection().receive(url).body()).isEqualTo("later"));
     eventually().until(() -> polls() == 1);
     olga.delete(url, large);
     olga.send(url, "last");
@@ -158,6 +160,11 @@ class SqsAccessTest {
     }
     olga.send(url, "end");
     polling.join();
+  }
+
+  /** A new connection waits for the user's debt, but another one in the SDK's pool would not. */
+  private static Sqs olgaOnNewConnection() {
+    return open(olgaKey);
   }
 
   private static CreatedAccessKey owner(String name) {
