@@ -36,6 +36,7 @@ class Funes(Cluster):
             f"cluster: bench\n"
             f"data: {self.home}/data/node-{{id}}\n"
             f"nodes:\n{nodes}"
+            f"raft-groups: 3\n"
             f"raft-log-keep-bytes: {RAFT_LOG_KEEP_BYTES}\n"
             f"limits:\n  partitions-max: {PARTITIONS_MAX}\n"
             f"{self.extra_config}"

@@ -67,7 +67,7 @@ def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
     with Processes(home) as running:
         config = home / "cluster.yaml"
         config.write_text(
-            f"cluster: bench\ndata: {home}/data/node-{{id}}\n"
+            f"cluster: bench\ndata: {home}/data/node-{{id}}\nraft-groups: 3\n"
             f"raft-log-keep-bytes: {1 << 29}\nlimits: {{connections-max: 12000}}\nnodes:\n"
             + "".join(
                 f"  - {{id: {i}, host: 127.0.0.1, port: {base + i}, raft-port: {base + 10 + i},"
