@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.InPlace;
+import dev.funes.proto.ResponseStreams;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -83,7 +84,7 @@ final class FetchStream {
 
   void cancel() {
     try {
-      responses.call().cancel("the fetch is no longer needed", null);
+      ResponseStreams.cancel(responses.call(), "the fetch is no longer needed");
     } catch (RejectedExecutionException e) {
       // The network threads have ended, and every stream with them.
     }

@@ -3,8 +3,16 @@ package dev.funes.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.LogServiceGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -62,8 +70,51 @@ class FetchStreamTest {
     stream.cancel();
   }
 
+  /** gRPC ends a call only after it has released the buffers of its responses. */
+  @Test
+  void cancellingEndsACallWithUnreadResponsesAfterItsConnectionHasClosed() throws Exception {
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(new TwoResponses())
+            .build()
+            .start();
+    ServerAddress address = new ServerAddress("127.0.0.1", server.getPort());
+    Responses responses = new Responses();
+    try (Connections connections = new Connections(List.of(address), System::nanoTime)) {
+      ManagedChannel channel = connections.channel(address);
+      FetchStream stream =
+          FetchStream.open(
+              address,
+              channel,
+              List.of(P0),
+              FetchRequest.getDefaultInstance(),
+              1,
+              System.nanoTime(),
+              responses);
+      assertThat(responses.first.await(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(channel.shutdown().awaitTermination(20, TimeUnit.SECONDS)).isTrue();
+      assertThat(responses.end.getCount()).isOne();
+
+      stream.cancel();
+
+      assertThat(responses.end.await(20, TimeUnit.SECONDS)).isTrue();
+    } finally {
+      server.shutdownNow();
+    }
+  }
+
+  private static final class TwoResponses extends LogServiceGrpc.LogServiceImplBase {
+    @Override
+    public void fetch(FetchRequest request, StreamObserver<FetchResponse> responses) {
+      responses.onNext(FetchResponse.newBuilder().setPartition(1).build());
+      responses.onNext(FetchResponse.newBuilder().setPartition(2).build());
+      responses.onCompleted();
+    }
+  }
+
   private static final class Responses implements FetchStream.Events {
     final CountDownLatch first = new CountDownLatch(1);
+    final CountDownLatch end = new CountDownLatch(1);
 
     @Override
     public void responded(FetchStream stream, FetchResponse response) {
@@ -71,9 +122,13 @@ class FetchStreamTest {
     }
 
     @Override
-    public void completed(FetchStream stream) {}
+    public void completed(FetchStream stream) {
+      end.countDown();
+    }
 
     @Override
-    public void failed(FetchStream stream, Failure failure) {}
+    public void failed(FetchStream stream, Failure failure) {
+      end.countDown();
+    }
   }
 }

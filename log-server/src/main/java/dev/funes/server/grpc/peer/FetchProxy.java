@@ -5,6 +5,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.PeerClient;
+import dev.funes.proto.ResponseStreams;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -54,7 +55,7 @@ final class FetchProxy
   @Override
   public synchronized void close() {
     if (!ended && call != null) {
-      call.cancel("the client disconnected", null);
+      ResponseStreams.cancel(call, "the client disconnected");
     }
     ended = true;
     arrived.clear();
@@ -75,7 +76,9 @@ final class FetchProxy
       events.failed(result.topic(), result.partition(), error);
     }
     synchronized (this) {
-      arrived.add(result);
+      if (!ended) {
+        arrived.add(result);
+      }
     }
     events.changed();
   }
