@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,21 @@ class StompTest {
     assertThat(List.of(client.message(), client.message()))
         .extracting(each -> each.header("subscription") + " " + each.body())
         .containsExactlyInAnyOrder("dead a", "0 b");
+  }
+
+  @Test
+  void noLaterMessageOvertakesARequeuedOne() throws IOException {
+    TestClient client = connect();
+    String[] bodies = IntStream.range(0, 200).mapToObj(String::valueOf).toArray(String[]::new);
+    send(client, bodies);
+    client.call("SUBSCRIBE id:0 ack:client-individual prefetch-count:1 " + queue);
+
+    for (String body : bodies) {
+      client.write("NACK id:" + client.message().header("ack"), "");
+      Reply again = client.message();
+      assertThat(again.body()).isEqualTo(body);
+      client.write("ACK id:" + again.header("ack"), "");
+    }
   }
 
   @Test

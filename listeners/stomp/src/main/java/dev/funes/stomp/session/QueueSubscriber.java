@@ -83,10 +83,19 @@ final class QueueSubscriber extends Subscriber<Received> implements MessageSink 
   @Override
   CompletableFuture<Void> settle(List<Received> messages, Disposition disposition) {
     CompletableFuture<Void> settled = context.gateway().settle(messages, disposition);
-    if (subscription != null && !cancelled) {
-      subscription.grant(messages.size());
+    int count = messages.size();
+    if (disposition == Disposition.REQUEUE) {
+      // Earlier credit would let a later message overtake the requeued ones.
+      return settled.whenCompleteAsync((_, _) -> grant(count), context.loop());
     }
+    grant(count);
     return settled;
+  }
+
+  private void grant(int count) {
+    if (subscription != null && !cancelled) {
+      subscription.grant(count);
+    }
   }
 
   private void send(List<Received> received, List<Message> messages) {
