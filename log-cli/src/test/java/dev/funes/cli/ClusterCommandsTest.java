@@ -166,13 +166,13 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 5");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 6");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 5\n");
+        .endsWith("the cluster is already at feature level 6\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":5,\"featureLevel\":5,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":5");
+        .startsWith("{\"done\":false,\"previousFeatureLevel\":6,\"featureLevel\":6,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":6");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

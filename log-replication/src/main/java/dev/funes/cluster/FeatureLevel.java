@@ -36,8 +36,20 @@ public final class FeatureLevel {
   /** Adds new Raft groups, stored placement, metadata listeners, tiered storage and backups. */
   public static final int GROWTH = 5;
 
+  /** Adds the unique cluster id that backups and tier namespaces carry. */
+  public static final int CLUSTER_ID = 6;
+
+  /** Adds stored counts of dropped records, by reason. */
+  public static final int DROP_COUNTS = 6;
+
+  /** Adds the author to declarations that forward messages. */
+  public static final int FORWARDING_AUTHORS = 6;
+
+  /** Adds the eviction of idle entries from tables that have a fixed capacity. */
+  public static final int IDLE_EVICTION = 6;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = GROWTH;
+  public static final int SUPPORTED = CLUSTER_ID;
 
   private FeatureLevel() {}
 
