@@ -5,19 +5,18 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.Retry;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Operations on futures that the parts of the gateway share. */
 public final class Futures {
   /** How long an operation is repeated while the cluster is unavailable or the catalog changes. */
-  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final Retry RETRY = Retry.forMillis(20_000);
 
-  private static final int BACKOFF_MILLIS_MAX = 200;
+  private static final Retry RETRY_CONFLICTS = RETRY.alsoAfter(Futures::isUnavailable);
 
   private Futures() {}
 
@@ -30,9 +29,31 @@ public final class Futures {
     }
   }
 
-  /** Repeats an operation, which must be safe to repeat, while it fails with UNAVAILABLE. */
-  public static <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> operation) {
-    return retry(operation, System.nanoTime() + RETRY_NANOS, 2);
+  /** Repeats an operation that may safely take effect twice, while it fails with UNAVAILABLE. */
+  public static <T> CompletableFuture<T> retryIdempotent(Supplier<CompletableFuture<T>> operation) {
+    return RETRY_CONFLICTS.idempotent(operation);
+  }
+
+  /** Repeats an operation of the broker only while it is rejected without effect. */
+  public static <T> CompletableFuture<T> retryNonIdempotent(
+      Supplier<CompletableFuture<T>> operation) {
+    return RETRY.nonIdempotent(operation);
+  }
+
+  /**
+   * Like {@link #retryIdempotent}. NOT_FOUND is a success, which an earlier attempt may have
+   * caused.
+   */
+  public static CompletableFuture<Void> retryIdempotentRemoval(
+      Supplier<CompletableFuture<Void>> removal) {
+    return retryIdempotent(
+        () ->
+            call(removal)
+                .exceptionallyCompose(
+                    failure ->
+                        GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                            ? CompletableFuture.completedFuture(null)
+                            : failedFuture(failure)));
   }
 
   public static boolean failedWith(Throwable failure, ErrorCode code) {
@@ -60,25 +81,9 @@ public final class Futures {
     return future.handle((_, _) -> null);
   }
 
-  private static <T> CompletableFuture<T> retry(
-      Supplier<CompletableFuture<T>> operation, long deadlineNanos, int backoffMillis) {
-    return call(operation)
-        .exceptionallyCompose(
-            failure -> {
-              GatewayException cause = GatewayException.from(failure);
-              if (cause.kind() != GatewayException.Kind.UNAVAILABLE
-                  || System.nanoTime() - deadlineNanos > 0) {
-                return failedFuture(
-                    Errors.unwrap(failure) instanceof BrokerException ? failure : cause);
-              }
-              // Random, so that nodes that compete for a catalog entry take turns.
-              int delay = 1 + ThreadLocalRandom.current().nextInt(backoffMillis);
-              int next = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
-              return CompletableFuture.runAsync(
-                      () -> {},
-                      CompletableFuture.delayedExecutor(
-                          delay, TimeUnit.MILLISECONDS, Runnable::run))
-                  .thenCompose(_ -> retry(operation, deadlineNanos, next));
-            });
+  private static boolean isUnavailable(Throwable failure) {
+    Throwable cause = Errors.unwrap(failure);
+    return (cause instanceof GatewayException || cause instanceof BrokerException)
+        && GatewayException.from(cause).kind() == GatewayException.Kind.UNAVAILABLE;
   }
 }

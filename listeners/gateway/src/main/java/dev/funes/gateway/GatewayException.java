@@ -78,16 +78,51 @@ public final class GatewayException extends RuntimeException {
   public static GatewayException of(BrokerError error) {
     Kind kind =
         switch (error.code()) {
-          case UNKNOWN_QUEUE, UNKNOWN_EXCHANGE, UNKNOWN_TOPIC -> Kind.NOT_FOUND;
-          case INVALID_RECORD -> Kind.INVALID;
-          case QUEUE_IN_USE -> Kind.IN_USE;
+          case UNKNOWN_QUEUE,
+              UNKNOWN_EXCHANGE,
+              UNKNOWN_TOPIC,
+              UNKNOWN_GROUP,
+              UNKNOWN_BOOKMARK,
+              UNKNOWN_USER,
+              UNKNOWN_TRANSACTIONAL_ID ->
+              Kind.NOT_FOUND;
+          case INVALID_RECORD,
+              UNKNOWN_SUBJECT,
+              UNKNOWN_SCHEMA_VERSION,
+              UNKNOWN_SCHEMA,
+              INVALID_SCHEMA,
+              INCOMPATIBLE_SCHEMA,
+              SCHEMA_SOFT_DELETED,
+              SCHEMA_NOT_SOFT_DELETED,
+              BOOKMARK_EXISTS,
+              USER_EXISTS,
+              NOTHING_TO_UNDO,
+              INVALID_TRANSACTION_STATE,
+              TRANSACTION_ABORTED ->
+              Kind.INVALID;
+          case QUEUE_IN_USE, GROUP_NOT_EMPTY, SCHEMA_IN_USE -> Kind.IN_USE;
           case PERMISSION_DENIED -> Kind.ACCESS_DENIED;
           case UNAUTHENTICATED -> Kind.UNAUTHENTICATED;
           case INVALID_ARGUMENT ->
               error.field().equals("feature_level") ? Kind.UNSUPPORTED : Kind.INVALID;
           case RECORD_TOO_LARGE, BATCH_TOO_LARGE, LIMIT_EXCEEDED -> Kind.LIMIT;
-          case INTERNAL -> Kind.INTERNAL;
-          default -> Kind.UNAVAILABLE;
+          case INTERNAL, CORRUPT_BATCH -> Kind.INTERNAL;
+          case NOT_LEADER, RETRY, UNAVAILABLE, UNKNOWN_OUTCOME, DISK_FULL -> Kind.UNAVAILABLE;
+          // The gateway has lost a race, or its own producer or consumer has been replaced.
+          case TOPIC_EXISTS,
+              QUEUE_EXISTS,
+              UNKNOWN_PARTITION,
+              OFFSET_CONFLICT,
+              OUT_OF_ORDER_SEQUENCE,
+              PRODUCER_FENCED,
+              UNKNOWN_PRODUCER,
+              UNKNOWN_MEMBER,
+              MEMBER_KICKED,
+              MEMBER_REPLACED,
+              NOT_OWNER,
+              GROUP_RESETTING,
+              TRANSACTION_ENDING ->
+              Kind.UNAVAILABLE;
         };
     return new GatewayException(kind, error.message());
   }

@@ -47,7 +47,7 @@ class GatewayClusterTest {
       assertThat(a.ready("raced")).isEqualTo(1);
       onEach(all, api -> api.unbind(toQueue("raced", "raced", api.toString())));
       assertThat(
-              Futures.retry(b.broker.catalog()::sync)
+              Futures.retryIdempotent(b.broker.catalog()::sync)
                   .join()
                   .get(CatalogKind.EXCHANGE, "exchange.raced"))
           .isNull();
@@ -116,8 +116,8 @@ class GatewayClusterTest {
     List<CompletableFuture<Published>> second = new ArrayList<>();
     try (TestClient a = new TestClient(CLUSTER, leader % 3 + 1);
         TestClient b = new TestClient(CLUSTER, (leader + 1) % 3 + 1)) {
-      Futures.retry(a.broker.catalog()::sync).join();
-      Futures.retry(b.broker.catalog()::sync).join();
+      Futures.retryIdempotent(a.broker.catalog()::sync).join();
+      Futures.retryIdempotent(b.broker.catalog()::sync).join();
       for (int i = 0; i < count; i++) {
         first.add(publishOnce(a, i, "a" + i));
         second.add(publishOnce(b, i, "b" + i));
@@ -207,7 +207,9 @@ class GatewayClusterTest {
               .setRaftGroup(groupOf("moved").value())
               .setNodeId(leaderOf("moved") % 3 + 1)
               .build();
-      Futures.retry(() -> client.broker.cluster().transferLeader(client.context, transfer)).join();
+      Futures.retryIdempotent(
+              () -> client.broker.cluster().transferLeader(client.context, transfer))
+          .join();
 
       leaves.cancel().join();
 

@@ -364,7 +364,7 @@ class GatewayTest {
               List.of(CatalogKind.EXCHANGE.key("exchange.wide"))));
       if (steps.size() == 1_000) {
         CatalogChange change = new CatalogChange(steps);
-        Futures.retry(() -> client.broker.catalog().change(change)).join();
+        Futures.retryIdempotent(() -> client.broker.catalog().change(change)).join();
         steps.clear();
       }
     }
@@ -530,7 +530,8 @@ class GatewayTest {
             .setEffect(AclEffect.ACL_EFFECT_ALLOW);
       }
     }
-    Futures.retry(() -> client.broker.security().addAcls(client.context, request.build())).join();
+    Futures.retryIdempotent(() -> client.broker.security().addAcls(client.context, request.build()))
+        .join();
   }
 
   private static Principal user(String name) {

@@ -113,7 +113,7 @@ final class TestClient implements AutoCloseable {
   }
 
   long endOffset(String topic) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
             () ->
                 broker
                     .log()

@@ -2,13 +2,11 @@ package dev.funes.broker.catalog;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.broker.BrokerError;
-import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.Retry;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.PartitionReadiness;
 import dev.funes.cluster.Catalog;
@@ -29,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class CatalogOperations implements CatalogApi, CatalogPeerApi, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogOperations.class);
 
-  private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
-  private static final int RETRY_PAUSE_MILLIS = 50;
+  private static final long RETRY_MILLIS_MAX = 8_000;
 
   /** Leaves time to try the next leader if this one is cut off. */
   private static final int FORWARD_MILLIS_MAX = 5_000;
@@ -97,42 +93,18 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     // The executor keeps calls to other nodes from being cancelled together with a client's call.
     return CompletableFuture.runAsync(() -> CatalogMessages.requireValid(change), executor)
         .thenCompose(_ -> requireFeatureLevel())
-        .thenComposeAsync(
-            _ -> attempt(change, System.nanoTime() + RETRY_NANOS_MAX, false), executor)
+        .thenComposeAsync(_ -> commit(change), executor)
         .thenComposeAsync(result -> visible(change, result).thenApply(_ -> result), executor);
   }
 
-  /**
-   * @param retried true if an earlier attempt may have taken effect
-   */
-  private CompletableFuture<CatalogResult> attempt(
-      CatalogChange change, long deadlineNanos, boolean retried) {
-    return onLeader(change)
-        .thenApply(response -> CatalogMessages.result(response, retried))
-        .exceptionallyCompose(
-            failure -> {
-              BrokerError error = Errors.from(failure);
-              if (isTransient(error) && !closed && deadlineNanos - System.nanoTime() > 0) {
-                boolean unknown = retried || error.code() == ErrorCode.UNKNOWN_OUTCOME;
-                return new CompletableFuture<Boolean>()
-                    .completeOnTimeout(unknown, RETRY_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                    .thenComposeAsync(again -> attempt(change, deadlineNanos, again), executor);
-              }
-              if (retried && error.code() != ErrorCode.UNKNOWN_OUTCOME) {
-                throw new BrokerException(Errors.unknownOutcome(error.message()));
-              }
-              throw new BrokerException(
-                  error.code() == ErrorCode.NOT_LEADER
-                      ? Errors.unavailable("the leadership of the cluster metadata is moving")
-                      : error);
-            });
-  }
-
-  private static boolean isTransient(BrokerError error) {
-    return switch (error.code()) {
-      case NOT_LEADER, UNAVAILABLE, RETRY, UNKNOWN_OUTCOME -> true;
-      default -> false;
-    };
+  /** A change names the versions that it expects, so a repetition cannot take effect again. */
+  private CompletableFuture<CatalogResult> commit(CatalogChange change) {
+    return Retry.forMillis(RETRY_MILLIS_MAX)
+        .on(executor)
+        .until(() -> closed)
+        .idempotentAttempts(
+            retried ->
+                onLeader(change).thenApply(response -> CatalogMessages.result(response, retried)));
   }
 
   private CompletableFuture<ChangeCatalogResponse> onLeader(CatalogChange change) {

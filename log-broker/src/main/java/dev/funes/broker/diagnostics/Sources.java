@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeGroupRequest;
 import dev.funes.proto.v1.DescribeGroupResponse;
@@ -20,8 +21,8 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -33,10 +34,7 @@ final class Sources {
   /** Longer than DescribeCluster waits for a node, and shorter than a client's first attempt. */
   static final int READ_MILLIS_MAX = 2_500;
 
-  private static final int RETRY_MILLIS = 300;
-  private static final int ATTEMPTS = 3;
-  private static final Set<ErrorCode> TRANSIENT =
-      Set.of(ErrorCode.NOT_LEADER, ErrorCode.RETRY, ErrorCode.UNAVAILABLE);
+  private static final Retry RETRY = Retry.forMillis(600).on(ForkJoinPool.commonPool());
 
   private final Broker broker;
   private final RequestContext context;
@@ -67,7 +65,7 @@ final class Sources {
             facts ->
                 facts.isComplete()
                     ? CompletableFuture.completedFuture(facts)
-                    : after(1_000).thenCompose(_ -> topology()));
+                    : RETRY.pause(1_000).thenCompose(_ -> topology()));
   }
 
   private CompletableFuture<ClusterFacts> topology() {
@@ -111,29 +109,15 @@ final class Sources {
 
   /** The result is empty if the cluster cannot respond in time. Other errors fail the future. */
   static <T> CompletableFuture<Optional<T>> read(Supplier<CompletableFuture<T>> call) {
-    return attempt(call, ATTEMPTS)
-        .completeOnTimeout(Optional.empty(), READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
-  }
-
-  private static <T> CompletableFuture<Optional<T>> attempt(
-      Supplier<CompletableFuture<T>> call, int left) {
-    return CompletableFuture.completedFuture(call)
-        .thenCompose(Supplier::get)
+    return RETRY
+        .idempotent(call)
         .thenApply(Optional::of)
         .exceptionallyCompose(
-            failure -> {
-              if (!(Errors.unwrap(failure) instanceof BrokerException rejection
-                  && TRANSIENT.contains(rejection.error().code()))) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              return left > 1
-                  ? after(RETRY_MILLIS).thenCompose(_ -> attempt(call, left - 1))
-                  : CompletableFuture.completedFuture(Optional.empty());
-            });
-  }
-
-  private static CompletableFuture<Void> after(int millis) {
-    return CompletableFuture.runAsync(
-        () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+            failure ->
+                Errors.unwrap(failure) instanceof BrokerException rejection
+                        && rejection.error().code().category() != ErrorCode.Category.FINAL
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : CompletableFuture.failedFuture(failure))
+        .completeOnTimeout(Optional.empty(), READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.QueueSink;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -28,7 +29,7 @@ final class CreditPump {
 
   private final QueueSink sink;
   private final FetchBudget budget;
-  private final Retries retries;
+  private final Retry retry;
   private final Executor executor;
   private final List<Source> sources = new ArrayList<>();
 
@@ -62,10 +63,10 @@ final class CreditPump {
     boolean withdrawn;
   }
 
-  CreditPump(QueueSink sink, FetchBudget budget, Retries retries, Executor executor) {
+  CreditPump(QueueSink sink, FetchBudget budget, Retry retry, Executor executor) {
     this.sink = sink;
     this.budget = budget;
-    this.retries = retries;
+    this.retry = retry;
     this.executor = executor;
   }
 
@@ -215,7 +216,7 @@ final class CreditPump {
     source.misses = deliveries.isEmpty() ? source.misses + 1 : 0;
     if (source.misses == MISSES_MAX) {
       source.misses = 0;
-      block(source, retries.pause(PAUSE_MILLIS));
+      block(source, retry.pause(PAUSE_MILLIS));
     }
     if (!deliveries.isEmpty() && !stopped) {
       int bytes = Receive.bytes(deliveries);
@@ -259,7 +260,7 @@ final class CreditPump {
   private void pauseAfterFailure(Source source) {
     long millis = PAUSE_MILLIS * source.failures * source.failures;
     source.failures += millis < PAUSE_MILLIS_MAX ? 1 : 0;
-    block(source, retries.pause(Math.min(millis, PAUSE_MILLIS_MAX)));
+    block(source, retry.pause(Math.min(millis, PAUSE_MILLIS_MAX)));
   }
 
   private void block(Source source, CompletableFuture<Void> until) {

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
@@ -15,7 +16,7 @@ final class DeadLetterPage {
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private final QueuePeerApi leaders;
-  private final Retries retries;
+  private final Retry retry;
   private final QueueLayout layout;
   private final long startNanos = System.nanoTime();
   private final ListDeadLettersResponse.Builder page = ListDeadLettersResponse.newBuilder();
@@ -23,9 +24,9 @@ final class DeadLetterPage {
   private int bytesLeft;
 
   DeadLetterPage(
-      QueuePeerApi leaders, Retries retries, QueueLayout layout, int recordsMax, int bytesMax) {
+      QueuePeerApi leaders, Retry retry, QueueLayout layout, int recordsMax, int bytesMax) {
     this.leaders = leaders;
-    this.retries = retries;
+    this.retry = retry;
     this.layout = layout;
     this.recordsLeft = recordsMax == 0 ? RECORDS_DEFAULT : recordsMax;
     this.bytesLeft = bytesMax;
@@ -39,9 +40,9 @@ final class DeadLetterPage {
             .setRecordsMax(recordsLeft)
             .setBytesMax(bytesLeft)
             .build();
-    return retries
-        .run(() -> leaders.deadLetters(request))
-        .thenComposeAsync(response -> add(from.getPartition(), response), retries.executor());
+    return retry
+        .idempotent(() -> leaders.deadLetters(request))
+        .thenComposeAsync(response -> add(from.getPartition(), response), retry.executor());
   }
 
   private CompletableFuture<ListDeadLettersResponse> add(

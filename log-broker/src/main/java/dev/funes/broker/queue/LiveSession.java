@@ -7,6 +7,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -32,7 +33,7 @@ final class LiveSession implements QueueSession, Holder {
   private final QueueSink sink;
   private final FetchBudget budget;
   private final QueuePeerApi leaders;
-  private final Retries retries;
+  private final Retry retry;
   private final Executor executor;
   private final CreditPump pump;
   private final CompletableFuture<BrokerError> ended = new CompletableFuture<>();
@@ -46,7 +47,7 @@ final class LiveSession implements QueueSession, Holder {
   private CompletableFuture<?> lastReceive = CompletableFuture.completedFuture(null);
 
   /** What all sessions of a node share. */
-  record Shared(QueuePeerApi leaders, Retries retries, Executor threads, InstantSource clock) {}
+  record Shared(QueuePeerApi leaders, Retry retry, Executor threads, InstantSource clock) {}
 
   LiveSession(
       Shared shared, QueueLayout layout, OpenConsumer open, QueueSink sink, FetchBudget budget) {
@@ -56,9 +57,9 @@ final class LiveSession implements QueueSession, Holder {
     this.sink = sink;
     this.budget = budget;
     this.leaders = shared.leaders();
-    this.retries = shared.retries();
+    this.retry = shared.retry();
     this.executor = new SerialExecutor(shared.threads());
-    this.pump = new CreditPump(sink, budget, retries, executor);
+    this.pump = new CreditPump(sink, budget, retry, executor);
   }
 
   /** Registers the holder. The session has ended if the result fails. */
@@ -67,7 +68,7 @@ final class LiveSession implements QueueSession, Holder {
             () -> {
               subscribed = subscribe;
               LeaderLink first = link(layout.partsOf(0));
-              return retries.run(() -> whileOpen(first::attach));
+              return retry.idempotent(() -> whileOpen(first::attach));
             })
         .handleAsync(
             (_, failure) -> {
@@ -153,7 +154,7 @@ final class LiveSession implements QueueSession, Holder {
     QueueRequests.check(request);
     return serially(
         () -> {
-          Receive receive = new Receive(layout, known(request), this::leaseOnce, retries);
+          Receive receive = new Receive(layout, known(request), this::leaseOnce, retry);
           CompletableFuture<List<Delivery>> result =
               lastReceive
                   .thenComposeAsync(_ -> pump.suspend(), executor)
@@ -177,7 +178,7 @@ final class LiveSession implements QueueSession, Holder {
                               layout,
                               request,
                               call -> link(call.getParts()).watch(call.toBuilder()),
-                              retries)
+                              retry)
                           .available(Math.clamp(waitMillis, 0, QueueRequests.WAIT_MILLIS_MAX));
                   var _ = result.whenComplete((_, _) -> Futures.cancel(waiting));
                   return waiting;
@@ -257,7 +258,7 @@ final class LiveSession implements QueueSession, Holder {
   /** Never fails: a leader that cannot be reached forgets the holder by itself. */
   private CompletableFuture<Void> onEveryLink(Function<LeaderLink, CompletableFuture<Void>> call) {
     return Futures.ended(
-        links.values().stream().map(link -> retries.run(() -> call.apply(link))).toList());
+        links.values().stream().map(link -> retry.idempotent(() -> call.apply(link))).toList());
   }
 
   private CompletableFuture<LeaseRecordsResponse> leaseOnce(LeaseRecordsRequest request) {

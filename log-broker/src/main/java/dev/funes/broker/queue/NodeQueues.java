@@ -3,6 +3,7 @@ package dev.funes.broker.queue;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.Retry;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.FetchBytes;
@@ -20,6 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /** What the queue operations of a node share, and their periodic tasks. Thread-safe. */
 public final class NodeQueues implements AutoCloseable {
+  /** Long enough for an election. */
+  private static final long RETRY_MILLIS_MAX = 6_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeQueues.class);
   private static final long LEADER_CHECK_MILLIS = 500;
 
@@ -27,7 +31,7 @@ public final class NodeQueues implements AutoCloseable {
   final QueueDefinitions definitions;
   final QueueEngine engine;
   final FetchBytes buffered;
-  final Retries retries;
+  final Retry retry;
   final QueueLeaders leaders;
   final Sessions sessions;
   final Settlements settlements;
@@ -51,12 +55,12 @@ public final class NodeQueues implements AutoCloseable {
     this.engine = engine;
     this.buffered = buffered;
     this.pool = new PeerPool(newPeers);
-    this.retries = new Retries(executor);
+    this.retry = Retry.forMillis(RETRY_MILLIS_MAX).on(executor);
     this.leaders = new QueueLeaders(routing, engine, pool);
-    this.sessions = new Sessions(new LiveSession.Shared(leaders, retries, executor, clock));
-    this.settlements = new Settlements(leaders, retries);
-    this.descriptions = new QueueDescriptions(leaders, retries);
-    this.changes = new QueueChanges(leaders, retries, routing.offsets());
+    this.sessions = new Sessions(new LiveSession.Shared(leaders, retry, executor, clock));
+    this.settlements = new Settlements(leaders, retry);
+    this.descriptions = new QueueDescriptions(leaders, retry);
+    this.changes = new QueueChanges(leaders, retry, routing.offsets());
   }
 
   public void start(ScheduledExecutorService timer) {

@@ -1,9 +1,13 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.Retry;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
@@ -20,17 +24,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Redrives, purges and rewinds the partitions of a queue on their leaders. Thread-safe. */
 final class QueueChanges {
   private final QueuePeerApi leaders;
-  private final Retries retries;
+  private final Retry retry;
   private final OffsetLookup offsets;
 
-  QueueChanges(QueuePeerApi leaders, Retries retries, OffsetLookup offsets) {
+  QueueChanges(QueuePeerApi leaders, Retry retry, OffsetLookup offsets) {
     this.leaders = leaders;
-    this.retries = retries;
+    this.retry = retry;
     this.offsets = offsets;
   }
 
@@ -48,8 +53,7 @@ final class QueueChanges {
                             .setDiscard(request.getDiscard())
                             .build())
                 .toList();
-    return retries
-        .changeAll(calls, leaders::redrive)
+    return changeAll(retry, calls, leaders::redrive)
         .thenApply(
             responses ->
                 RedriveResponse.newBuilder()
@@ -59,8 +63,8 @@ final class QueueChanges {
   }
 
   CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout, PurgeQueueRequest request) {
-    return retries
-        .changeAll(
+    return changeAll(
+            retry,
             layout.parts(),
             parts ->
                 leaders.purge(
@@ -78,12 +82,13 @@ final class QueueChanges {
   CompletableFuture<RewindQueueResponse> rewind(
       QueueLayout layout, RewindQueueRequest request, PeerClient peers) {
     List<OffsetQuery> queries = queries(layout, request);
-    return retries
-        .run(
+    return retry
+        .idempotent(
             () -> offsets.list(queries, false, peers).thenApply(found -> positions(queries, found)))
         .thenCompose(
             targets ->
-                retries.changeAll(
+                changeAll(
+                    retry,
                     layout.split(targets, QueuePosition::getPartition).entrySet().stream()
                         .map(
                             each ->
@@ -130,5 +135,27 @@ final class QueueChanges {
                     .setOffset(found.get(i).offset())
                     .build())
         .toList();
+  }
+
+  /** Runs one change on each of several leaders. If only some succeed, the outcome is unknown. */
+  static <Q, R> CompletableFuture<List<R>> changeAll(
+      Retry retry, List<Q> requests, Function<Q, CompletableFuture<R>> change) {
+    List<CompletableFuture<R>> calls =
+        requests.stream().map(request -> retry.idempotent(() -> change.apply(request))).toList();
+    return Futures.all(calls)
+        .exceptionallyCompose(
+            failure -> {
+              BrokerError error = Errors.from(failure);
+              boolean partly = !calls.stream().allMatch(QueueChanges::wasRejected);
+              return Futures.failed(
+                  partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
+                      ? Errors.unknownOutcome("not every partition was changed: " + error.message())
+                      : error);
+            });
+  }
+
+  private static boolean wasRejected(CompletableFuture<?> call) {
+    return call.isCompletedExceptionally()
+        && Errors.from(call.exceptionNow()).code() != ErrorCode.UNKNOWN_OUTCOME;
   }
 }

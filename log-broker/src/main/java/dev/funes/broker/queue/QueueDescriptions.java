@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse.Parts;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -32,11 +33,11 @@ final class QueueDescriptions {
   private static final int CONSUMERS_MAX = 1_000;
 
   private final QueuePeerApi leaders;
-  private final Retries retries;
+  private final Retry retry;
 
-  QueueDescriptions(QueuePeerApi leaders, Retries retries) {
+  QueueDescriptions(QueuePeerApi leaders, Retry retry) {
     this.leaders = leaders;
-    this.retries = retries;
+    this.retry = retry;
   }
 
   /** Returns one description for each queue, in order, with one call for each Raft group. */
@@ -52,8 +53,9 @@ final class QueueDescriptions {
               DescribePartsRequest request =
                   DescribePartsRequest.newBuilder().setRaftGroup(group).addAllQueues(parts).build();
               calls.add(
-                  retries
-                      .run(RETRY_MILLIS_MAX, () -> leaders.describe(request))
+                  retry
+                      .withMillisMax(RETRY_MILLIS_MAX)
+                      .idempotent(() -> leaders.describe(request))
                       .whenComplete(
                           (response, failure) -> {
                             if (failure != null) {

@@ -111,7 +111,7 @@ final class QueueOperations implements QueueApi {
                   .describe(found.subList(0, Math.min(max, found.size())))
                   .thenApply(described -> page(described, found.size() > max));
             },
-            node.retries.executor());
+            node.retry.executor());
   }
 
   /** Ends the page early if the attributes and filters of its queues are large. */
@@ -192,7 +192,7 @@ final class QueueOperations implements QueueApi {
         rules.watch(
             layout.queue(), error -> result.completeExceptionally(new BrokerException(error)));
     var _ = result.whenComplete((_, _) -> unwatch.run());
-    Receive receive = new Receive(layout, request, node.leaders::lease, node.retries);
+    Receive receive = new Receive(layout, request, node.leaders::lease, node.retry);
     return budget(context)
         .spend(request, bytesMax -> receive.waiting(bytesMax, result))
         .thenApply(
@@ -234,7 +234,7 @@ final class QueueOperations implements QueueApi {
             layout ->
                 new DeadLetterPage(
                         node.leaders,
-                        node.retries,
+                        node.retry,
                         layout,
                         request.getRecordsMax(),
                         budget.bytesMax(QueueRequests.RESPONSE_BYTES_MAX))

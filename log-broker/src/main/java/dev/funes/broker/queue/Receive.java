@@ -1,5 +1,6 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -13,7 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request for records, which may involve several leaders. Its steps never overlap. */
+/**
+ * One request for records, which may involve several leaders. Its steps never overlap. A lease call
+ * is safe to repeat, because the records of a lost response are delivered again when their leases
+ * end.
+ */
 final class Receive {
   /** A call that may lease is never cancelled, so this limits how long it outlives its client. */
   private static final long LEASE_WAIT_MILLIS_MAX = 2_000;
@@ -23,7 +28,7 @@ final class Receive {
   private final QueueLayout layout;
   private final ReceiveRequest request;
   private final Function<LeaseRecordsRequest, CompletableFuture<LeaseRecordsResponse>> lease;
-  private final Retries retries;
+  private final Retry retry;
   private final List<QueueParts> parts;
 
   /**
@@ -33,11 +38,11 @@ final class Receive {
       QueueLayout layout,
       ReceiveRequest request,
       Function<LeaseRecordsRequest, CompletableFuture<LeaseRecordsResponse>> lease,
-      Retries retries) {
+      Retry retry) {
     this.layout = layout;
     this.request = request;
     this.lease = lease;
-    this.retries = retries;
+    this.retry = retry;
     this.parts = new ArrayList<>(layout.parts(request.getPartitionsList()));
     Collections.shuffle(parts); // So that one busy partition cannot starve the others.
   }
@@ -48,7 +53,7 @@ final class Receive {
 
   /** Leases the records that are available now. */
   CompletableFuture<List<Delivery>> now(int bytesMax) {
-    return retries.run(() -> leaseFrom(0, 0, bytesMax, new ArrayList<>(), null));
+    return retry.idempotent(() -> leaseFrom(0, 0, bytesMax, new ArrayList<>(), null));
   }
 
   /**
@@ -73,7 +78,7 @@ final class Receive {
     for (CompletableFuture<LeaseRecordsResponse> call : calls) {
       watches.add(
           call.thenApply(LeaseRecordsResponse::getAvailable)
-              .exceptionallyCompose(_ -> retries.pause(FAILURE_PAUSE_MILLIS).thenApply(_ -> true))
+              .exceptionallyCompose(_ -> retry.pause(FAILURE_PAUSE_MILLIS).thenApply(_ -> true))
               .thenAccept(
                   available -> {
                     if (available) {
@@ -90,17 +95,17 @@ final class Receive {
       long deadline, int bytesMax, CompletableFuture<?> caller) {
     boolean oneLeader = parts.size() == 1;
     long wait = oneLeader ? Math.min(millisUntil(deadline), LEASE_WAIT_MILLIS_MAX) : 0;
-    return retries
-        .run(() -> leaseFrom(0, wait, bytesMax, new ArrayList<>(), null))
+    return retry
+        .idempotent(() -> leaseFrom(0, wait, bytesMax, new ArrayList<>(), null))
         .thenCompose(
             deliveries -> {
               if (!deliveries.isEmpty() || millisUntil(deadline) == 0 || caller.isDone()) {
                 return CompletableFuture.completedFuture(deliveries);
               }
               CompletableFuture<?> next =
-                  oneLeader ? retries.pause(0) : available(millisUntil(deadline));
+                  oneLeader ? retry.pause(0) : available(millisUntil(deadline));
               var _ = caller.whenComplete((_, _) -> Futures.cancel(next));
-              return next.thenCompose(_ -> retries.pause(0))
+              return next.thenCompose(_ -> retry.pause(0))
                   .thenCompose(_ -> until(deadline, bytesMax, caller));
             });
   }

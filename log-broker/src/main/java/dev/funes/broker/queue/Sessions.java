@@ -106,8 +106,9 @@ final class Sessions {
             .build();
     var _ =
         shared
-            .retries()
-            .run(RENEW_MILLIS / 2, () -> shared.leaders().renew(request))
+            .retry()
+            .withMillisMax(RENEW_MILLIS / 2)
+            .idempotent(() -> shared.leaders().renew(request))
             .thenAccept(
                 response -> {
                   for (int i = 0; i < renewals.size(); i++) {

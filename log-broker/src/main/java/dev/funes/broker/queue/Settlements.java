@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -16,17 +17,16 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /** Sends settlements to the leaders of their partitions. Thread-safe. */
 final class Settlements {
   private final QueuePeerApi leaders;
-  private final Retries retries;
+  private final Retry retry;
 
-  Settlements(QueuePeerApi leaders, Retries retries) {
+  Settlements(QueuePeerApi leaders, Retry retry) {
     this.leaders = leaders;
-    this.retries = retries;
+    this.retry = retry;
   }
 
   /** A leader that fails makes the results of its settlements UNKNOWN, and affects no others. */
@@ -74,26 +74,16 @@ final class Settlements {
   private CompletableFuture<List<Result>> send(QueueParts parts, List<Settlement> settlements) {
     SettlePartsRequest request =
         SettlePartsRequest.newBuilder().setParts(parts).addAllSettlements(settlements).build();
-    AtomicBoolean maybeApplied = new AtomicBoolean();
-    return retries
-        .run(
-            () ->
+    return retry
+        .idempotentAttempts(
+            maybeApplied ->
                 leaders
                     .settle(request)
-                    .whenComplete(
-                        (_, failure) -> {
-                          if (failure != null
-                              && Errors.from(failure).code() == ErrorCode.UNKNOWN_OUTCOME) {
-                            maybeApplied.set(true);
-                          }
-                        }))
-        .handle(
-            (response, failure) -> {
-              if (failure == null) {
-                return maybeApplied.get()
-                    ? ofRepetition(settlements, response.getResultsList())
-                    : response.getResultsList();
-              }
+                    .thenApply(SettleResponse::getResultsList)
+                    .thenApply(
+                        results -> maybeApplied ? ofRepetition(settlements, results) : results))
+        .exceptionally(
+            failure -> {
               BrokerError error = Errors.from(failure);
               if (error.code() == ErrorCode.UNKNOWN_QUEUE) {
                 throw new BrokerException(error);

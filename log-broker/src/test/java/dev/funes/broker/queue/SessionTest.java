@@ -12,6 +12,7 @@ import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.broker.Retry;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
@@ -40,7 +41,7 @@ final class SessionTest {
   private final Sessions sessions =
       new Sessions(
           new LiveSession.Shared(
-              leaders, new Retries(Runnable::run), Runnable::run, InstantSource.system()));
+              leaders, Retry.forMillis(6_000), Runnable::run, InstantSource.system()));
   private final List<Receipt> delivered = new CopyOnWriteArrayList<>();
   private final List<ErrorCode> failures = new CopyOnWriteArrayList<>();
   private volatile boolean ready = true;

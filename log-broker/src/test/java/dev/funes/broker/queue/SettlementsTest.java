@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.broker.Retry;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.proto.v1.Settlement.Action;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class SettlementsTest {
   private final ScriptedLeaders leaders = new ScriptedLeaders();
-  private final Retries retries = new Retries(Runnable::run);
+  private final Retry retry = Retry.forMillis(6_000);
 
   @Test
   void resultsKeepTheirOrderAndAFailedLeaderAffectsOnlyItsOwn() {
@@ -52,14 +53,18 @@ final class SettlementsTest {
     Function<Boolean, CompletableFuture<Boolean>> change =
         succeeds -> succeeds ? CompletableFuture.completedFuture(true) : Futures.failed(full);
 
-    assertThat(Errors.from(retries.changeAll(List.of(true, false), change).exceptionNow()).code())
+    assertThat(
+            Errors.from(QueueChanges.changeAll(retry, List.of(true, false), change).exceptionNow())
+                .code())
         .isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-    assertThat(Errors.from(retries.changeAll(List.of(false, false), change).exceptionNow()))
+    assertThat(
+            Errors.from(
+                QueueChanges.changeAll(retry, List.of(false, false), change).exceptionNow()))
         .isEqualTo(full);
   }
 
   private CompletableFuture<SettleResponse> settle(Settlement... settlements) {
-    return new Settlements(leaders, retries).settle(layout(2), List.of(settlements));
+    return new Settlements(leaders, retry).settle(layout(2), List.of(settlements));
   }
 
   private static Settlement of(int partition, Action action) {

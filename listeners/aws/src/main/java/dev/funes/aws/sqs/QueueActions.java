@@ -75,7 +75,7 @@ final class QueueActions {
                       .putAllAttributes(change.stored)
                       .putAllAttributes(tags)
                       .build();
-              return Futures.retry(
+              return Futures.retryIdempotent(
                   () ->
                       call.caller()
                           .broker()
@@ -157,7 +157,7 @@ final class QueueActions {
   /** Waits out a change of leadership, because a partial count would look like an emptier queue. */
   static CompletableFuture<QueueFigures> figures(AwsCall call, SqsQueue queue) {
     var request = DescribeQueueRequest.newBuilder().setName(queue.resource()).build();
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             call.caller()
                 .broker()
@@ -202,7 +202,8 @@ final class QueueActions {
   static CompletableFuture<Result> alter(
       AwsCall call, SqsQueue queue, AlterQueueRequest.Builder change) {
     var request = change.setName(queue.resource()).setQueueId(queue.id()).build();
-    return Futures.retry(() -> call.caller().broker().queues().alter(call.context(), request))
+    return Futures.retryIdempotent(
+            () -> call.caller().broker().queues().alter(call.context(), request))
         .thenApply(_ -> Result.none());
   }
 
@@ -215,10 +216,11 @@ final class QueueActions {
                       .setName(queue.resource())
                       .setQueueId(queue.id())
                       .build();
-              return Futures.ignoring(
-                  ErrorCode.UNKNOWN_QUEUE,
-                  Futures.retry(
-                      () -> call.caller().broker().queues().delete(call.context(), request)));
+              return Futures.retryIdempotent(
+                  () ->
+                      Futures.ignoring(
+                          ErrorCode.UNKNOWN_QUEUE,
+                          call.caller().broker().queues().delete(call.context(), request)));
             })
         .thenApply(_ -> Result.none());
   }

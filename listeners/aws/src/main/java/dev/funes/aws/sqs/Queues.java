@@ -94,7 +94,7 @@ final class Queues {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(_ -> Futures.retry(lookup::sync))
+        .thenCompose(_ -> Futures.retryIdempotent(lookup::sync))
         .thenApply(
             _ ->
                 lookup.all().tailMap(after, false).values().stream()

@@ -51,7 +51,7 @@ final class Holder implements Subscription, QueueSink {
   Holder(QueueHandle queue, @Nullable MessageSink sink, Executor executor, Consumer<Holder> onEnd) {
     this.queue = queue;
     this.sink = sink;
-    this.settler = new Settler(queue::settle, Futures::retry, executor, this::release);
+    this.settler = new Settler(queue::settle, Futures::retryIdempotent, executor, this::release);
     this.onEnd = onEnd;
   }
 
@@ -137,7 +137,7 @@ final class Holder implements Subscription, QueueSink {
       unsettled++; // Keeps the session while the call is in flight.
     }
     return session
-        .thenCompose(opened -> Futures.retry(() -> opened.receive(1)))
+        .thenCompose(opened -> Futures.retryIdempotent(() -> opened.receive(1)))
         .thenApply(deliveries -> leases(deliveries).stream().findFirst())
         .whenComplete((_, _) -> release(1));
   }

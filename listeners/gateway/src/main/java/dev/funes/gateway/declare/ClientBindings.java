@@ -2,7 +2,6 @@ package dev.funes.gateway.declare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
@@ -13,7 +12,6 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
@@ -58,7 +56,7 @@ public final class ClientBindings {
   }
 
   public CompletableFuture<Void> bind(BindingSpec spec) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             authorize(spec)
                 .thenCompose(
@@ -72,12 +70,8 @@ public final class ClientBindings {
   }
 
   public CompletableFuture<Void> unbind(BindingSpec spec) {
-    return Futures.retry(() -> authorize(spec).thenCompose(to -> remove(stored(spec, to))))
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? completedFuture(null)
-                    : failedFuture(failure));
+    return Futures.retryIdempotentRemoval(
+        () -> authorize(spec).thenCompose(to -> remove(stored(spec, to))));
   }
 
   private CompletableFuture<Destination> authorize(BindingSpec spec) {

@@ -18,6 +18,7 @@ import dev.funes.proto.v1.ExchangeType;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** One client's operations on exchanges. Thread-safe. */
 public final class ClientExchanges {
@@ -77,10 +78,7 @@ public final class ClientExchanges {
         .thenCompose(
             _ ->
                 caller.audited(
-                    "DeleteExchange",
-                    Resource.topic(topic),
-                    "",
-                    Futures.retry(() -> routes.sync().thenCompose(_ -> remove(name, ifUnused)))));
+                    "DeleteExchange", Resource.topic(topic), "", remove(name, ifUnused)));
   }
 
   static void requireNotDefault(String name) {
@@ -90,10 +88,17 @@ public final class ClientExchanges {
     }
   }
 
+  /** A repeated attempt leaves a later exchange with the same name alone. */
   private CompletableFuture<Void> remove(String name, boolean ifUnused) {
+    AtomicLong firstId = new AtomicLong();
+    return Futures.retryIdempotent(
+        () -> routes.sync().thenCompose(_ -> remove(name, ifUnused, firstId)));
+  }
+
+  private CompletableFuture<Void> remove(String name, boolean ifUnused, AtomicLong firstId) {
     Catalog catalog = routes.catalog();
     CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, caller.exchangeTopic(name));
-    if (entry == null) {
+    if (entry == null || firstId.updateAndGet(id -> id == 0 ? entry.id() : id) != entry.id()) {
       return completedFuture(null);
     }
     if (ifUnused && !ExchangeEntries.bindingsFrom(catalog, entry.name()).isEmpty()) {
@@ -119,7 +124,7 @@ public final class ClientExchanges {
                 "DeclareExchange",
                 topic,
                 "",
-                Futures.retry(() -> definitions.createIfAbsent(wanted))));
+                Futures.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
   }
 
   private CompletableFuture<Void> requireCreate(Resource topic) {

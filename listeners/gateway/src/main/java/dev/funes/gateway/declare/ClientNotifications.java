@@ -1,7 +1,6 @@
 package dev.funes.gateway.declare;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ShownBindings;
@@ -96,7 +95,7 @@ public final class ClientNotifications implements Notifications {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(_ -> Futures.retry(routes::sync))
+        .thenCompose(_ -> Futures.retryIdempotent(routes::sync))
         .thenApply(
             _ ->
                 routes.exchanges().stream()
@@ -112,7 +111,7 @@ public final class ClientNotifications implements Notifications {
   @Override
   public CompletableFuture<Void> alter(
       String name, Function<Exchange, Map<String, String>> attributes) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             use(Operation.ALTER, name, true)
                 .thenCompose(
@@ -141,7 +140,7 @@ public final class ClientNotifications implements Notifications {
   @Override
   public CompletableFuture<Subscriber> subscribe(String name, Subscriber wanted) {
     Subscriber owned = wanted.toBuilder().setOwner(caller.context().principal().name()).build();
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             use(Operation.READ, name, true)
                 .thenCompose(
@@ -152,7 +151,7 @@ public final class ClientNotifications implements Notifications {
 
   @Override
   public CompletableFuture<Subscriber> confirm(String name, String token) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
             () ->
                 routes
                     .sync()
@@ -178,7 +177,7 @@ public final class ClientNotifications implements Notifications {
   @Override
   public CompletableFuture<Void> alterSubscriber(
       String name, String id, UnaryOperator<Subscriber> change) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             authorizeChange(name, id)
                 .thenCompose(
@@ -204,16 +203,11 @@ public final class ClientNotifications implements Notifications {
 
   @Override
   public CompletableFuture<Void> unsubscribe(String name, String id) {
-    return Futures.retry(
-            () ->
-                authorizeChange(name, id)
-                    .thenCompose(
-                        current -> audited("Unsubscribe", name, id, subscribers.remove(current))))
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == Kind.NOT_FOUND
-                    ? completedFuture(null)
-                    : failedFuture(failure));
+    return Futures.retryIdempotentRemoval(
+        () ->
+            authorizeChange(name, id)
+                .thenCompose(
+                    current -> audited("Unsubscribe", name, id, subscribers.remove(current))));
   }
 
   private CompletableFuture<Subscriber> add(Exchange exchange, Subscriber subscriber) {
@@ -236,7 +230,7 @@ public final class ClientNotifications implements Notifications {
   private CompletableFuture<Exchange> use(Operation operation, String name, boolean latest) {
     return caller
         .requireOnExchange(operation, name)
-        .thenCompose(_ -> latest ? Futures.retry(routes::sync) : completedFuture(null))
+        .thenCompose(_ -> latest ? Futures.retryIdempotent(routes::sync) : completedFuture(null))
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
         .thenApply(
             found ->

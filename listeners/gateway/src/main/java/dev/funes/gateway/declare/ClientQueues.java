@@ -66,7 +66,7 @@ public final class ClientQueues {
                 given.autoDelete(),
                 given.arguments())
             : given;
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             requireDescribe(spec.name())
                 .thenCompose(_ -> routes.ready())

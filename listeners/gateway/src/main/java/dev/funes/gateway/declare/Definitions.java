@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>An operation reads this node's catalog, and proposes a change that expects the versions it has
  * read. If another node was faster, the change fails with UNAVAILABLE once this node has caught up,
- * and {@link Futures#retry} runs the operation again.
+ * and {@link Futures#retryIdempotent} runs the operation again.
  */
 public final class Definitions {
   static final String RESERVED_PREFIX = "amq.";
@@ -64,11 +64,12 @@ public final class Definitions {
             found -> {
               Optional<Exchange> builtIn = builtIn(virtualHost, name);
               if (found.isPresent() && found.get().getOrdered()) {
-                return Futures.retry(() -> requireRouter(topic)).thenApply(_ -> found);
+                return Futures.retryIdempotent(() -> requireRouter(topic)).thenApply(_ -> found);
               }
               return found.isPresent() || builtIn.isEmpty()
                   ? completedFuture(found)
-                  : Futures.retry(() -> createIfAbsent(builtIn.get())).thenApply(Optional::of);
+                  : Futures.retryIdempotent(() -> createIfAbsent(builtIn.get()))
+                      .thenApply(Optional::of);
             });
   }
 

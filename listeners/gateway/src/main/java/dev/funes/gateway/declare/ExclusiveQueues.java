@@ -127,7 +127,7 @@ public final class ExclusiveQueues {
             .setTapId(tap.address().id())
             .build();
     TapQueue queue = add(tap, spec, () -> removals.deleteTap(entry));
-    return Futures.retry(() -> put(entry))
+    return Futures.retryIdempotent(() -> put(entry))
         .whenComplete(
             (created, _) -> {
               if (created == null || !created) {

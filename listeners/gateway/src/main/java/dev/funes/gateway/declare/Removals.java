@@ -53,7 +53,7 @@ public final class Removals {
   /** Leaves a later tap with the same name alone. */
   public CompletableFuture<Void> deleteTap(StoredTap tap) {
     CatalogKey key = ExchangeEntries.key(tap);
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () -> {
           CatalogEntry entry = routes.catalog().get(key);
           return entry == null || !ExchangeEntries.tap(entry).equals(tap)
@@ -67,7 +67,7 @@ public final class Removals {
    * of such an exchange gives it a new version, so one that is added meanwhile keeps it.
    */
   public CompletableFuture<Void> deleteIfAbandoned(String topic) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () -> {
           Catalog catalog = routes.catalog();
           CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
@@ -84,11 +84,14 @@ public final class Removals {
     var request =
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
-    return Futures.ignoring(
-            ErrorCode.UNKNOWN_QUEUE,
-            deadLettersForwarded(queue)
-                .thenCompose(
-                    _ -> Futures.retry(() -> broker.queues().delete(context, request.build()))))
+    return deadLettersForwarded(queue)
+        .thenCompose(
+            _ ->
+                Futures.retryIdempotent(
+                    () ->
+                        Futures.ignoring(
+                            ErrorCode.UNKNOWN_QUEUE,
+                            Futures.call(() -> broker.queues().delete(context, request.build())))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -118,7 +121,9 @@ public final class Removals {
     return Futures.ended(
         exists.thenCompose(
             found ->
-                found ? Futures.retry(() -> requireNoDeadLetters(queue)) : completedFuture(null)));
+                found
+                    ? Futures.retryIdempotent(() -> requireNoDeadLetters(queue))
+                    : completedFuture(null)));
   }
 
   private CompletableFuture<Void> requireNoDeadLetters(Queue queue) {

@@ -203,7 +203,7 @@ final class StoredQueue implements QueueHandle {
 
   /** Retries, and replaces the broker's name for the queue with the client's. */
   private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> operation) {
-    return Futures.retry(operation)
+    return Futures.retryIdempotent(operation)
         .exceptionallyCompose(
             failure ->
                 failedFuture(

@@ -49,7 +49,7 @@ public final class MoveTasks {
 
   /** Returns the latest tasks of a queue, newest first. */
   public CompletableFuture<List<Task>> list(Queue source) {
-    return Futures.retry(broker.catalog()::sync)
+    return Futures.retryIdempotent(broker.catalog()::sync)
         .thenApply(catalog -> tasks(catalog.get(key(source))));
   }
 
@@ -115,7 +115,7 @@ public final class MoveTasks {
   }
 
   private CompletableFuture<List<Task>> change(Queue source, UnaryOperator<List<Task>> change) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () -> broker.catalog().sync().thenCompose(catalog -> attempt(catalog, source, change)));
   }
 

@@ -105,7 +105,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
                 GatewayException.Kind.INVALID, "the virtual host must not be empty");
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
-          return Futures.retry(broker.catalog()::requireFeatureLevel)
+          return Futures.retryIdempotent(broker.catalog()::requireFeatureLevel)
               .thenApply(_ -> client(new Caller(broker, context, virtualHost)));
         });
   }

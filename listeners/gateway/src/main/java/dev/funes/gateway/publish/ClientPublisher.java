@@ -157,7 +157,7 @@ public final class ClientPublisher {
                   Targets targets = lookup.get();
                   return !targets.isEmpty() || routes.hasSyncedRecently()
                       ? completedFuture(targets)
-                      : Futures.retry(routes::sync).thenApply(_ -> lookup.get());
+                      : Futures.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
                 });
     return byName && !caller.context().principal().isUnrestricted()
         ? found.thenCompose(targets -> authorizeQueues(keys).thenApply(_ -> targets))

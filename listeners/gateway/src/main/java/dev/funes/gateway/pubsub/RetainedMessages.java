@@ -93,7 +93,7 @@ public final class RetainedMessages {
         pattern.stream().takeWhile(word -> !PatternTrie.isWildcard(word)).toList();
     ByteString prefix = key(String.join(".", literal));
     ByteString to = literal.size() == pattern.size() ? Rows.after(prefix) : Rows.endOf(prefix);
-    return Futures.retry(() -> progress.require(topicId, offset))
+    return Futures.retryIdempotent(() -> progress.require(topicId, offset))
         .thenCompose(
             _ -> rows.scan(SHARD, Rows.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
         .thenApply(RetainedMessages::found);

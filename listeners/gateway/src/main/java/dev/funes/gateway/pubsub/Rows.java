@@ -87,6 +87,6 @@ public record Rows(RowApi api, RowTable table) {
 
   private CompletableFuture<AccessRowsResponse> access(AccessRowsRequest.Builder builder) {
     AccessRowsRequest request = builder.build();
-    return Futures.retry(() -> api.access(request));
+    return Futures.retryIdempotent(() -> api.access(request));
   }
 }

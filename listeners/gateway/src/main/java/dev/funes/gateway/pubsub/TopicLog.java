@@ -93,7 +93,7 @@ record TopicLog(
   }
 
   private CompletableFuture<Long> offset(OffsetQuery query) {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () ->
             broker
                 .log()

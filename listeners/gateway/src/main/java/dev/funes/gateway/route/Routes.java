@@ -80,7 +80,7 @@ public final class Routes {
   public CompletableFuture<Void> ready() {
     return hasSynced && catalog.current().version() <= indexedVersion.get()
         ? completedFuture(null)
-        : Futures.retry(this::sync);
+        : Futures.retryIdempotent(this::sync);
   }
 
   /** False if this node may have missed a change because it was cut off from the others. */
@@ -96,7 +96,8 @@ public final class Routes {
               T known = lookup.get();
               return known != null
                   ? completedFuture(Optional.of(known))
-                  : Futures.retry(this::sync).thenApply(_ -> Optional.ofNullable(lookup.get()));
+                  : Futures.retryIdempotent(this::sync)
+                      .thenApply(_ -> Optional.ofNullable(lookup.get()));
             });
   }
 

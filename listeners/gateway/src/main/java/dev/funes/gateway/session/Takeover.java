@@ -37,7 +37,7 @@ record Takeover(
 
   /** Returns the session if it is resumed. */
   CompletableFuture<Optional<Stored>> run() {
-    return Futures.retry(
+    return Futures.retryIdempotent(
         () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim));
   }
 

@@ -60,8 +60,8 @@ final class InboxReader implements PartitionFollower.Reader {
   CompletableFuture<Void> start() {
     if (started == null || started.isCompletedExceptionally()) {
       started =
-          Futures.retry(this::create)
-              .thenCompose(_ -> Futures.retry(this::endOffset))
+          Futures.retryIdempotent(this::create)
+              .thenCompose(_ -> Futures.retryIdempotent(this::endOffset))
               .thenAcceptAsync(this::follow, thread);
     }
     return started;
@@ -69,7 +69,7 @@ final class InboxReader implements PartitionFollower.Reader {
 
   /** Completes once every record that was committed before this call has been read. */
   CompletableFuture<Void> catchUp() {
-    return Futures.retry(this::endOffset).thenComposeAsync(this::whenRead, thread);
+    return Futures.retryIdempotent(this::endOffset).thenComposeAsync(this::whenRead, thread);
   }
 
   /** The first offset that has not been passed to the taps. */

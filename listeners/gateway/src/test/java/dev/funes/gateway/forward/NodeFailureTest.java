@@ -138,7 +138,7 @@ class NodeFailureTest {
       // The entry returns, as if the node had restarted before any other had swept.
       var change =
           CatalogChange.NONE.put(ExchangeEntries.key(tap), CatalogChange.ANY, tap.toByteArray());
-      Futures.retry(() -> first.broker.catalog().change(change)).join();
+      Futures.retryIdempotent(() -> first.broker.catalog().change(change)).join();
     } finally {
       CLUSTER.restart(3);
     }
@@ -153,7 +153,8 @@ class NodeFailureTest {
             .setRaftGroup(view.placement().raftGroupOf(view.topic(topic).partition(0)).value())
             .setNodeId(node)
             .build();
-    Futures.retry(() -> client.broker.cluster().transferLeader(client.context, request)).join();
+    Futures.retryIdempotent(() -> client.broker.cluster().transferLeader(client.context, request))
+        .join();
   }
 
   private static final class FirstResult implements FetchSink {

@@ -53,7 +53,7 @@ final class TestClient {
     node = NodeContexts.of(cluster, nodeId);
     broker = node.broker();
     context = NodeContexts.anonymous(broker);
-    api = Futures.retry(() -> node.component(Gateway.class).connect(context, "/")).join();
+    api = Futures.retryIdempotent(() -> node.component(Gateway.class).connect(context, "/")).join();
   }
 
   static void await(ThrowingRunnable assertion) {

@@ -181,7 +181,7 @@ abstract class RowLimitCases {
           .getChangeBuilder()
           .setShardBytesMax(request.getChange().getShardBytesMax() - pretendedBytes);
     }
-    return Futures.retry(() -> broker.rows().access(moved.build()))
+    return Futures.retryIdempotent(() -> broker.rows().access(moved.build()))
         .thenApply(
             response ->
                 response.toBuilder()

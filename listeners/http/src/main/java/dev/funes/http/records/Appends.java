@@ -87,7 +87,7 @@ final class Appends {
       AppendResult result = await(each.getValue(), NO_RESPONSE);
       results.put(each.getKey(), result);
       if (result instanceof AppendResult.Failed(BrokerError error, var _)
-          && Fetch.isTransient(error)) {
+          && error.code().isTransient()) {
         outcome = CompletableFuture.failedFuture(new BrokerException(error));
       } else {
         pending.remove(each.getKey());

@@ -63,14 +63,6 @@ final class Fetch implements AutoCloseable {
     return filter;
   }
 
-  /** True if the operation had no effect, and may succeed when it is repeated. */
-  static boolean isTransient(BrokerError error) {
-    return switch (error.code()) {
-      case NOT_LEADER, RETRY, UNAVAILABLE -> true;
-      default -> false;
-    };
-  }
-
   /** Returns null if there is no result by the deadline. Throws if the whole fetch has failed. */
   @Nullable FetchResult next(long deadlineNanos) {
     Item item;

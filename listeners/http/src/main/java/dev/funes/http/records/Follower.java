@@ -52,7 +52,7 @@ final class Follower implements AutoCloseable {
     try {
       return Chunk.of(topic, result);
     } catch (BrokerException e) {
-      if (!Fetch.isTransient(e.error())) {
+      if (!e.error().code().isTransient()) {
         throw e;
       }
       incomplete = true; // The other partitions go on until the next check.

@@ -1,15 +1,14 @@
 package dev.funes.http.web;
 
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.Retry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,13 +22,7 @@ public final class Request {
   public static final int WAIT_SECONDS_MAX = 30;
 
   /** How long {@link #call} retries. An election takes less. */
-  private static final int RETRY_SECONDS_MAX = 5;
-
-  /** The errors of an operation that had no effect; otherwise the error is UNKNOWN_OUTCOME. */
-  private static final Set<ErrorCode> RETRIABLE =
-      Set.of(ErrorCode.RETRY, ErrorCode.NOT_LEADER, ErrorCode.UNAVAILABLE);
-
-  private static final long RETRY_PAUSE_MILLIS_MIN = 50;
+  private static final Retry RETRY = Retry.forMillis(5_000);
 
   private final Caller caller;
   private final Map<String, String> pathParameters;
@@ -180,24 +173,7 @@ public final class Request {
    * without effect, as during an election. The supplier must start only one change.
    */
   public <T> T call(Supplier<CompletableFuture<T>> operation) {
-    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(RETRY_SECONDS_MAX);
-    while (true) {
-      try {
-        return await(operation.get());
-      } catch (BrokerException e) {
-        long pauseMillis = Math.max(RETRY_PAUSE_MILLIS_MIN, e.error().retryAfterMillis());
-        if (!RETRIABLE.contains(e.error().code())
-            || pauseMillis > TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime())) {
-          throw e;
-        }
-        try {
-          Thread.sleep(pauseMillis);
-        } catch (InterruptedException _) {
-          Thread.currentThread().interrupt();
-          throw e;
-        }
-      }
-    }
+    return RETRY.nonIdempotentBlocking(() -> await(operation.get()));
   }
 
   public static long number(String name, String text, long min, long max) {

@@ -1,0 +1,190 @@
+package dev.funes.broker;
+
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import dev.funes.state.StateClosedException;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats an operation for a limited time, for example while leadership moves. Thread-safe.
+ *
+ * <p>An attempt that was rejected without effect is always repeated. One whose outcome is unknown
+ * is repeated only if the caller declares the operation idempotent. If no later attempt succeeds,
+ * the operation fails with that unknown outcome, because a later error does not prove that nothing
+ * changed.
+ */
+public final class Retry {
+  private static final int BACKOFF_MILLIS_MIN = 8;
+  private static final int BACKOFF_MILLIS_MAX = 200;
+
+  private final long millisMax;
+  private final Executor executor;
+  private final Predicate<Throwable> alsoTransient;
+  private final BooleanSupplier stopped;
+
+  private Retry(
+      long millisMax,
+      Executor executor,
+      Predicate<Throwable> alsoTransient,
+      BooleanSupplier stopped) {
+    this.millisMax = millisMax;
+    this.executor = executor;
+    this.alsoTransient = alsoTransient;
+    this.stopped = stopped;
+  }
+
+  /** No attempt starts after the time limit. Repeated attempts run on a timer thread. */
+  public static Retry forMillis(long millisMax) {
+    return new Retry(millisMax, Runnable::run, _ -> false, () -> false);
+  }
+
+  public Retry withMillisMax(long millis) {
+    return new Retry(millis, executor, alsoTransient, stopped);
+  }
+
+  /** Runs repeated attempts on the executor. */
+  public Retry on(Executor threads) {
+    return new Retry(millisMax, threads, alsoTransient, stopped);
+  }
+
+  /** Treats further failures as transient. */
+  public Retry alsoAfter(Predicate<Throwable> failures) {
+    return new Retry(millisMax, executor, failures, stopped);
+  }
+
+  /** Repeats nothing once the condition holds. */
+  public Retry until(BooleanSupplier condition) {
+    return new Retry(millisMax, executor, alsoTransient, condition);
+  }
+
+  public Executor executor() {
+    return executor;
+  }
+
+  /** Completes on the executor. */
+  public CompletableFuture<Void> pause(long millis) {
+    return CompletableFuture.runAsync(
+        () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor));
+  }
+
+  /** Runs an operation that may safely take effect twice. */
+  public <T> CompletableFuture<T> idempotent(Supplier<CompletableFuture<T>> operation) {
+    return idempotentAttempts(_ -> operation.get());
+  }
+
+  /**
+   * Like {@link #idempotent}. Each attempt is told whether an earlier one may have taken effect.
+   */
+  public <T> CompletableFuture<T> idempotentAttempts(
+      Function<Boolean, CompletableFuture<T>> attempt) {
+    return new Attempts(true).run(attempt);
+  }
+
+  /** Runs an operation that must take effect at most once. */
+  public <T> CompletableFuture<T> nonIdempotent(Supplier<CompletableFuture<T>> operation) {
+    return new Attempts(false).run(_ -> operation.get());
+  }
+
+  /**
+   * Like {@link #nonIdempotent}, but runs every attempt on the calling thread, and throws the last
+   * error unchanged.
+   */
+  public <T> T nonIdempotentBlocking(Supplier<T> operation) {
+    Attempts attempts = new Attempts(false);
+    while (true) {
+      try {
+        return operation.get();
+      } catch (BrokerException e) {
+        try {
+          Thread.sleep(attempts.pauseMillisAfter(e).orElseThrow(() -> e));
+        } catch (InterruptedException _) {
+          Thread.currentThread().interrupt();
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Returns null for a failure that is a fault of the node, or that the broker does not know. */
+  private static @Nullable BrokerError errorOf(Throwable failure) {
+    Throwable cause = Errors.unwrap(failure);
+    return cause instanceof BrokerException || cause instanceof StateClosedException
+        ? Errors.from(cause)
+        : null;
+  }
+
+  /** The attempts of one operation, which never overlap. */
+  private final class Attempts {
+    private final boolean idempotent;
+    private final long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+    private int backoffMillis = BACKOFF_MILLIS_MIN;
+    private @Nullable BrokerError unknown;
+
+    Attempts(boolean idempotent) {
+      this.idempotent = idempotent;
+    }
+
+    <T> CompletableFuture<T> run(Function<Boolean, CompletableFuture<T>> attempt) {
+      CompletableFuture<T> result;
+      try {
+        result = attempt.apply(unknown != null);
+      } catch (RuntimeException e) {
+        result = failedFuture(e);
+      }
+      return result.exceptionallyCompose(
+          failure -> {
+            OptionalLong millis = pauseMillisAfter(failure);
+            return millis.isEmpty()
+                ? giveUp(failure)
+                : pause(millis.getAsLong())
+                    .thenCompose(_ -> stopped.getAsBoolean() ? giveUp(failure) : run(attempt));
+          });
+    }
+
+    /** Empty if the operation must not be repeated. */
+    OptionalLong pauseMillisAfter(Throwable failure) {
+      BrokerError error = errorOf(failure);
+      boolean repeats =
+          switch (error == null ? ErrorCode.Category.FINAL : error.code().category()) {
+            case TRANSIENT -> true;
+            case UNKNOWN_OUTCOME -> {
+              unknown = error;
+              yield idempotent;
+            }
+            case FINAL -> alsoTransient.test(failure);
+          };
+      // Random, so that nodes that compete for a catalog entry take turns.
+      long millis =
+          Math.max(
+              1 + ThreadLocalRandom.current().nextInt(backoffMillis),
+              error == null ? 0 : error.retryAfterMillis());
+      backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
+      boolean inTime = millis <= TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+      return repeats && inTime && !stopped.getAsBoolean()
+          ? OptionalLong.of(millis)
+          : OptionalLong.empty();
+    }
+
+    /** Never fails with NOT_LEADER, because a client gains nothing from asking another node. */
+    private <T> CompletableFuture<T> giveUp(Throwable failure) {
+      if (unknown != null) {
+        return failedFuture(new BrokerException(unknown));
+      }
+      BrokerError error = errorOf(failure);
+      return failedFuture(
+          error != null && error.code() == ErrorCode.NOT_LEADER
+              ? new BrokerException(
+                  Errors.unavailable("a Raft group that the request needs has no leader"))
+              : failure);
+    }
+  }
+}
