@@ -141,7 +141,7 @@ final class QueueChanges {
   static <Q, R> CompletableFuture<List<R>> changeAll(
       Retry retry, List<Q> requests, Function<Q, CompletableFuture<R>> change) {
     List<CompletableFuture<R>> calls =
-        requests.stream().map(request -> retry.idempotent(() -> change.apply(request))).toList();
+        requests.stream().map(request -> retry.nonIdempotent(() -> change.apply(request))).toList();
     return Futures.all(calls)
         .exceptionallyCompose(
             failure -> {

@@ -48,6 +48,8 @@ final class ScriptedLeaders implements QueuePeerApi {
   final List<HolderRenewal> renewals = new CopyOnWriteArrayList<>();
   final List<Call<LeaseRecordsRequest, LeaseRecordsResponse>> leases = new CopyOnWriteArrayList<>();
   final List<Call<SettlePartsRequest, SettleResponse>> settlements = new CopyOnWriteArrayList<>();
+  final List<Call<RedrivePartsRequest, RedriveResponse>> redrives = new CopyOnWriteArrayList<>();
+  final List<Call<PurgePartsRequest, PurgeQueueResponse>> purges = new CopyOnWriteArrayList<>();
   volatile RenewHoldersResponse.Result renewed = RenewHoldersResponse.Result.RENEWED;
 
   record Call<Q, R>(Q request, CompletableFuture<R> response) {
@@ -94,7 +96,7 @@ final class ScriptedLeaders implements QueuePeerApi {
     return take(settlements, request -> request.getParts().getRaftGroup() == partition + 1);
   }
 
-  private static <Q, R> Call<Q, R> take(List<Call<Q, R>> calls, Predicate<Q> wanted) {
+  static <Q, R> Call<Q, R> take(List<Call<Q, R>> calls, Predicate<Q> wanted) {
     eventually(() -> assertThat(calls).anyMatch(call -> wanted.test(call.request())));
     Call<Q, R> found =
         calls.stream().filter(call -> wanted.test(call.request())).findFirst().orElseThrow();
@@ -139,12 +141,12 @@ final class ScriptedLeaders implements QueuePeerApi {
 
   @Override
   public CompletableFuture<RedriveResponse> redrive(RedrivePartsRequest request) {
-    throw new UnsupportedOperationException();
+    return add(redrives, request);
   }
 
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
-    throw new UnsupportedOperationException();
+    return add(purges, request);
   }
 
   @Override

@@ -80,14 +80,14 @@ final class StoredQueue implements QueueHandle {
   public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive) {
     // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
     OpenConsumer.Builder open = newHolder().setExclusive(exclusive);
-    return call(
+    return idempotent(
         () ->
             queues.consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink));
   }
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return call(() -> queues.hold(caller.context(), newHolder().build(), sink));
+    return idempotent(() -> queues.hold(caller.context(), newHolder().build(), sink));
   }
 
   @Override
@@ -99,12 +99,12 @@ final class StoredQueue implements QueueHandle {
 
   @Override
   public CompletableFuture<QueueStatus> status() {
-    return call(() -> describe().thenApply(this::status));
+    return idempotent(() -> describe().thenApply(this::status));
   }
 
   @Override
   public CompletableFuture<QueueStatus> certainStatus() {
-    return call(() -> describe().thenApply(this::certainStatus));
+    return idempotent(() -> describe().thenApply(this::certainStatus));
   }
 
   /** Asking for records is a use, even without leasing any. It requires READ. */
@@ -130,7 +130,7 @@ final class StoredQueue implements QueueHandle {
   @Override
   public CompletableFuture<Long> purge() {
     PurgeQueueRequest request = PurgeQueueRequest.newBuilder().setQueue(resource).build();
-    return call(() -> queues.purge(caller.context(), request))
+    return withClientName(Futures.retryNonIdempotent(() -> queues.purge(caller.context(), request)))
         .thenApply(PurgeQueueResponse::getCount);
   }
 
@@ -201,14 +201,17 @@ final class StoredQueue implements QueueHandle {
     return status(summary);
   }
 
-  /** Retries, and replaces the broker's name for the queue with the client's. */
-  private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> operation) {
-    return Futures.retryIdempotent(operation)
-        .exceptionallyCompose(
-            failure ->
-                failedFuture(
-                    Futures.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
-                        ? caller.noQueue(name())
-                        : failure));
+  private <T> CompletableFuture<T> idempotent(Supplier<CompletableFuture<T>> operation) {
+    return withClientName(Futures.retryIdempotent(operation));
+  }
+
+  /** Replaces the broker's name for a missing queue with the client's. */
+  private <T> CompletableFuture<T> withClientName(CompletableFuture<T> operation) {
+    return operation.exceptionallyCompose(
+        failure ->
+            failedFuture(
+                Futures.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
+                    ? caller.noQueue(name())
+                    : failure));
   }
 }
