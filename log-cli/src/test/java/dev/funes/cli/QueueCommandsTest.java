@@ -124,6 +124,9 @@ class QueueCommandsTest {
     Cli.Result second = queue("consume", "-n", "1", "-f", "json").succeeded();
     assertThat(second.text()).contains("\"value\":\"b\"", "\"deliveryCount\":1");
     assertThat(queue("purge", "--yes").succeeded().text()).startsWith("purged 2 records");
+    assertThat(queue("describe").succeeded().lines()).contains("dropped:  2 purged");
+    assertThat(queue("describe", "-f", "json").succeeded().text())
+        .contains("\"droppedTotal\":{\"purged\":2}");
     assertThat(queue("consume", "-e").succeeded().lines()).isEmpty();
 
     cli.runWithInput(second.out(), "produce", name, "-f", "json").succeeded();

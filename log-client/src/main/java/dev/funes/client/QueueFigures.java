@@ -1,6 +1,9 @@
 package dev.funes.client;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The state of a queue, or of one of its partitions. Immutable. */
 public final class QueueFigures {
@@ -56,6 +59,22 @@ public final class QueueFigures {
   /** Returns the number of unsettled records that retention, a trim or compaction removed. */
   public long lostTotal() {
     return message.getLostTotal();
+  }
+
+  /**
+   * Returns the number of records that left the queue without an acknowledgement and were not
+   * forwarded, by reason, such as {@code expired} or {@code purged}. Reasons without records are
+   * absent, and later releases may add reasons.
+   */
+  public SortedMap<String, Long> droppedTotal() {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(message.getDroppedTotalMap()));
+  }
+
+  /**
+   * Returns the number of unread records that an open transaction holds back, including its own.
+   */
+  public long behindTransaction() {
+    return message.getBehindTransaction();
   }
 
   /** Returns the size of the log from the oldest unsettled or dead record on. */

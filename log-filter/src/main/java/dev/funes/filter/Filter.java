@@ -21,6 +21,14 @@ public final class Filter {
   /** The longest expression, in characters. */
   public static final int EXPRESSION_CHARS_MAX = Language.EXPRESSION_CHARS_MAX;
 
+  /** The result of an expression for one record. */
+  public enum Result {
+    MATCH,
+    NO_MATCH,
+    /** The record lacks a field, has one of another type, or is not JSON. */
+    ERROR
+  }
+
   private final String expression;
   private final Program program;
   private final Budget budget;
@@ -117,25 +125,30 @@ public final class Filter {
    * @throws FilterCostException when it takes more than a filter may
    */
   public boolean matches(String topic, int partition, LogRecord record) {
+    return evaluate(topic, partition, record) == Result.MATCH;
+  }
+
+  /** Like {@link #matches}, but tells why a record does not match. */
+  public Result evaluate(String topic, int partition, LogRecord record) {
     budget.refill();
-    boolean matched;
+    var variables =
+        new RecordVariables(topic, partition, record, jsonFields, literals, budget, decoder);
+    Result result = Result.ERROR;
     try {
-      Object result =
-          program.eval(
-              new RecordVariables(topic, partition, record, jsonFields, literals, budget, decoder));
-      matched = Boolean.TRUE.equals(result);
+      if (program.eval(variables) instanceof Boolean matched) {
+        result = matched ? Result.MATCH : Result.NO_MATCH;
+      }
     } catch (CelEvaluationException e) {
       if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
         throw tooMuch(topic, partition, record, Language.ITERATIONS_MAX + " loop iterations");
       }
-      matched = false;
     } catch (FilterCostException e) {
-      matched = false; // said below
+      // Reported below.
     }
     if (budget.isUsedUp()) {
       throw tooMuch(topic, partition, record, (Budget.COST_MAX >> 20) + " MiB of data processed");
     }
-    return matched;
+    return result;
   }
 
   private static FilterCostException tooMuch(

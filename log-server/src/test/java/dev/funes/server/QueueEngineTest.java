@@ -39,6 +39,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -93,6 +94,7 @@ class QueueEngineTest {
       assertThat(values(receive(consumer, 2))).containsExactly("first", "last");
       await().until(() -> figures("committed").ready() == 0);
       assertThat(figures("committed").lostTotal()).isZero();
+      assertThat(figures("committed").droppedTotal()).isEmpty();
     }
   }
 
@@ -109,6 +111,7 @@ class QueueEngineTest {
       }
     }
     await().until(() -> figures("unheld").lostTotal() == 1);
+    assertThat(figures("unheld").droppedTotal()).isEqualTo(Map.of("removed", 1L));
     assertThat(figures("held").oldestAge()).isPositive();
     assertThat(figures("held").retainedBytes()).isPositive();
     try (QueueConsumer consumer = QueueConsumer.open(config, "held")) {

@@ -5,6 +5,7 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,24 @@ public final class QueueMeters {
   private final List<Level> levels;
   private final List<Total> totals;
   private final GaugeFamily consumers;
+  private final GaugeFamily dropped;
+  private final InstantSource clock;
+  private long previousMillis;
   private Map<Part, QueueFigures> previous = Map.of();
 
-  public QueueMeters(MeterRegistry registry) {
+  public QueueMeters(MeterRegistry registry, InstantSource clock) {
+    this.clock = clock;
+    this.previousMillis = clock.millis();
+    this.dropped =
+        new GaugeFamily(
+                registry,
+                "queue.dropped.records",
+                "Records that left the queue without an acknowledgement and were not forwarded",
+                Double::sum,
+                "queue",
+                "topic",
+                "reason")
+            .counting();
     this.registry = registry;
     this.levels =
         List.of(
@@ -71,26 +87,44 @@ public final class QueueMeters {
     }
     for (Total total : totals) {
       total.family.set(
-          collect(shards, (queue, partition) -> increase(total, queue, partition), Double::sum));
+          collect(
+              shards, (queue, partition) -> increase(total.value, queue, partition), Double::sum));
     }
     Map<List<String>, Double> counts = new HashMap<>();
+    Map<List<String>, Double> drops = new HashMap<>();
     Map<Part, QueueFigures> current = new HashMap<>();
     for (ShardFigures shard : shards) {
       counts.merge(labels(shard.queue()), (double) shard.consumerCount(), Double::sum);
       for (QueuePartition partition : shard.partitions()) {
         if (partition.hasFigures()) {
           current.put(part(shard.queue(), partition), partition.getFigures());
+          addDrops(shard.queue(), partition, drops);
         }
       }
     }
     consumers.set(counts);
+    dropped.set(drops);
     previous = current;
+    previousMillis = clock.millis();
   }
 
-  private double increase(Total total, Queue queue, QueuePartition partition) {
+  private void addDrops(Queue queue, QueuePartition partition, Map<List<String>, Double> drops) {
+    for (String reason : partition.getFigures().getDroppedTotalMap().keySet()) {
+      drops.merge(
+          List.of(queue.getName(), queue.getTopic(), reason),
+          increase(figures -> figures.getDroppedTotalOrDefault(reason, 0), queue, partition),
+          Double::sum);
+    }
+  }
+
+  private double increase(
+      ToLongFunction<QueueFigures> total, Queue queue, QueuePartition partition) {
     QueueFigures now = partition.getFigures();
-    QueueFigures before = previous.getOrDefault(part(queue, partition), now);
-    return (double) Math.max(0, total.value.applyAsLong(now) - total.value.applyAsLong(before));
+    boolean isNew = queue.getCreatedMillis() >= previousMillis;
+    QueueFigures before =
+        previous.getOrDefault(
+            part(queue, partition), isNew ? QueueFigures.getDefaultInstance() : now);
+    return (double) Math.max(0, total.applyAsLong(now) - total.applyAsLong(before));
   }
 
   private static Map<List<String>, Double> collect(

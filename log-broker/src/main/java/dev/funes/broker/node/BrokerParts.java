@@ -207,7 +207,7 @@ public final class BrokerParts {
             reports,
             clock,
             threads.requests());
-    QueueMeters queueMeters = new QueueMeters(registry);
+    QueueMeters queueMeters = new QueueMeters(registry, clock);
     this.metrics = new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures()));
     this.activity = new ClusterActivity(monitored, traffic, access.authorizer());
   }

@@ -51,6 +51,7 @@ final class QueueChanges {
                             .setParts(parts)
                             .addAllPositions(positions.getOrDefault(parts, List.of()))
                             .setDiscard(request.getDiscard())
+                            .setDiscardReason(request.getDiscardReason())
                             .build())
                 .toList();
     return changeAll(retry, calls, leaders::redrive)

@@ -132,6 +132,8 @@ final class QueueDescriptions {
   }
 
   private static QueueFigures sum(QueueFigures a, QueueFigures b) {
+    Map<String, Long> dropped = new TreeMap<>(a.getDroppedTotalMap());
+    b.getDroppedTotalMap().forEach((reason, count) -> dropped.merge(reason, count, Long::sum));
     return QueueFigures.newBuilder()
         .setReady(a.getReady() + b.getReady())
         .setLeased(a.getLeased() + b.getLeased())
@@ -142,6 +144,8 @@ final class QueueDescriptions {
         .setAckedTotal(a.getAckedTotal() + b.getAckedTotal())
         .setDeadTotal(a.getDeadTotal() + b.getDeadTotal())
         .setLostTotal(a.getLostTotal() + b.getLostTotal())
+        .putAllDroppedTotal(dropped)
+        .setBehindTransaction(a.getBehindTransaction() + b.getBehindTransaction())
         .setRetainedBytes(a.getRetainedBytes() + b.getRetainedBytes())
         .build();
   }

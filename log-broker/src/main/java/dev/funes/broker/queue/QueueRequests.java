@@ -10,6 +10,7 @@ import dev.funes.broker.PrintableText;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DiscardReason;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.OpenConsumer;
@@ -120,6 +121,14 @@ final class QueueRequests {
   }
 
   static void check(RedriveRequest request) {
+    if (request.getDiscardReason() == DiscardReason.UNRECOGNIZED) {
+      throw invalid(
+          "discard_reason", "discard_reason " + request.getDiscardReasonValue() + " is unknown");
+    }
+    if (!request.getDiscard()
+        && request.getDiscardReason() != DiscardReason.DISCARD_REASON_UNSPECIFIED) {
+      throw invalid("discard_reason", "discard_reason requires discard");
+    }
     count("positions", request.getPositionsCount(), RECORDS_MAX);
     request.getPositionsList().forEach(position -> offset(position.getOffset()));
   }

@@ -98,7 +98,7 @@ public final class IsolatedLog {
   }
 
   /** True if the log may have records below {@link #end} that the reader must not get. */
-  boolean mayHideRecords() {
+  public boolean mayHideRecords() {
     return committed && transactions.exist();
   }
 

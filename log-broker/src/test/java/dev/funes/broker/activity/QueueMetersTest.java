@@ -9,12 +9,15 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class QueueMetersTest {
   private final PrometheusMeterRegistry registry = NodeRegistry.create();
-  private final QueueMeters meters = new QueueMeters(registry);
+  private final QueueMeters meters =
+      new QueueMeters(registry, InstantSource.fixed(Instant.ofEpochMilli(1_000)));
 
   @Test
   void countersDoNotJumpWhenLeadershipMoves() {
@@ -27,6 +30,23 @@ final class QueueMetersTest {
 
     meters.update(List.of());
     assertThat(registry.scrape()).doesNotContain("jobs");
+  }
+
+  @Test
+  void dropsOfANewQueueAreCountedFromItsCreation() {
+    Queue queue = Queue.newBuilder().setName("jobs").setTopic("t").setCreatedMillis(2_000).build();
+    for (long purged : new long[] {4, 6}) {
+      var partition =
+          QueuePartition.newBuilder()
+              .setFigures(QueueFigures.newBuilder().putDroppedTotal("purged", purged));
+      meters.update(
+          List.of(new ShardFigures(queue, new RaftGroupId(1), List.of(partition.build()), 0)));
+
+      assertThat(registry.scrape())
+          .contains(
+              "funes_queue_dropped_records_total{queue=\"jobs\",reason=\"purged\",topic=\"t\"} "
+                  + purged);
+    }
   }
 
   private static String line(String metric, double value) {

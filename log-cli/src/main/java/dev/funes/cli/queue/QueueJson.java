@@ -74,6 +74,12 @@ final class QueueJson {
     json.writeNumberField("deadTotal", figures.deadTotal());
     json.writeNumberField("lostTotal", figures.lostTotal());
     json.writeNumberField("retainedBytes", figures.retainedBytes());
+    json.writeNumberField("behindTransaction", figures.behindTransaction());
+    json.writeObjectFieldStart("droppedTotal");
+    for (var reason : figures.droppedTotal().entrySet()) {
+      json.writeNumberField(reason.getKey(), reason.getValue());
+    }
+    json.writeEndObject();
   }
 
   static void write(QueueDescription queue, JsonGenerator json) throws IOException {

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints queues for people. */
@@ -65,6 +66,18 @@ final class QueueTables {
                 Sizes.count(total.ackedTotal()),
                 Sizes.count(total.deadTotal()),
                 Sizes.count(total.lostTotal())));
+    if (!total.droppedTotal().isEmpty()) {
+      out.println(
+          total.droppedTotal().entrySet().stream()
+              .map(each -> Sizes.count(each.getValue()) + " " + Terminal.printable(each.getKey()))
+              .collect(Collectors.joining(", ", "dropped:  ", "")));
+    }
+    if (total.behindTransaction() > 0) {
+      out.println(
+          "waiting:  "
+              + Sizes.count(total.behindTransaction())
+              + " in or behind an open transaction");
+    }
     out.println();
     printPartitions(queue.partitions(), out);
     if (!queue.consumers().isEmpty()) {

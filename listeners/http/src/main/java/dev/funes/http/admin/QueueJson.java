@@ -83,7 +83,9 @@ final class QueueJson {
       long ackedTotal,
       long deadTotal,
       long lostTotal,
-      long retainedBytes) {
+      long retainedBytes,
+      long behindTransaction,
+      Map<String, Long> droppedTotal) {
     static Figures of(QueueFigures figures) {
       return new Figures(
           figures.getReady(),
@@ -95,7 +97,9 @@ final class QueueJson {
           figures.getAckedTotal(),
           figures.getDeadTotal(),
           figures.getLostTotal(),
-          figures.getRetainedBytes());
+          figures.getRetainedBytes(),
+          figures.getBehindTransaction(),
+          new TreeMap<>(figures.getDroppedTotalMap()));
     }
   }
 

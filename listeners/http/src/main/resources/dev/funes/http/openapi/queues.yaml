@@ -166,7 +166,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -195,12 +195,14 @@ components:
         ackedTotal: {type: integer, format: int64}
         deadTotal: {type: integer, format: int64}
         lostTotal: {type: integer, format: int64, description: "Unsettled records that were removed from the topic."}
+        droppedTotal: {type: object, additionalProperties: {type: integer, format: int64}, description: "Records that left the queue without an acknowledgement and were not forwarded, by reason, such as `expired` or `purged`."}
+        behindTransaction: {type: integer, format: int64, description: "Unread records that an open transaction holds back, including its own."}
         retainedBytes: {type: integer, format: int64, description: "The size of the log from the oldest unsettled or dead record on."}
         consumerCount: {type: integer, description: "Subscribed consumers. Callers of receive do not count."}
         incomplete: {type: boolean, description: "True if the figures lack a partition that did not respond."}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, attributes, vhost, amqpName, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -229,6 +231,8 @@ components:
         ackedTotal: {type: integer, format: int64}
         deadTotal: {type: integer, format: int64}
         lostTotal: {$ref: "#/components/schemas/QueueSummary/properties/lostTotal"}
+        droppedTotal: {$ref: "#/components/schemas/QueueSummary/properties/droppedTotal"}
+        behindTransaction: {$ref: "#/components/schemas/QueueSummary/properties/behindTransaction"}
         retainedBytes: {$ref: "#/components/schemas/QueueSummary/properties/retainedBytes"}
         consumerCount: {$ref: "#/components/schemas/QueueSummary/properties/consumerCount"}
         incomplete: {$ref: "#/components/schemas/QueueSummary/properties/incomplete"}
@@ -236,7 +240,7 @@ components:
         consumers: {type: array, items: {$ref: "#/components/schemas/QueueConsumer"}, description: "At most 1,000."}
     QueuePartition:
       type: object
-      required: [partition, leader, nextOffset, endOffset, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, retainedBytes, blockingKey, problem]
+      required: [partition, leader, nextOffset, endOffset, ready, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, blockingKey, problem]
       properties:
         partition: {type: integer}
         leader: {type: [integer, "null"], description: "A node id; null if the partition did not respond. Its figures are then 0."}
@@ -251,6 +255,8 @@ components:
         ackedTotal: {type: integer, format: int64}
         deadTotal: {type: integer, format: int64}
         lostTotal: {$ref: "#/components/schemas/QueueSummary/properties/lostTotal"}
+        droppedTotal: {$ref: "#/components/schemas/QueueSummary/properties/droppedTotal"}
+        behindTransaction: {$ref: "#/components/schemas/QueueSummary/properties/behindTransaction"}
         retainedBytes: {$ref: "#/components/schemas/QueueSummary/properties/retainedBytes"}
         blockingKey: {type: [string, "null"], description: "The key whose records fill the partition's window. Empty without READ on the topic."}
         blockingKey_base64: {type: string, contentEncoding: base64, description: "Present if that key is not valid UTF-8."}

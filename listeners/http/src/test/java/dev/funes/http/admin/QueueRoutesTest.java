@@ -190,6 +190,7 @@ class QueueRoutesTest {
           .containsExactly("0 0");
     }
     expect("replay", "3", "ready");
+    assertThat(row(api.get("/queues/replay").get("droppedTotal"), "purged")).isEqualTo("9");
   }
 
   @Test

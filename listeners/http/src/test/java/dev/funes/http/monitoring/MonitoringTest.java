@@ -72,6 +72,7 @@ class MonitoringTest {
           admin.commitOffsets(group, List.of(CommittedOffset.of(new TopicPartition(topic, 0), 1)));
         }
       }
+      var _ = admin.queues().purge("spies-orders");
       List<ProducerRecord> conflicting = List.of(ProducerRecord.of("orders", null, new byte[1]));
       assertThatThrownBy(producer.appendAt(new TopicPartition("orders", 0), 99, conflicting)::join)
           .hasMessageContaining("99");

@@ -1,6 +1,5 @@
 package dev.funes.broker.queue.engine;
 
-import dev.funes.filter.FilterCostException;
 import dev.funes.record.LogRecord;
 
 /**
@@ -59,18 +58,12 @@ final class Backlog {
       LogRecord record = found.record();
       step.countRead(record == null ? Grant.GAP_BYTES : Grant.sizeBytes(record));
       countedTo = record == null ? found.offset() : found.offset() + 1;
-      if (record != null && counts(step.rules(), record) && isSelected(step, record)) {
+      if (record != null
+          && counts(step.rules(), record)
+          && Selection.wouldAdmit(step, part, record)) {
         counted++;
       }
     }
     return behind + counted > lengthMax;
-  }
-
-  private boolean isSelected(Step step, LogRecord record) {
-    try {
-      return step.rules().selects(part.partition(), record);
-    } catch (FilterCostException e) {
-      return false;
-    }
   }
 }

@@ -11,12 +11,17 @@ import java.util.function.Predicate;
  * The decoded records of a range of offsets.
  *
  * @param to the offset after the range
+ * @param spans the batches of transactions, markers included, in order
  * @param bytes the approximate size in memory
  */
-record Chunk(long from, long to, List<LogRecord> records, long bytes) {
+record Chunk(long from, long to, List<LogRecord> records, List<Span> spans, long bytes) {
   private static final int BYTES_MAX = 1 << 20;
   private static final int RECORD_OVERHEAD_BYTES = 64;
   private static final int HEADER_OVERHEAD_BYTES = 96;
+  private static final int SPAN_BYTES = 48;
+
+  /** The offsets of one batch. */
+  record Span(long from, long to, boolean hidden) {}
 
   /**
    * Decodes the visible records from an offset on. It stops at about 1 MiB, because a small
@@ -27,9 +32,14 @@ record Chunk(long from, long to, List<LogRecord> records, long bytes) {
    */
   static Chunk decode(ByteBuffer batches, Predicate<RecordBatch> hidden, long from, long to) {
     List<LogRecord> records = new ArrayList<>();
+    List<Span> spans = new ArrayList<>();
     long[] bytes = {0};
     for (RecordBatch batch : RecordBatch.split(batches)) {
-      if (!hidden.test(batch)) {
+      boolean isHidden = hidden.test(batch);
+      if (isHidden || batch.isTransactional()) {
+        spans.add(new Span(batch.baseOffset(), batch.nextOffset(), isHidden));
+      }
+      if (!isHidden) {
         batch.forEachWhile(
             RecordBatch.UNCOMPRESSED_BYTES_MAX,
             record -> {
@@ -44,10 +54,15 @@ record Chunk(long from, long to, List<LogRecord> records, long bytes) {
             });
       }
       if (bytes[0] >= BYTES_MAX) {
-        return new Chunk(from, records.getLast().offset() + 1, records, bytes[0]);
+        return new Chunk(
+            from,
+            records.getLast().offset() + 1,
+            records,
+            spans,
+            bytes[0] + (long) SPAN_BYTES * spans.size());
       }
     }
-    return new Chunk(from, to, records, bytes[0]);
+    return new Chunk(from, to, records, spans, bytes[0] + (long) SPAN_BYTES * spans.size());
   }
 
   boolean covers(long offset) {
@@ -71,8 +86,30 @@ record Chunk(long from, long to, List<LogRecord> records, long bytes) {
         high = middle;
       }
     }
-    return low == records.size()
-        ? new PartLog.Found(to, null)
-        : new PartLog.Found(records.get(low).offset(), records.get(low));
+    LogRecord record = low == records.size() ? null : records.get(low);
+    long found = record == null ? to : record.offset();
+    long compacted = found - offset;
+    for (int i = firstSpanAfter(offset); i < spans.size() && spans.get(i).from() <= found; i++) {
+      Span span = spans.get(i);
+      if (span.hidden()) {
+        compacted -= Math.min(found, span.to()) - Math.max(offset, span.from());
+      }
+    }
+    return new PartLog.Found(found, record, compacted);
+  }
+
+  /** Returns the index of the first span that ends after the offset. */
+  private int firstSpanAfter(long offset) {
+    int low = 0;
+    int high = spans.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (spans.get(middle).to() <= offset) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

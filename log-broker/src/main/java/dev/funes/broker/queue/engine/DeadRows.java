@@ -59,8 +59,9 @@ final class DeadRows {
     rows.remove(dead.offset());
   }
 
-  /** Deletes the dead letters that have been kept long enough. */
-  void expire(Step step) {
+  /** Deletes the dead letters that have been kept long enough, and returns their number. */
+  long expire(Step step) {
+    long before = count();
     long nowMillis = step.nowMillis();
     if (sweepOffset == NO_SWEEP && count() > 0 && nowMillis >= nextSweepMillis()) {
       sweepOffset = 0;
@@ -86,6 +87,7 @@ final class DeadRows {
     if (count() > 0) {
       step.wakeAt(nextSweepMillis());
     }
+    return before - count();
   }
 
   private long nextSweepMillis() {

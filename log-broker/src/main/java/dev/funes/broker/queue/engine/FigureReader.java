@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.Isolation;
 import dev.funes.broker.routing.IsolatedLog;
+import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
@@ -50,6 +51,7 @@ final class FigureReader {
             .setAckedTotal(head.ackedTotal())
             .setDeadTotal(head.deadTotal())
             .setLostTotal(head.lostTotal());
+    head.dropped().forEach((reason, count) -> figures.putDroppedTotal(reason.label(), count));
     QueuePartition.Builder partition =
         QueuePartition.newBuilder()
             .setPartition(part.partition())
@@ -62,11 +64,27 @@ final class FigureReader {
       IsolatedLog isolated =
           IsolatedLog.of(context.replica(), group, id, log, Isolation.READ_COMMITTED);
       long start = log.logStartOffset();
-      long unread = ReplicaLog.count(isolated, Math.max(start, head.next()), isolated.end());
+      long from =
+          Math.max(
+              start,
+              head.next()); // The end is read first, so that an append meanwhile is not taken for
+      // an open transaction.
+      long end = log.endOffset();
+      long stable = Math.max(from, isolated.end());
+      long unread = ReplicaLog.count(isolated, from, stable);
+      long behind = stable < end ? RecordCounts.stored(log, stable, end) : 0;
       // A trim causes no step. The next one will count the same loss.
-      figures.setLostTotal(head.lostTotal() + Math.max(0, start - head.next()));
+      long trimmed = start - head.next();
+      if (trimmed > 0) {
+        figures
+            .setLostTotal(head.lostTotal() + trimmed)
+            .putDroppedTotal(
+                DropReason.REMOVED.label(),
+                head.dropped().getOrDefault(DropReason.REMOVED, 0L) + trimmed);
+      }
       figures
           .setReady(part.readyBehind() + unread)
+          .setBehindTransaction(behind)
           .setRetainedBytes(bytesFrom(log, Math.max(start, part.heldOffset())));
       if (figures.getReady() + figures.getLeased() > 0) {
         figures.setOldestAgeMillis(

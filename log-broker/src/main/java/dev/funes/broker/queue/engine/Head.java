@@ -1,5 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import java.util.Map;
+
 /**
  * The stored position and counters of a part. An offset below {@code next} without a row is done.
  *
@@ -8,6 +10,7 @@ package dev.funes.broker.queue.engine;
  * @param waiting the number of waiting rows
  * @param dead the number of dead letters
  * @param deadSinceMillis no dead letter is older than this
+ * @param dropped has only the reasons with records
  */
 record Head(
     long next,
@@ -19,7 +22,8 @@ record Head(
     long ackedTotal,
     long deadTotal,
     long lostTotal,
-    Clearing clearing) {
+    Clearing clearing,
+    Map<DropReason, Long> dropped) {
   /** The rows that a rewind still has to delete. The order is part of the stored format. */
   enum Clearing {
     NONE,
@@ -30,10 +34,10 @@ record Head(
   }
 
   static Head startingAt(long offset) {
-    return new Head(offset, 0, 0, 0, 0, 0, 0, 0, 0, Clearing.NONE);
+    return new Head(offset, 0, 0, 0, 0, 0, 0, 0, 0, Clearing.NONE, Map.of());
   }
 
-  Head withNext(long offset) {
+  Head withProgress(long offset, Map<DropReason, Long> counts) {
     return new Head(
         offset,
         leaseId,
@@ -44,6 +48,7 @@ record Head(
         ackedTotal,
         deadTotal,
         lostTotal,
-        clearing);
+        clearing,
+        counts);
   }
 }

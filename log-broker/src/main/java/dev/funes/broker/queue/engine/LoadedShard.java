@@ -69,7 +69,8 @@ final class LoadedShard {
                 elapsedMillis,
                 new Stopwatch(System::nanoTime, UNTIMED_READS),
                 window.room() / weight,
-                deliveries.room()));
+                deliveries.room(),
+                context.replica().view().featureLevel()));
     cache.endStep(result.step());
     deliveries.set(result.step().deliveryBytes());
     window.set(weight * shard.parts().stream().mapToLong(part -> part.window().size()).sum());

@@ -1,7 +1,10 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterReason;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +26,7 @@ final class Part {
   private final DeadRows dead;
   private final PartFront front = new PartFront(this);
   private final PartRewind rewind;
+  private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
   private Head stored;
   private long storedMillis;
   private long next;
@@ -49,6 +53,7 @@ final class Part {
     this.ackedTotal = stored.ackedTotal();
     this.deadTotal = stored.deadTotal();
     this.lostTotal = stored.lostTotal();
+    dropped.putAll(stored.dropped());
   }
 
   int partition() {
@@ -99,8 +104,40 @@ final class Part {
     ackedTotal += records;
   }
 
-  void countLost(long records) {
+  void countDropped(DropReason reason, long records) {
+    if (records > 0) {
+      dropped.merge(reason, records, Long::sum);
+    }
+  }
+
+  /** Counts unsettled records that the log no longer has. */
+  void countLost(DropReason reason, long records) {
     lostTotal += records;
+    countDropped(reason, records);
+  }
+
+  /** Moves the next offset past the unread records that retention or a trim has removed. */
+  void passRemoved() {
+    long start = log.start();
+    if (next < start) {
+      countLost(DropReason.REMOVED, start - next);
+      moveNext(start);
+      front.reset();
+    }
+  }
+
+  /** Passes the unread records before an offset without reading them, and returns their number. */
+  long skipTo(long offset) {
+    passRemoved();
+    if (offset <= next) {
+      return 0;
+    }
+    long records = log.count(next, offset);
+    // Without a read, compacted records cannot be told from markers and aborted records.
+    countDropped(DropReason.COMPACTED, log.hasTransactions() ? 0 : offset - next - records);
+    moveNext(offset);
+    front.reset();
+    return records;
   }
 
   /** The ready records that the part has already read. */
@@ -120,9 +157,11 @@ final class Part {
   /** Makes dead letters of records that have been removed from their place. */
   void bury(Step step, Run run, DeadLetterReason reason, String detail) {
     deadTotal += run.size();
-    for (long offset = run.from();
-        offset < run.to() && step.rules().keepsDeadLetters(reason);
-        offset++) {
+    if (!step.rules().keepsDeadLetters(reason)) {
+      countDropped(DropReason.of(reason), run.size());
+      return;
+    }
+    for (long offset = run.from(); offset < run.to(); offset++) {
       dead.add(new Dead(offset, reason, detail, run.deliveries(), step.nowMillis(), run.key()));
     }
   }
@@ -204,7 +243,7 @@ final class Part {
     if (timed != null) {
       step.wakeAt(timed.millis());
     }
-    if (!head().withNext(stored.next()).equals(stored)) {
+    if (!head().withProgress(stored.next(), stored.dropped()).equals(stored)) {
       step.storeHeads();
     } else if (next != stored.next()) {
       long leftMillis = storedMillis + LAZY_HEAD_MILLIS - step.elapsedMillis();
@@ -219,7 +258,9 @@ final class Part {
   void storeHead(Step step) {
     Head head = head();
     if (!head.equals(stored)) {
-      rows.put(RowKeys.of(partition, RowKeys.HEAD), RowValues.of(head));
+      Head written =
+          step.hasFeature(FeatureLevel.DROP_COUNTS) ? head : head.withProgress(next, Map.of());
+      rows.put(RowKeys.of(partition, RowKeys.HEAD), RowValues.of(written));
       stored = head;
       storedMillis = step.elapsedMillis();
     }
@@ -252,6 +293,7 @@ final class Part {
         ackedTotal,
         deadTotal,
         lostTotal,
-        rewind.clearing());
+        rewind.clearing(),
+        Map.copyOf(dropped));
   }
 }

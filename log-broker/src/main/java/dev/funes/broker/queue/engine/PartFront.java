@@ -2,7 +2,6 @@ package dev.funes.broker.queue.engine;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.funes.filter.FilterCostException;
 import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.record.LogRecord;
 import java.util.Map;
@@ -188,7 +187,9 @@ final class PartFront {
         LogRecord record = part.log().recordAt(run.from(), PartLog.Cursor.BEHIND);
         step.countRead(record == null ? 0 : Grant.sizeBytes(record));
         if (record == null) {
-          part.countLost(window.cutFirst(run, 1).size());
+          part.countLost(
+              run.from() < part.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
+              window.cutFirst(run, 1).size());
           continue;
         }
         behind = new Checked(run.from(), step.rules().expiresMillis(record), run.key(), false);
@@ -222,12 +223,7 @@ final class PartFront {
 
   /** Returns true if the record at the next offset can be leased, given room in the window. */
   private boolean inLog(Step step) {
-    long start = part.log().start();
-    if (part.next() < start) {
-      part.countLost(start - part.next());
-      part.moveNext(start);
-      reset();
-    }
+    part.passRemoved();
     while (true) {
       if (head == null) {
         if (part.next() >= part.log().end() || !step.hasBudget() || !readHead(step)) {
@@ -262,26 +258,17 @@ final class PartFront {
       return false;
     }
     part.moveNext(found.offset());
+    part.countDropped(DropReason.COMPACTED, found.compacted());
     step.countRead(record == null ? Grant.GAP_BYTES : Grant.sizeBytes(record));
     if (record == null) {
       return true;
     }
-    RecordRules rules = step.rules();
-    long key = rules.key(record);
-    try {
-      if (!rules.selects(part.partition(), record)) {
-        part.moveNext(record.offset() + 1);
-        return true;
-      }
-    } catch (FilterCostException e) {
+    if (!Selection.admits(step, part, record)) {
       part.moveNext(record.offset() + 1);
-      part.bury(
-          step,
-          Run.ready(record.offset(), 0, key, false),
-          DeadLetterReason.DEAD_LETTER_REASON_REJECTED,
-          String.valueOf(e.getMessage()));
       return true;
     }
+    RecordRules rules = step.rules();
+    long key = rules.key(record);
     long expiresMillis = rules.expiresMillis(record);
     long dueMillis = Math.min(rules.deliverAtMillis(record), expiresMillis);
     boolean delayed = dueMillis > step.nowMillis();

@@ -19,8 +19,9 @@ interface PartLog {
    * The result of a read. There is no record between the requested offset and this one.
    *
    * @param record null if the read has only passed a gap
+   * @param compacted how many of the passed offsets compaction has removed
    */
-  record Found(long offset, @Nullable LogRecord record) {}
+  record Found(long offset, @Nullable LogRecord record, long compacted) {}
 
   /** The log cannot be read now. The same read may succeed later. */
   final class UnreadableException extends RuntimeException {
@@ -49,6 +50,9 @@ interface PartLog {
 
   /** Changes when compaction rewrites a segment. */
   long generation();
+
+  /** True if the log may have markers and aborted records. */
+  boolean hasTransactions();
 
   /** Returns an upper bound on the number of records from one offset up to another. */
   long count(long from, long to);

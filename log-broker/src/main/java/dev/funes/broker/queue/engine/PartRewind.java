@@ -48,6 +48,7 @@ final class PartRewind {
       clearing = skip ? Head.Clearing.ALL_UNSETTLED : Head.Clearing.FROM_NEXT;
       waitingFrom = 0;
       deadFrom = 0;
+      part.countDropped(DropReason.SKIPPED, part.skipTo(target));
       part.moveNext(target);
       part.front().reset();
       step.wakeIn(0);
@@ -70,7 +71,8 @@ final class PartRewind {
       return false;
     }
     Run run = runs.next();
-    part.window().cut(run, Math.max(run.from(), clearsFrom()), run.to());
+    Run cut = part.window().cut(run, Math.max(run.from(), clearsFrom()), run.to());
+    part.countDropped(DropReason.SKIPPED, Math.min(cut.to(), part.next()) - cut.from());
     return true;
   }
 
@@ -82,6 +84,8 @@ final class PartRewind {
         part.waiting()
             .scan(Math.max(waitingFrom, clearsFrom()), Long.MAX_VALUE, Step.SLICE_RECORDS);
     slice.forEach(part.waiting()::remove);
+    part.countDropped(
+        DropReason.SKIPPED, slice.stream().filter(each -> each.offset() < part.next()).count());
     waitingFrom = slice.isEmpty() ? Long.MAX_VALUE : slice.getLast().offset() + 1;
     return !slice.isEmpty();
   }

@@ -35,12 +35,9 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   }
 
   private void skipUnread(Step step, Part part) {
-    PartLog log = part.log();
-    long end = log.end();
+    long end = part.log().end();
     if (part.next() < end) {
-      count += log.count(Math.clamp(part.next(), Math.min(log.start(), end), end), end);
-      part.moveNext(end);
-      part.front().reset();
+      count(part, part.skipTo(end));
       step.wakeIn(0);
     }
     step.storeHeads();
@@ -55,16 +52,21 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
       }
       List<Waiting> slice = part.waiting().scan(0, end, Step.SLICE_RECORDS);
       slice.forEach(part.waiting()::remove);
-      count += slice.size();
+      count(part, slice.size());
     }
     for (Run run : List.copyOf(part.window().from(0))) {
       if ((includeLeased || run.state() != Run.State.LEASED) && run.from() < end) {
         if (!step.hasBudget()) {
           return false;
         }
-        count += part.window().cut(run, run.from(), Math.min(run.to(), end)).size();
+        count(part, part.window().cut(run, run.from(), Math.min(run.to(), end)).size());
       }
     }
     return true;
+  }
+
+  private void count(Part part, long records) {
+    count += records;
+    part.countDropped(DropReason.PURGED, records);
   }
 }

@@ -49,14 +49,14 @@ final class RecordRules {
   }
 
   /** Throws {@link FilterCostException} if the record is too expensive for the filter. */
-  boolean selects(int partition, LogRecord record) {
+  Filter.Result evaluate(int partition, LogRecord record) {
     if (!hasFilter()) {
-      return true;
+      return Filter.Result.MATCH;
     }
     if (filter == null) {
       filter = Filter.compile(settings.getFilter(), decoder);
     }
-    return filter.matches(queue.getTopic(), partition, record);
+    return filter.evaluate(queue.getTopic(), partition, record);
   }
 
   long key(LogRecord record) {

@@ -70,7 +70,9 @@ final class RedriveCall extends Call<RedriveResponse> {
 
   private void redrive(Step step, Part part, Dead dead) {
     part.dead().remove(dead);
-    if (!request.getDiscard()) {
+    if (request.getDiscard()) {
+      DropReason.of(request.getDiscardReason()).ifPresent(reason -> part.countDropped(reason, 1));
+    } else {
       part.waiting().add(new Waiting(dead.offset(), 0, 0, dead.key(), true));
       step.wakeIn(0);
     }

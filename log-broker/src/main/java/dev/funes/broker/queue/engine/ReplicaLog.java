@@ -91,6 +91,11 @@ final class ReplicaLog implements PartLog {
   }
 
   @Override
+  public boolean hasTransactions() {
+    return isolated != null && isolated.mayHideRecords();
+  }
+
+  @Override
   public long count(long from, long to) {
     return isolated == null ? 0 : count(isolated, from, to);
   }
@@ -125,7 +130,7 @@ final class ReplicaLog implements PartLog {
     }
     long start = start();
     if (offset < start) {
-      return new Found(start, null);
+      return new Found(start, null, 0);
     }
     ChunkCache.Slot slot = slots.computeIfAbsent(cursor, _ -> new ChunkCache.Slot());
     Chunk chunk = cache.get(slot, offset);
@@ -147,7 +152,8 @@ final class ReplicaLog implements PartLog {
           }
           yield Chunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
         }
-        case PartitionLog.Fetch.BelowStart(long start) -> new Chunk(offset, start, List.of(), 0);
+        case PartitionLog.Fetch.BelowStart(long start) ->
+            new Chunk(offset, start, List.of(), List.of(), 0);
         case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
           replica.scrubber().suspect(id, log.log(), corruption.offset());
           throw new UnreadableException(Errors.corrupt(corruption).message());

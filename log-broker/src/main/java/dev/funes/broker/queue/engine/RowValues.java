@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.funes.proto.v1.DeadLetterReason;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The values of a shard's rows, which are a stored format. Each starts with a layout byte. Numbers
@@ -16,8 +18,12 @@ final class RowValues {
 
   private RowValues() {}
 
+  /** The drop counts run to the end of the value, each as a reason and a number. */
   static byte[] of(Head head) {
-    return writer(9 * Long.BYTES + 1)
+    ByteBuffer dropped = ByteBuffer.allocate(head.dropped().size() * (1 + Long.BYTES));
+    new TreeMap<>(head.dropped())
+        .forEach((reason, count) -> dropped.put(code(reason)).putLong(count));
+    return writer(9 * Long.BYTES + 1 + dropped.capacity())
         .putLong(head.next())
         .putLong(head.leaseId())
         .putLong(head.waiting())
@@ -28,6 +34,7 @@ final class RowValues {
         .putLong(head.deadTotal())
         .putLong(head.lostTotal())
         .put(code(head.clearing()))
+        .put(dropped.flip())
         .array();
   }
 
@@ -43,7 +50,16 @@ final class RowValues {
         in.getLong(),
         in.getLong(),
         in.getLong(),
-        Head.Clearing.values()[in.get()]);
+        Head.Clearing.values()[in.get()],
+        dropped(in));
+  }
+
+  private static Map<DropReason, Long> dropped(ByteBuffer in) {
+    Map<DropReason, Long> counts = new TreeMap<>();
+    while (in.hasRemaining()) {
+      counts.put(DropReason.values()[in.get()], in.getLong());
+    }
+    return Map.copyOf(counts);
   }
 
   static byte[] of(Run run) {

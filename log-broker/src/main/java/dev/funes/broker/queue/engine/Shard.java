@@ -139,7 +139,8 @@ final class Shard {
     if (parts().stream().noneMatch(part -> part.rewind().isClearing())) {
       var _ = runCalls(step, Call.Phase.SLICED);
     }
-    inTurn.forEach(part -> part.dead().expire(step));
+    inTurn.forEach(
+        part -> part.countDropped(DropReason.DEAD_LETTER_EXPIRED, part.dead().expire(step)));
     var _ = runCalls(step, Call.Phase.READ);
 
     holders.flush(step);

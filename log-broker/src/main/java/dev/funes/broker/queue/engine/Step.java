@@ -35,7 +35,8 @@ final class Step {
       long elapsedMillis,
       Stopwatch stopwatch,
       long windowRoom,
-      long deliveryRoom) {}
+      long deliveryRoom,
+      int featureLevel) {}
 
   private final Inputs inputs;
   private final RecordRules rules;
@@ -63,6 +64,10 @@ final class Step {
 
   long elapsedMillis() {
     return inputs.elapsedMillis();
+  }
+
+  boolean hasFeature(int level) {
+    return inputs.featureLevel() >= level;
   }
 
   RecordRules rules() {

@@ -18,7 +18,7 @@ final class ChunkTest {
         LongStream.of(11, 12, 15)
             .mapToObj(offset -> new LogRecord(offset, 0, null, null, List.of()))
             .toList();
-    Chunk chunk = new Chunk(10, 18, records, 0);
+    Chunk chunk = new Chunk(10, 18, records, List.of(), 0);
     assertThat(LongStream.range(10, 18).map(offset -> chunk.find(offset).offset()))
         .containsExactly(11L, 11L, 12L, 15L, 15L, 15L, 18L, 18L);
     assertThat(chunk.find(16).record()).isNull();

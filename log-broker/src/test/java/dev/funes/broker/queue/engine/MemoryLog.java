@@ -64,6 +64,11 @@ final class MemoryLog implements PartLog {
   }
 
   @Override
+  public boolean hasTransactions() {
+    return false;
+  }
+
+  @Override
   public long count(long from, long to) {
     return records.subMap(from, to).size();
   }
@@ -78,12 +83,14 @@ final class MemoryLog implements PartLog {
     assertThat(offset).isLessThan(end);
     reads++;
     if (offset < start) {
-      return new Found(start, null);
+      return new Found(start, null, 0);
     }
     Map.Entry<Long, LogRecord> found = records.ceilingEntry(offset);
     if (found != null && found.getKey() == corruptOffset) {
       throw new UnreadableException("corrupt at " + corruptOffset);
     }
-    return found == null ? new Found(end, null) : new Found(found.getKey(), found.getValue());
+    return found == null
+        ? new Found(end, null, end - offset)
+        : new Found(found.getKey(), found.getValue(), found.getKey() - offset);
   }
 }

@@ -44,7 +44,15 @@ record ModelRules(TestShard test, List<ModelRecord> records) {
     for (Part part : test.shard.parts()) {
       Part copy = loaded.part(part.partition());
       assertThat(List.copyOf(copy.window().from(0))).isEqualTo(List.copyOf(part.window().from(0)));
-      assertThat(copy.figures().head().withNext(0)).isEqualTo(part.figures().head().withNext(0));
+      Head live = part.figures().head();
+      Head stored = copy.figures().head();
+      // The next offset is stored lazily, together with the counts of the records that it has
+      // passed.
+      assertThat(
+              stored.next() == live.next()
+                  ? stored
+                  : stored.withProgress(live.next(), live.dropped()))
+          .isEqualTo(live);
       assertThat(copy.figures().heldOffset()).isEqualTo(part.figures().heldOffset());
       List<Long> offsets = new ArrayList<>();
       part.window()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.proto.v1.DeadLetterReason;
 import java.util.HexFormat;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Pins the bytes of the rows, which every later release must be able to read. */
@@ -24,7 +25,7 @@ final class RowFormatTest {
 
   @Test
   void valuesHaveTheirStoredBytesAndAreReadBack() {
-    Head head = new Head(1, 2, 3, 4, 5, 6, 7, 8, 9, Head.Clearing.FROM_NEXT);
+    Head head = new Head(1, 2, 3, 4, 5, 6, 7, 8, 9, Head.Clearing.FROM_NEXT, Map.of());
     assertBytes(
         RowValues.of(head),
         "01 0000000000000001 0000000000000002 0000000000000003 0000000000000004 0000000000000005"
@@ -77,5 +78,32 @@ final class RowFormatTest {
 
   private static void assertBytes(byte[] actual, String hex) {
     assertThat(HEX.formatHex(actual)).isEqualTo(hex.replace(" ", ""));
+  }
+
+  @Test
+  void dropCountsFollowTheHead() {
+    Head head =
+        Head.startingAt(0).withProgress(1, Map.of(DropReason.PURGED, 2L, DropReason.FILTERED, 3L));
+
+    assertThat(HexFormat.of().formatHex(RowValues.of(head)))
+        .endsWith("000000000000000003060000000000000002");
+    assertThat(RowValues.head(RowValues.of(head))).isEqualTo(head);
+    assertThat(DropReason.values())
+        .extracting(DropReason::label)
+        .startsWith(
+            "filtered",
+            "filter-error",
+            "rejected",
+            "delivery-limit",
+            "expired",
+            "length-limit",
+            "purged",
+            "skipped",
+            "removed",
+            "compacted",
+            "dead-letter-expired",
+            "dead-letter-discarded",
+            "dead-letter-unroutable",
+            "dead-letter-cycle");
   }
 }

@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
@@ -41,6 +42,7 @@ final class TestShard implements StoredRows {
   long now = 1_000_000;
   LongSupplier nanos = () -> 0;
   long windowRoom = Long.MAX_VALUE / 2;
+  int featureLevel = FeatureLevel.DROP_COUNTS;
   int writes;
   long stepBytesMax;
   Step last;
@@ -93,7 +95,9 @@ final class TestShard implements StoredRows {
   /** Runs a step, but does not apply it. */
   RowDraft.Changes propose() {
     Shard.Result result =
-        shard.step(new Step.Inputs(now, now, new Stopwatch(nanos, 0), windowRoom, Long.MAX_VALUE));
+        shard.step(
+            new Step.Inputs(
+                now, now, new Stopwatch(nanos, 0), windowRoom, Long.MAX_VALUE, featureLevel));
     last = result.step();
     return result.changes();
   }

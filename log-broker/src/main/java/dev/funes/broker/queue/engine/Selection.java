@@ -1,0 +1,46 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.filter.Filter;
+import dev.funes.filter.FilterCostException;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+
+/**
+ * Applies a queue's filter to an unread record. Only the thread that runs the shard may call it.
+ */
+final class Selection {
+  private Selection() {}
+
+  /** Returns false after it has counted the record as dropped, or made it a dead letter. */
+  static boolean admits(Step step, Part part, LogRecord record) {
+    try {
+      switch (step.rules().evaluate(part.partition(), record)) {
+        case MATCH -> {
+          return true;
+        }
+        case NO_MATCH -> part.countDropped(DropReason.FILTERED, 1);
+        case ERROR -> part.countDropped(DropReason.FILTER_ERROR, 1);
+      }
+    } catch (FilterCostException e) {
+      reject(step, part, record, String.valueOf(e.getMessage()));
+    }
+    return false;
+  }
+
+  /** Predicts {@link #admits}, and changes nothing. */
+  static boolean wouldAdmit(Step step, Part part, LogRecord record) {
+    try {
+      return step.rules().evaluate(part.partition(), record) == Filter.Result.MATCH;
+    } catch (FilterCostException e) {
+      return false;
+    }
+  }
+
+  private static void reject(Step step, Part part, LogRecord record, String why) {
+    part.bury(
+        step,
+        Run.ready(record.offset(), 0, step.rules().key(record), false),
+        DeadLetterReason.DEAD_LETTER_REASON_REJECTED,
+        why);
+  }
+}

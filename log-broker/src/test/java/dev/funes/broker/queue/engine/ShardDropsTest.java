@@ -1,0 +1,146 @@
+package dev.funes.broker.queue.engine;
+
+import static dev.funes.broker.queue.engine.DropReason.COMPACTED;
+import static dev.funes.broker.queue.engine.DropReason.DEAD_LETTER_CYCLE;
+import static dev.funes.broker.queue.engine.DropReason.DEAD_LETTER_DISCARDED;
+import static dev.funes.broker.queue.engine.DropReason.DEAD_LETTER_EXPIRED;
+import static dev.funes.broker.queue.engine.DropReason.DEAD_LETTER_UNROUTABLE;
+import static dev.funes.broker.queue.engine.DropReason.DELIVERY_LIMIT;
+import static dev.funes.broker.queue.engine.DropReason.EXPIRED;
+import static dev.funes.broker.queue.engine.DropReason.FILTERED;
+import static dev.funes.broker.queue.engine.DropReason.FILTER_ERROR;
+import static dev.funes.broker.queue.engine.DropReason.LENGTH_LIMIT;
+import static dev.funes.broker.queue.engine.DropReason.PURGED;
+import static dev.funes.broker.queue.engine.DropReason.REJECTED;
+import static dev.funes.broker.queue.engine.DropReason.REMOVED;
+import static dev.funes.broker.queue.engine.DropReason.SKIPPED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.QueuePosition;
+import dev.funes.proto.v1.RedrivePartsRequest;
+import dev.funes.proto.v1.Settlement.Action;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class ShardDropsTest {
+  private TestShard test = new TestShard(1, settings -> settings);
+
+  @Test
+  void aFilterCountsEachRecordOnceAcrossLeaders() {
+    test = new TestShard(1, settings -> settings.setFilter("headers['kind'] == 'a'"));
+    test.append(1, null, "kind", "b");
+    test.run();
+    test.append(2, null, "kind", "b");
+    test.append(2, null);
+    test.run();
+    test.reload();
+
+    assertDropped(Map.of(FILTERED, 3L, FILTER_ERROR, 2L));
+  }
+
+  @Test
+  void discardedDeadLettersAreCountedByTheirReason() {
+    test =
+        new TestShard(
+            1,
+            settings ->
+                settings
+                    .setDeliveriesMax(1)
+                    .setLengthMax(6)
+                    .setTtlMillis(100)
+                    .setDeadLetters(
+                        DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.DISCARD)));
+    test.append(10, null);
+    test.run();
+    test.settle(test.lease("", 1), Action.REJECT, 0);
+    test.settle(test.lease("", 2), Action.NACK, 0);
+
+    assertDropped(Map.of(LENGTH_LIMIT, 4L, REJECTED, 1L, DELIVERY_LIMIT, 2L, EXPIRED, 3L));
+  }
+
+  @Test
+  void aKeptDeadLetterIsDroppedWhenItIsDiscardedOrTooOld() {
+    test.append(7, null);
+    test.settle(test.lease("", 7), Action.REJECT, 0);
+    assertDropped(Map.of());
+
+    for (int reason = 0; reason < 5; reason++) {
+      test.call(
+          new RedriveCall(
+              RedrivePartsRequest.newBuilder()
+                  .addPositions(QueuePosition.newBuilder().setOffset(reason))
+                  .setDiscard(true)
+                  .setDiscardReasonValue(reason)
+                  .build()));
+    }
+    test.pass(DeadRows.KEEP_MILLIS);
+
+    assertDropped(
+        Map.of(
+            DEAD_LETTER_DISCARDED,
+            1L,
+            DEAD_LETTER_UNROUTABLE,
+            1L,
+            DEAD_LETTER_CYCLE,
+            1L,
+            REMOVED,
+            1L,
+            DEAD_LETTER_EXPIRED,
+            2L));
+  }
+
+  @Test
+  void aSkipAndAPurgeCountLeasedDelayedAndUnreadRecords() {
+    test.append(12, null);
+    test.lease("", 1);
+    test.settle(test.lease("", 1), Action.NACK, 60_000);
+    test.call(TestShard.rewindCall(0, 5, true));
+    test.lease("", 1);
+    test.settle(test.lease("", 1), Action.NACK, 60_000);
+    test.log().compact(10);
+    test.call(new PurgeCall(true));
+
+    assertDropped(Map.of(SKIPPED, 5L, PURGED, 6L, COMPACTED, 1L));
+  }
+
+  @Test
+  void aRewindDropsNothing() {
+    test.append(3, null);
+    test.lease("", 1);
+    test.settle(test.lease("", 1), Action.NACK, 60_000);
+    test.call(TestShard.rewindCall(0, 0, true));
+
+    assertDropped(Map.of());
+  }
+
+  @Test
+  void trimmedAndCompactedRecordsAreCountedWhetherOrNotTheyWereRead() {
+    test.append(10, null);
+    test.settle(test.lease("", 3), Action.RETURN, 0);
+    test.log().trim(1);
+    test.log().compact(2);
+    test.log().compact(4);
+    test.settle(test.lease("", 3), Action.ACK, 0);
+    test.log().trim(8);
+
+    assertDropped(Map.of(REMOVED, 3L, COMPACTED, 2L));
+  }
+
+  @Test
+  void countsAreNotStoredBelowTheirFeatureLevel() {
+    test.featureLevel = FeatureLevel.DROP_COUNTS - 1;
+    test.append(2, null);
+    test.call(new PurgeCall(false));
+
+    assertThat(test.figures().head().dropped()).isEqualTo(Map.of(PURGED, 2L));
+    assertDropped(Map.of());
+  }
+
+  /** Checks what the next leader would report. */
+  private void assertDropped(Map<DropReason, Long> expected) {
+    test.pass(1_000);
+    assertThat(test.load().figures().getFirst().head().dropped()).isEqualTo(expected);
+  }
+}
