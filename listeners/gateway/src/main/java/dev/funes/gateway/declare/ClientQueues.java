@@ -95,7 +95,7 @@ public final class ClientQueues {
                           if (ifUnused && status.consumers() > 0) {
                             throw new GatewayException(Kind.IN_USE, caller.queue(name) + " in use");
                           }
-                          if (ifEmpty && status.ready() > 0) {
+                          if (ifEmpty && status.ready() + status.pending() > 0) {
                             throw new GatewayException(
                                 Kind.NOT_EMPTY, caller.queue(name) + " not empty");
                           }

@@ -189,7 +189,12 @@ final class StoredQueue implements QueueHandle {
           GatewayException.Kind.UNAVAILABLE,
           "a partition of " + caller.queue(name()) + " did not respond");
     }
-    return new QueueStatus(name(), summary.getFigures().getReady(), summary.getConsumerCount());
+    var figures = summary.getFigures();
+    return new QueueStatus(
+        name(),
+        figures.getReady(),
+        summary.getConsumerCount(),
+        figures.getDelayed() + figures.getBehindTransaction());
   }
 
   private QueueStatus certainStatus(QueueSummary summary) {
