@@ -26,7 +26,9 @@ public final class Filter {
     MATCH,
     NO_MATCH,
     /** The record lacks a field, has one of another type, or is not JSON. */
-    ERROR
+    ERROR,
+    /** The value has a schema but cannot be decoded, so the record might have matched. */
+    UNDECODABLE
   }
 
   private final String expression;
@@ -148,7 +150,7 @@ public final class Filter {
     if (budget.isUsedUp()) {
       throw tooMuch(topic, partition, record, (Budget.COST_MAX >> 20) + " MiB of data processed");
     }
-    return result;
+    return result == Result.ERROR && variables.isUndecodable() ? Result.UNDECODABLE : result;
   }
 
   private static FilterCostException tooMuch(

@@ -75,6 +75,12 @@ final class RecordVariables implements CelVariableResolver {
     };
   }
 
+  /** True if the expression has asked for a value with a schema that could not be decoded. */
+  boolean isUndecodable() {
+    byte[] bytes = record.value();
+    return parsed && json == null && bytes != null && decoder.hasSchema(topic, bytes);
+  }
+
   /** The result is only ever compared with null, so the bytes themselves are not needed. */
   private static Object presence(byte @Nullable [] bytes) {
     return bytes == null ? NullValue.NULL_VALUE : true;

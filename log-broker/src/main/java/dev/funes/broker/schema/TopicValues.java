@@ -124,6 +124,13 @@ public final class TopicValues implements SchemaCheck, ValueDecoder {
     }
   }
 
+  @Override
+  public boolean hasSchema(String name, byte[] value) {
+    Topic topic = replica.view().topic(name);
+    return (topic != null && topic.schemaSubject() != null)
+        || ValueDecoder.super.hasSchema(name, value);
+  }
+
   ParsedSchemas schemas() {
     return schemas;
   }

@@ -20,6 +20,12 @@ final class Selection {
         }
         case NO_MATCH -> part.countDropped(DropReason.FILTERED, 1);
         case ERROR -> part.countDropped(DropReason.FILTER_ERROR, 1);
+        case UNDECODABLE ->
+            reject(
+                step,
+                part,
+                record,
+                "the filter cannot decode the value with the current schema of the topic");
       }
     } catch (FilterCostException e) {
       reject(step, part, record, String.valueOf(e.getMessage()));

@@ -14,6 +14,7 @@ import static dev.funes.broker.queue.engine.DropReason.PURGED;
 import static dev.funes.broker.queue.engine.DropReason.REJECTED;
 import static dev.funes.broker.queue.engine.DropReason.REMOVED;
 import static dev.funes.broker.queue.engine.DropReason.SKIPPED;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.FeatureLevel;
@@ -21,6 +22,8 @@ import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.Settlement.Action;
+import dev.funes.record.LogRecord;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,22 @@ final class ShardDropsTest {
     test.reload();
 
     assertDropped(Map.of(FILTERED, 3L, FILTER_ERROR, 2L));
+  }
+
+  @Test
+  void aSchemaValueThatTheFilterCannotDecodeBecomesADeadLetter() {
+    test = new TestShard(1, settings -> settings.setFilter("key != 'other' && json.id > 5"));
+    byte[] framed = {0, 0, 0, 0, 1, 12};
+    append("a", framed);
+    append("other", framed);
+    append("a", "text".getBytes(UTF_8));
+    append("a", "{}".getBytes(UTF_8));
+    append("a", null);
+
+    assertThat(test.deadLetters())
+        .extracting(each -> each.getPosition().getOffset())
+        .containsExactly(0L);
+    assertDropped(Map.of(FILTERED, 1L, FILTER_ERROR, 3L));
   }
 
   @Test
@@ -142,5 +161,12 @@ final class ShardDropsTest {
   private void assertDropped(Map<DropReason, Long> expected) {
     test.pass(1_000);
     assertThat(test.load().figures().getFirst().head().dropped()).isEqualTo(expected);
+  }
+
+  private void append(String key, byte[] value) {
+    long offset = test.log().end++;
+    test.log()
+        .records
+        .put(offset, new LogRecord(offset, test.now, key.getBytes(UTF_8), value, List.of()));
   }
 }
