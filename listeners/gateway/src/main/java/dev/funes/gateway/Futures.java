@@ -9,6 +9,7 @@ import dev.funes.broker.Retry;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Operations on futures that the parts of the gateway share. */
@@ -32,6 +33,12 @@ public final class Futures {
   /** Repeats an operation that may safely take effect twice, while it fails with UNAVAILABLE. */
   public static <T> CompletableFuture<T> retryIdempotent(Supplier<CompletableFuture<T>> operation) {
     return RETRY_CONFLICTS.idempotent(operation);
+  }
+
+  /** Like {@link #retryIdempotent(Supplier)}, but repeats nothing once the condition holds. */
+  public static <T> CompletableFuture<T> retryIdempotent(
+      Supplier<CompletableFuture<T>> operation, BooleanSupplier until) {
+    return RETRY_CONFLICTS.until(until).idempotent(operation);
   }
 
   /** Repeats an operation of the broker only while it is rejected without effect. */

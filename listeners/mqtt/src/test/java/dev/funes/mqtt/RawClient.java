@@ -279,6 +279,11 @@ final class RawClient implements AutoCloseable {
     return this;
   }
 
+  RawClient endOutput() {
+    io(socket::shutdownOutput);
+    return this;
+  }
+
   @Override
   public void close() {
     io(socket::close);

@@ -187,6 +187,7 @@ final class LocalClient implements GatewayClient {
       closing = true;
       operations = Futures.all(pending.values());
     }
+    sessions.abandon();
     CompletableFuture<Void> published = publisher.drain();
     var _ =
         operations

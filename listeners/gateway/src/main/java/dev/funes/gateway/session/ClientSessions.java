@@ -9,15 +9,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** The open sessions of one client. Thread-safe. */
 public final class ClientSessions {
-  private final BiFunction<SessionSpec, TopicSink, CompletableFuture<LiveSession>> opener;
+  interface Opener {
+    CompletableFuture<LiveSession> open(
+        SessionSpec spec, TopicSink sink, BooleanSupplier abandoned);
+  }
+
+  private final Opener opener;
   private final Set<LiveSession> sessions = ConcurrentHashMap.newKeySet(1);
   private final AtomicInteger count = new AtomicInteger();
+  private volatile boolean abandoned;
 
-  ClientSessions(BiFunction<SessionSpec, TopicSink, CompletableFuture<LiveSession>> opener) {
+  ClientSessions(Opener opener) {
     this.opener = opener;
   }
 
@@ -28,7 +34,7 @@ public final class ClientSessions {
                   "the topic sessions of a connection",
                   count.incrementAndGet(),
                   SessionSpec.SUBSCRIPTIONS_MAX);
-              return opener.apply(spec, sink);
+              return opener.open(spec, sink, () -> abandoned);
             })
         .whenComplete(
             (session, failure) -> {
@@ -47,6 +53,11 @@ public final class ClientSessions {
                           });
             })
         .thenApply(session -> session);
+  }
+
+  /** Makes the sessions that are being opened fail, unless they have already been claimed. */
+  public void abandon() {
+    abandoned = true;
   }
 
   /** Closes the sessions as if the connection were lost. Call it when none is being opened. */

@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /** The topic sessions of one node, and their background work. Thread-safe. */
 public final class Sessions implements AutoCloseable {
@@ -105,7 +106,8 @@ public final class Sessions implements AutoCloseable {
 
   /** Returns the sessions of one client. */
   public ClientSessions of(Caller caller, ClientPublisher publisher) {
-    return new ClientSessions((spec, sink) -> open(caller, publisher, spec, sink));
+    return new ClientSessions(
+        (spec, sink, abandoned) -> open(caller, publisher, spec, sink, abandoned));
   }
 
   @Override
@@ -124,7 +126,11 @@ public final class Sessions implements AutoCloseable {
   }
 
   private CompletableFuture<LiveSession> open(
-      Caller caller, ClientPublisher publisher, SessionSpec spec, TopicSink sink) {
+      Caller caller,
+      ClientPublisher publisher,
+      SessionSpec spec,
+      TopicSink sink,
+      BooleanSupplier abandoned) {
     GatewayLimits.requireName("the name of a session", spec.name());
     if (spec.name().isEmpty() && spec.will().isEmpty()) {
       return completedFuture(create(caller, publisher, spec, sink));
@@ -134,14 +140,14 @@ public final class Sessions implements AutoCloseable {
           GatewayException.Kind.UNSUPPORTED,
           "only the virtual host '/' has named sessions and wills");
     }
-    Takeover takeover = takeover(caller, spec);
+    Takeover takeover = takeover(caller, spec, abandoned);
     return spec.will()
         .map(will -> departures.wills().authorize(caller, TopicAddress.resolve(will.message())))
         .orElseGet(() -> broker.authorizer().ready(caller.context()))
         .thenCompose(_ -> claim(create(caller, publisher, spec, sink), takeover));
   }
 
-  private Takeover takeover(Caller caller, SessionSpec spec) {
+  private Takeover takeover(Caller caller, SessionSpec spec, BooleanSupplier abandoned) {
     String holder = UUID.randomUUID().toString();
     var head =
         StoredSession.newBuilder()
@@ -154,7 +160,7 @@ public final class Sessions implements AutoCloseable {
     String name = spec.name().isEmpty() ? "\0" + holder : spec.name();
     StoredWill will = spec.will().map(Wills::encode).orElse(StoredWill.getDefaultInstance());
     return new Takeover(
-        departures, broker.rows(), takeovers, name, spec.clean(), head.build(), will);
+        departures, broker.rows(), takeovers, name, spec.clean(), head.build(), will, abandoned);
   }
 
   private LiveSession create(

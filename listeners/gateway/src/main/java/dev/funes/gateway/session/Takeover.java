@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * Makes a new connection the holder of a session. It first asks the previous connection to store
  * its state and end. If that node does not respond, the changed head fences it.
  *
  * @param head the session's head for the new connection
+ * @param abandoned true once the new connection has closed. It must then displace no other
  */
 record Takeover(
     Departures node,
@@ -33,15 +35,17 @@ record Takeover(
     String name,
     boolean clean,
     StoredSession head,
-    StoredWill will) {
+    StoredWill will,
+    BooleanSupplier abandoned) {
 
   /** Returns the session if it is resumed. */
   CompletableFuture<Optional<Stored>> run() {
     return Futures.retryIdempotent(
-        () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim));
+        () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim), abandoned);
   }
 
   private CompletableFuture<Optional<Stored>> recall(Optional<Stored> found) {
+    requireWanted();
     StoredSession previous = found.map(this::requireOwn).orElse(null);
     if (previous == null
         || !previous.hasNodeId()
@@ -65,6 +69,7 @@ record Takeover(
   }
 
   private CompletableFuture<Optional<Stored>> claim(Optional<Stored> found) {
+    requireWanted();
     StoredSession stored = found.map(this::requireOwn).orElse(null);
     boolean resumes = false;
     CompletableFuture<Void> published = completedFuture(null);
@@ -106,6 +111,12 @@ record Takeover(
           "session '%s' belongs to another user".formatted(GatewayException.shown(name)));
     }
     return stored.head();
+  }
+
+  private void requireWanted() {
+    if (abandoned.getAsBoolean()) {
+      throw new GatewayException(GatewayException.Kind.UNAVAILABLE, "the connection has closed");
+    }
   }
 
   private static GatewayException contended() {

@@ -48,7 +48,7 @@ final class MqttConnection extends ProtocolConnection {
   private enum State {
     /** Waits for the CONNECT. */
     NEW,
-    /** Reads nothing until the session is open. */
+    /** Handles no packet until the session is open. */
     OPENING,
     RUNNING,
     /** Ignores all input. */
@@ -67,6 +67,7 @@ final class MqttConnection extends ProtocolConnection {
   private boolean hasReason;
   private @Nullable Principal principal;
   private @Nullable Session session;
+  private @Nullable GatewayClient opening;
 
   /** Completes on the event loop when the CONNECT has its result. Never fails. */
   private CompletableFuture<?> opened = completedFuture(null);
@@ -94,7 +95,9 @@ final class MqttConnection extends ProtocolConnection {
       input.clear();
     }
     input.compact();
-    return isReading();
+    // Only a read notices that a client has stopped waiting for its CONNACK. One that has sent more
+    // packets expects them to take effect.
+    return isReading() || (state == State.OPENING && input.isEmpty());
   }
 
   @Override
@@ -151,6 +154,10 @@ final class MqttConnection extends ProtocolConnection {
     state = State.ENDED;
     input.clear();
     codec.close();
+    if (session == null && opening != null) {
+      hasReason = true; // Leaving before the CONNACK is not an error.
+      var _ = opening.close();
+    }
     return opened.thenCompose(_ -> session == null ? completedFuture(null) : session.close());
   }
 
@@ -207,7 +214,7 @@ final class MqttConnection extends ProtocolConnection {
     opened =
         logIn(packet.payload())
             .thenComposeAsync(this::admit, this)
-            .thenCompose(gateway -> openSession(gateway, connect.session()))
+            .thenComposeAsync(gateway -> openSession(gateway, connect.session()), this)
             .handleAsync(
                 (result, failure) -> {
                   if (failure == null) {
@@ -250,6 +257,10 @@ final class MqttConnection extends ProtocolConnection {
   }
 
   private CompletableFuture<Session> openSession(GatewayClient gateway, SessionSpec spec) {
+    opening = gateway;
+    if (state != State.OPENING) {
+      var _ = gateway.close();
+    }
     Link link = new Link(gateway, output, this, server.clock(), server.meters(), this::fail);
     return Session.open(link, spec)
         .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));

@@ -42,6 +42,10 @@ public final class Input {
     return codec.decode(bytes.readRetainedSlice(length));
   }
 
+  public boolean isEmpty() {
+    return !bytes.isReadable();
+  }
+
   public int capacityBytes() {
     return bytes.capacity();
   }
