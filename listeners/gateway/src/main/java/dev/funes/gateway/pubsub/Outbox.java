@@ -28,6 +28,7 @@ final class Outbox {
   final Subscriptions subscriptions;
   final InFlight inFlight;
   final Backlog backlog;
+  private final TopicMeters meters;
 
   /** By pattern, in the order of subscription. */
   private final LinkedHashMap<String, RetainedScan> scans = new LinkedHashMap<>(2);
@@ -40,7 +41,8 @@ final class Outbox {
   private final Set<Integer> releases = new LinkedHashSet<>(2);
   private int batchBytes;
 
-  Outbox(Subscriptions subscriptions, InFlight inFlight, Backlog backlog) {
+  Outbox(Subscriptions subscriptions, InFlight inFlight, Backlog backlog, TopicMeters meters) {
+    this.meters = meters;
     this.subscriptions = subscriptions;
     this.inFlight = inFlight;
     this.backlog = backlog;
@@ -168,6 +170,7 @@ final class Outbox {
    * would discard the next message with that id unless it is released.
    */
   private void abandon(int id) {
+    meters.removed.increment();
     if (!received(id)) {
       inFlight.remove(id);
     }
@@ -226,6 +229,8 @@ final class Outbox {
           false,
           match,
           record);
+    } else if (match != null) {
+      meters.expired.increment();
     }
   }
 

@@ -67,7 +67,8 @@ public final class Subscriber {
         new Outbox(
             new Subscriptions(spec.dialect(), self, node.patternWords),
             new InFlight(spec.inFlightMax()),
-            new Backlog(node.bufferedBytes));
+            new Backlog(node.bufferedBytes),
+            node.meters);
   }
 
   /** Continues a stored session. */

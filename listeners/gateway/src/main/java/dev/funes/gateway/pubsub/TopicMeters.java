@@ -12,6 +12,8 @@ final class TopicMeters {
   final Counter rereads;
   final Counter skipped;
   final Counter retainedDropped;
+  final Counter expired;
+  final Counter removed;
 
   TopicMeters(MeterRegistry registry, AtomicLong bufferedBytes) {
     Gauge.builder("pubsub.subscriptions", subscriptions::get)
@@ -33,6 +35,16 @@ final class TopicMeters {
             registry,
             "pubsub.retained.dropped",
             "Messages that were not retained because the table was full");
+    expired = dropped(registry, "expired");
+    removed = dropped(registry, "removed");
+  }
+
+  private static Counter dropped(MeterRegistry registry, String reason) {
+    return Counter.builder("pubsub.dropped")
+        .description(
+            "Messages that matched a subscription and were dropped, once for each subscriber")
+        .tag("reason", reason)
+        .register(registry);
   }
 
   private static Counter counter(MeterRegistry registry, String name, String description) {

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
+import dev.funes.gateway.tap.TapMeters.Drop;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Receipt;
@@ -120,6 +121,9 @@ final class LiveTap {
           case EXTEND -> true;
           case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
         };
+    if (settled && settlement.getAction() == Settlement.Action.REJECT) {
+      node.meters().countDropped(Drop.REJECTED, 1);
+    }
     return settled ? Result.SETTLED : Result.LEASE_LOST;
   }
 
@@ -133,6 +137,7 @@ final class LiveTap {
     requireOpen();
     expire();
     long count = messages.purge();
+    node.meters().countDropped(Drop.PURGED, count);
     dispatch();
     return count;
   }
@@ -156,6 +161,7 @@ final class LiveTap {
           "exclusive queue %s has ended: %s".formatted(queue.getName(), cause.message());
       BrokerError error = Errors.of(ErrorCode.UNKNOWN_QUEUE, message);
       node.meters().lost.increment();
+      node.meters().countDropped(Drop.LOST, messages.clear());
       end(error);
       onLost.accept(error);
     }
@@ -168,7 +174,7 @@ final class LiveTap {
     ended = error;
     node.taps().remove(id);
     node.rereads().cancel(this);
-    messages.clear();
+    node.meters().countDropped(Drop.DELETED, messages.clear());
     consumers.clear();
     gets.forEach(get -> get.result.completeExceptionally(new BrokerException(error)));
     gets.clear();
@@ -235,6 +241,7 @@ final class LiveTap {
     int count = messages.expire(node.clock().millis());
     if (count > 0) {
       node.meters().expired.increment(count);
+      node.meters().countDropped(Drop.EXPIRED, count);
     }
   }
 }

@@ -171,10 +171,12 @@ final class TapMessages {
     return count;
   }
 
-  void clear() {
-    purge();
+  /** Removes all messages and returns their number. */
+  long clear() {
+    long count = purge() + leased.size();
     leased.clear();
     chargeLeased(-leasedBytes);
+    return count;
   }
 
   private @Nullable Entry endLease(long offset, long leaseId) {

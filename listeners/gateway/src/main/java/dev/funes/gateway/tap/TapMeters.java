@@ -3,6 +3,10 @@ package dev.funes.gateway.tap;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The metrics of a node's taps. Thread-safe. */
@@ -11,6 +15,16 @@ final class TapMeters {
   final Counter expired;
   final Counter rereads;
   final Counter lost;
+  private final Map<Drop, Counter> dropped = new EnumMap<>(Drop.class);
+
+  /** Why a message left a tap without an acknowledgement. */
+  enum Drop {
+    EXPIRED,
+    REJECTED,
+    PURGED,
+    DELETED,
+    LOST
+  }
 
   TapMeters(MeterRegistry registry, Supplier<Number> tapCount, TapMemory memory) {
     Gauge.builder("taps.open", tapCount)
@@ -24,6 +38,18 @@ final class TapMeters {
     expired = counter(registry, "taps.expired", "Messages that expired in exclusive queues");
     rereads = counter(registry, "taps.rereads", "Inbox reads for messages that were not in memory");
     lost = counter(registry, "taps.lost", "Exclusive queues that ended with an error");
+    for (Drop reason : Drop.values()) {
+      dropped.put(
+          reason,
+          Counter.builder("taps.dropped")
+              .description("Messages that left exclusive queues without an acknowledgement")
+              .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+              .register(registry));
+    }
+  }
+
+  void countDropped(Drop reason, long messages) {
+    Objects.requireNonNull(dropped.get(reason)).increment((double) messages);
   }
 
   private static Counter counter(MeterRegistry registry, String name, String description) {

@@ -123,6 +123,8 @@ public final class Taps implements AutoCloseable {
             record = record == null ? TapRecord.of(stored) : record;
             tap.add(record);
             changed.add(tap);
+          } else {
+            node.meters().countDropped(TapMeters.Drop.DELETED, 1);
           }
         }
       }

@@ -12,6 +12,7 @@ import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
+  private final TopicMeters meters = new TopicMeters(new SimpleMeterRegistry(), new AtomicLong());
   private final AtomicLong memory = new AtomicLong();
   private final AtomicLong words = new AtomicLong();
   private final List<TopicRecord> log = new ArrayList<>();
@@ -65,6 +67,7 @@ class OutboxTest {
     append("a", TopicRecord.PUBLISHER_HEADER, "other");
 
     assertThat(drain()).extracting(TopicDelivery::offset).containsExactly(3L);
+    assertThat(meters.expired.count()).isOne();
   }
 
   @Test
@@ -80,6 +83,7 @@ class OutboxTest {
 
     assertThat(drain()).extracting(TopicDelivery::id).containsExactly(id);
     assertThat(outbox.inFlight.all()).hasSize(1);
+    assertThat(meters.removed.count()).isOne();
   }
 
   @Test
@@ -239,7 +243,10 @@ class OutboxTest {
 
   private Outbox outbox(Dialect dialect, int inFlightMax) {
     return new Outbox(
-        new Subscriptions(dialect, "self", words), new InFlight(inFlightMax), new Backlog(memory));
+        new Subscriptions(dialect, "self", words),
+        new InFlight(inFlightMax),
+        new Backlog(memory),
+        meters);
   }
 
   private static TopicSubscription retained(String pattern, int qos) {

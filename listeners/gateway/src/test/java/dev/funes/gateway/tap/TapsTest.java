@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.Errors;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.client.Admin;
@@ -61,6 +62,8 @@ class TapsTest {
   void close() {
     producer.close();
     taps.close();
+    // Their messages count as dropped, which must not happen during the next test.
+    await(() -> assertThat(memory.usedBytes()).isZero());
   }
 
   @Test
@@ -205,6 +208,39 @@ class TapsTest {
     assertThat(memory.usedBytes()).isZero();
     assertThat(taps.isOpen(tap.address().id())).isFalse();
     assertThat(losses).isEmpty();
+  }
+
+  @Test
+  void droppedMessagesAreCountedByReason() {
+    List<String> reasons = List.of("expired", "rejected", "purged", "deleted", "lost");
+    List<Long> before = reasons.stream().map(TapsTest::dropped).toList();
+    Tap tap = tap();
+    Tap cutOff = tap();
+    send("expired", List.of(expiresAt(1)), tap).join();
+    publish(numbers(3), tap);
+    get(tap).subList(0, 2).forEach(each -> settle(tap, each, Action.REJECT));
+    publish(numbers(3), tap, cutOff);
+    tap.purge().join();
+    tap.close();
+    publish(numbers(3), tap, cutOff);
+    cutOff.counts().join();
+    taps.lose(cutOff.address().id(), Errors.unavailable("cut off"));
+
+    await(
+        () ->
+            assertThat(reasons)
+                .map(reason -> dropped(reason) - before.get(reasons.indexOf(reason)))
+                .containsExactly(1L, 2L, 3L, 4L, 6L));
+  }
+
+  private static long dropped(String reason) {
+    return (long)
+        NodeContexts.of(CLUSTER, 1)
+            .broker()
+            .metrics()
+            .registry()
+            .counter("taps.dropped", "reason", reason)
+            .count();
   }
 
   private Tap tap() {
