@@ -59,6 +59,7 @@ final class Backlog {
       step.countRead(record == null ? Grant.GAP_BYTES : Grant.sizeBytes(record));
       countedTo = record == null ? found.offset() : found.offset() + 1;
       if (record != null
+          && !part.purged().tail().contains(found)
           && counts(step.rules(), record)
           && Selection.wouldAdmit(step, part, record)) {
         counted++;

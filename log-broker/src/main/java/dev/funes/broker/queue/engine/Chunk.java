@@ -21,7 +21,7 @@ record Chunk(long from, long to, List<LogRecord> records, List<Span> spans, long
   private static final int SPAN_BYTES = 48;
 
   /** The offsets of one batch. */
-  record Span(long from, long to, boolean hidden) {}
+  record Span(long from, long to, boolean hidden, long producerId) {}
 
   /**
    * Decodes the visible records from an offset on. It stops at about 1 MiB, because a small
@@ -37,7 +37,7 @@ record Chunk(long from, long to, List<LogRecord> records, List<Span> spans, long
     for (RecordBatch batch : RecordBatch.split(batches)) {
       boolean isHidden = hidden.test(batch);
       if (isHidden || batch.isTransactional()) {
-        spans.add(new Span(batch.baseOffset(), batch.nextOffset(), isHidden));
+        spans.add(new Span(batch.baseOffset(), batch.nextOffset(), isHidden, batch.producerId()));
       }
       if (!isHidden) {
         batch.forEachWhile(
@@ -88,14 +88,17 @@ record Chunk(long from, long to, List<LogRecord> records, List<Span> spans, long
     }
     LogRecord record = low == records.size() ? null : records.get(low);
     long found = record == null ? to : record.offset();
+    long producerId = PartLog.NO_PRODUCER;
     long compacted = found - offset;
     for (int i = firstSpanAfter(offset); i < spans.size() && spans.get(i).from() <= found; i++) {
       Span span = spans.get(i);
       if (span.hidden()) {
         compacted -= Math.min(found, span.to()) - Math.max(offset, span.from());
+      } else if (found < span.to()) {
+        producerId = span.producerId();
       }
     }
-    return new PartLog.Found(found, record, compacted);
+    return new PartLog.Found(found, record, compacted, producerId);
   }
 
   /** Returns the index of the first span that ends after the offset. */

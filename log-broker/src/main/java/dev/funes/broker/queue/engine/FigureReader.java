@@ -73,6 +73,9 @@ final class FigureReader {
       long stable = Math.max(from, isolated.end());
       long unread = ReplicaLog.count(isolated, from, stable);
       long behind = stable < end ? RecordCounts.stored(log, stable, end) : 0;
+      // Where the purged records lie is not known. They were all behind a transaction at first.
+      unread = Math.clamp(unread + behind - part.purgedAhead(), 0, unread);
+      behind = Math.max(0, behind - part.purgedAhead());
       // A trim causes no step. The next one will count the same loss.
       long trimmed = start - head.next();
       if (trimmed > 0) {

@@ -24,6 +24,7 @@ final class Part {
   private final Window window;
   private final WaitingRows waiting;
   private final DeadRows dead;
+  private final PurgedRow purged;
   private final PartFront front = new PartFront(this);
   private final PartRewind rewind;
   private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
@@ -46,6 +47,7 @@ final class Part {
     this.window = new Window(rows, partition);
     this.waiting = new WaitingRows(rows, partition, stored.waiting());
     this.dead = new DeadRows(rows, partition, stored);
+    this.purged = new PurgedRow(rows, partition);
     this.rewind = new PartRewind(this, stored.clearing());
     this.next = stored.next();
     this.leaseId = stored.leaseId();
@@ -76,6 +78,10 @@ final class Part {
     return dead;
   }
 
+  PurgedRow purged() {
+    return purged;
+  }
+
   PartFront front() {
     return front;
   }
@@ -90,6 +96,7 @@ final class Part {
 
   void moveNext(long offset) {
     next = offset;
+    purged.nextMovedTo(offset);
   }
 
   long newLeaseId() {
@@ -256,6 +263,7 @@ final class Part {
   }
 
   void storeHead(Step step) {
+    purged.store();
     Head head = head();
     if (!head.equals(stored)) {
       Head written =
@@ -279,6 +287,7 @@ final class Part {
         oldest == null ? next : oldest.from(),
         Math.min(unsettled, next),
         Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
+        purged.tail().remaining(),
         front.problem());
   }
 

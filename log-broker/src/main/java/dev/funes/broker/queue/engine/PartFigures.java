@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param oldestOffset where the oldest ready or leased record is, if there is one
  * @param startOffset the lowest offset that is not settled
  * @param heldOffset the lowest offset that the stored state needs
+ * @param purgedAhead the unread records that have been purged
  * @param problem why the log cannot be read
  */
 record PartFigures(
@@ -20,4 +21,5 @@ record PartFigures(
     long oldestOffset,
     long startOffset,
     long heldOffset,
+    long purgedAhead,
     @Nullable String problem) {}

@@ -25,6 +25,7 @@ final class PartFront {
   private @Nullable Checked head;
   private @Nullable String problem;
   private long retryMillis;
+  private boolean paused;
 
   PartFront(Part part) {
     this.part = part;
@@ -33,6 +34,11 @@ final class PartFront {
 
   @Nullable String problem() {
     return problem;
+  }
+
+  /** A paused part reads and leases nothing. */
+  void pause(boolean pause) {
+    paused = pause;
   }
 
   /** Forgets what was read, because the settings or the next offset have changed. */
@@ -87,6 +93,10 @@ final class PartFront {
 
   /** Runs work that reads the log. The part waits for a batch that it cannot read. */
   private boolean guarded(Step step, BooleanSupplier work) {
+    if (paused) {
+      step.postpone(0); // The part is not empty, so lease calls wait.
+      return false;
+    }
     if (part.rewind().isClearing()) {
       return false;
     }
@@ -263,7 +273,7 @@ final class PartFront {
     if (record == null) {
       return true;
     }
-    if (!Selection.admits(step, part, record)) {
+    if (part.purged().passes(found) || !Selection.admits(step, part, record)) {
       part.moveNext(record.offset() + 1);
       return true;
     }

@@ -44,13 +44,19 @@ final class PartRewind {
     long start = part.log().start();
     long target = Math.clamp(offset, start, Math.max(start, part.log().end()));
     step.storeHeads(); // The response reports the next offset.
+    long purged =
+        part.purged()
+            .replace(
+                skip || offset <= part.next()
+                    ? PurgedTail.NONE
+                    : part.purged().tail().before(offset));
+    part.front().reset();
     if (skip || (target < part.next() && offset < part.next())) {
       clearing = skip ? Head.Clearing.ALL_UNSETTLED : Head.Clearing.FROM_NEXT;
       waitingFrom = 0;
       deadFrom = 0;
-      part.countDropped(DropReason.SKIPPED, part.skipTo(target));
+      part.countDropped(DropReason.SKIPPED, part.skipTo(target) - purged);
       part.moveNext(target);
-      part.front().reset();
       step.wakeIn(0);
     }
   }

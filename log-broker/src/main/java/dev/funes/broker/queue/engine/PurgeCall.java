@@ -1,14 +1,24 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Errors;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Drops the ready and delayed records that exist when it starts, and optionally the leased ones.
+ * The records of an open transaction do not exist yet, so they stay.
  */
 final class PurgeCall extends Call<PurgeQueueResponse> {
+  /** Limits the size of the rows of one step. */
+  static final int OPEN_TRANSACTIONS_MAX = 4_096;
+
+  private final Map<Part, TailScan> scans = new LinkedHashMap<>();
+
   /** For each partition, the offset below which records are dropped. */
   private final Map<Integer, Long> ends = new HashMap<>();
 
@@ -23,7 +33,24 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
   @Override
   boolean run(Shard shard, Step step) {
     if (ends.isEmpty()) {
-      shard.parts().forEach(part -> skipUnread(step, part));
+      try {
+        if (!scanTails(shard, step)) {
+          return false;
+        }
+      } catch (PartLog.UnreadableException e) {
+        return giveUp(step, Errors.unavailable(String.valueOf(e.getMessage())));
+      }
+      if (scans.values().stream().mapToInt(scan -> scan.result().open().size()).sum()
+          > OPEN_TRANSACTIONS_MAX) {
+        String message =
+            "a queue cannot be purged while its topic has more than %d open transactions in one Raft group"
+                .formatted(OPEN_TRANSACTIONS_MAX);
+        return giveUp(
+            step,
+            Errors.overLimit(ErrorCode.LIMIT_EXCEEDED, "queue", message, OPEN_TRANSACTIONS_MAX));
+      }
+      scans.forEach((part, scan) -> skipUnread(step, part, scan));
+      resume(step);
     }
     for (Part part : shard.parts()) {
       if (!dropRows(step, part, ends.getOrDefault(part.partition(), 0L))) {
@@ -34,12 +61,33 @@ final class PurgeCall extends Call<PurgeQueueResponse> {
     return true;
   }
 
-  private void skipUnread(Step step, Part part) {
-    long end = part.log().end();
-    if (part.next() < end) {
-      count(part, part.skipTo(end));
-      step.wakeIn(0);
+  /** Pauses the parts, so that they deliver no record that a scan has counted. */
+  private boolean scanTails(Shard shard, Step step) {
+    if (scans.isEmpty()) {
+      for (Part part : shard.parts()) {
+        scans.put(part, new TailScan(step, part));
+        part.front().pause(true);
+      }
     }
+    return scans.values().stream().allMatch(scan -> scan.proceed(step));
+  }
+
+  private void resume(Step step) {
+    scans.keySet().forEach(part -> part.front().pause(false));
+    step.wakeIn(0);
+  }
+
+  private boolean giveUp(Step step, BrokerError error) {
+    resume(step);
+    fail(error, false);
+    return true;
+  }
+
+  private void skipUnread(Step step, Part part, TailScan scan) {
+    PurgedTail tail = scan.result();
+    long purgedEarlier = part.purged().replace(tail);
+    count(part, Math.max(0, part.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
+    part.front().reset();
     step.storeHeads();
     ends.put(part.partition(), part.next());
   }

@@ -12,6 +12,7 @@ import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.DownloadWatch;
@@ -21,6 +22,8 @@ import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +89,29 @@ final class ReplicaLog implements PartLog {
   }
 
   @Override
+  public long uncommittedEnd() {
+    return isolated == null ? 0 : isolated.log().endOffset();
+  }
+
+  @Override
+  public List<Batch> batches(long from, long to) {
+    if (isolated == null) {
+      throw unreadable("it is missing");
+    }
+    IsolatedLog log =
+        IsolatedLog.of(replica, group, id, isolated.log(), Isolation.READ_UNCOMMITTED);
+    return fetch(
+        log,
+        from,
+        to,
+        SEQUENTIAL_READ_BYTES,
+        read -> RecordBatch.split(read.bytes()).stream().map(Batch::of).toList(),
+        _ -> {
+          throw unreadable("it was trimmed during the read");
+        });
+  }
+
+  @Override
   public long generation() {
     return isolated == null ? 0 : isolated.log().lastGeneration();
   }
@@ -143,17 +169,32 @@ final class ReplicaLog implements PartLog {
   }
 
   private Chunk load(IsolatedLog log, long offset, int bytesMax) {
-    try {
-      return switch (log.fetch(offset, Long.MAX_VALUE, bytesMax)) {
-        case PartitionLog.Fetch.Batches read -> {
+    return fetch(
+        log,
+        offset,
+        Long.MAX_VALUE,
+        bytesMax,
+        read -> {
           HiddenBatches hidden = log.hidden(read, offset);
           if (hidden == null) {
             throw unreadable("it changed during the read");
           }
-          yield Chunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
-        }
-        case PartitionLog.Fetch.BelowStart(long start) ->
-            new Chunk(offset, start, List.of(), List.of(), 0);
+          return Chunk.decode(read.bytes(), hidden::contains, offset, read.nextOffset());
+        },
+        start -> new Chunk(offset, start, List.of(), List.of(), 0));
+  }
+
+  private <T> T fetch(
+      IsolatedLog log,
+      long offset,
+      long until,
+      int bytesMax,
+      Function<PartitionLog.Fetch.Batches, T> decode,
+      LongFunction<T> belowStart) {
+    try {
+      return switch (log.fetch(offset, until, bytesMax)) {
+        case PartitionLog.Fetch.Batches read -> decode.apply(read);
+        case PartitionLog.Fetch.BelowStart(long start) -> belowStart.apply(start);
         case PartitionLog.Fetch.Corrupt(Corruption corruption) -> {
           replica.scrubber().suspect(id, log.log(), corruption.offset());
           throw new UnreadableException(Errors.corrupt(corruption).message());

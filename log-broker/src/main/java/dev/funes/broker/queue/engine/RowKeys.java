@@ -23,6 +23,9 @@ final class RowKeys {
   /** By offset. */
   static final byte DEAD = 'd';
 
+  /** At most one row for the part. */
+  static final byte PURGED = 'p';
+
   private static final byte SOLE_CONSUMER = 'c';
   private static final int PREFIX_BYTES = 5;
 

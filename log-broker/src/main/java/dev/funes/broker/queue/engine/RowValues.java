@@ -62,6 +62,28 @@ final class RowValues {
     return Map.copyOf(counts);
   }
 
+  static byte[] of(PurgedTail tail) {
+    ByteBuffer open = ByteBuffer.allocate(tail.open().size() * 2 * Long.BYTES);
+    new TreeMap<>(tail.open())
+        .forEach((producerId, first) -> open.putLong(producerId).putLong(first));
+    return writer(2 * Long.BYTES + open.capacity())
+        .putLong(tail.to())
+        .putLong(tail.remaining())
+        .put(open.flip())
+        .array();
+  }
+
+  static PurgedTail purgedTail(byte[] value) {
+    ByteBuffer in = reader(value);
+    long to = in.getLong();
+    long remaining = in.getLong();
+    Map<Long, Long> open = new TreeMap<>();
+    while (in.hasRemaining()) {
+      open.put(in.getLong(), in.getLong());
+    }
+    return new PurgedTail(to, remaining, Map.copyOf(open));
+  }
+
   static byte[] of(Run run) {
     byte[] holder = run.holder().getBytes(UTF_8);
     return writer(2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)

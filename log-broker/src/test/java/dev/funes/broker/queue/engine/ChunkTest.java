@@ -40,4 +40,22 @@ final class ChunkTest {
     }
     assertThat(ends).containsExactly(11L, 22L, 30L);
   }
+
+  @Test
+  void offsetsOfMarkersAndAbortedRecordsDoNotCountAsCompacted() {
+    LogRecord record = new LogRecord(8, 0, null, null, List.of());
+    Chunk chunk =
+        new Chunk(
+            0,
+            12,
+            List.of(record),
+            List.of(
+                new Chunk.Span(0, 3, true, 4),
+                new Chunk.Span(7, 9, false, 5),
+                new Chunk.Span(9, 10, true, 5)),
+            0);
+
+    assertThat(chunk.find(1)).isEqualTo(new PartLog.Found(8, record, 5, 5));
+    assertThat(chunk.find(9)).isEqualTo(new PartLog.Found(12, null, 2));
+  }
 }

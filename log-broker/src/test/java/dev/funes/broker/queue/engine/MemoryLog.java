@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A partition in memory. */
 final class MemoryLog implements PartLog {
@@ -17,6 +19,11 @@ final class MemoryLog implements PartLog {
   long start;
   long end;
   long generation;
+
+  /** The offsets of the records of transactions, each with a producer of its own. */
+  final NavigableSet<Long> transactional = new TreeSet<>();
+
+  boolean committed;
   long corruptOffset = -1;
   long reads;
   boolean follows;
@@ -55,7 +62,26 @@ final class MemoryLog implements PartLog {
   @Override
   public long end() {
     onEnd.run();
+    return committed || transactional.isEmpty() ? end : transactional.first();
+  }
+
+  @Override
+  public long uncommittedEnd() {
     return end;
+  }
+
+  @Override
+  public List<Batch> batches(long from, long to) {
+    if (from == corruptOffset) {
+      throw new UnreadableException("corrupt at " + corruptOffset);
+    }
+    return List.of(
+        new Batch(
+            transactional.contains(from) ? Batch.Kind.TRANSACTIONAL : Batch.Kind.PLAIN,
+            from + 1,
+            1,
+            1 << 20,
+            from));
   }
 
   @Override
@@ -91,6 +117,10 @@ final class MemoryLog implements PartLog {
     }
     return found == null
         ? new Found(end, null, end - offset)
-        : new Found(found.getKey(), found.getValue(), found.getKey() - offset);
+        : new Found(
+            found.getKey(),
+            found.getValue(),
+            found.getKey() - offset,
+            transactional.contains(found.getKey()) ? found.getKey() : NO_PRODUCER);
   }
 }

@@ -1,0 +1,56 @@
+package dev.funes.broker.queue.engine;
+
+/** The {@link PurgedTail} of a part, which is stored together with its head. Not thread-safe. */
+final class PurgedRow {
+  private final RowDraft rows;
+  private final int partition;
+  private PurgedTail stored;
+  private PurgedTail tail;
+
+  PurgedRow(RowDraft rows, int partition) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.PURGED));
+    this.rows = rows;
+    this.partition = partition;
+    this.stored = row == null ? PurgedTail.NONE : RowValues.purgedTail(row);
+    this.tail = stored;
+  }
+
+  PurgedTail tail() {
+    return tail;
+  }
+
+  /** Returns how many records of the previous tail had not been passed. */
+  long replace(PurgedTail replacement) {
+    long remaining = tail.remaining();
+    tail = replacement;
+    return remaining;
+  }
+
+  /** Returns true if the record was purged. The caller must then move past it. */
+  boolean passes(PartLog.Found unread) {
+    boolean purged = tail.contains(unread);
+    if (purged) {
+      tail = tail.passedOne();
+    }
+    return purged;
+  }
+
+  void nextMovedTo(long offset) {
+    if (offset >= tail.to()) {
+      tail = PurgedTail.NONE;
+    }
+  }
+
+  void store() {
+    if (tail.equals(stored)) {
+      return;
+    }
+    byte[] key = RowKeys.of(partition, RowKeys.PURGED);
+    if (tail.equals(PurgedTail.NONE)) {
+      rows.delete(key);
+    } else {
+      rows.put(key, RowValues.of(tail));
+    }
+    stored = tail;
+  }
+}
