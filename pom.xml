@@ -435,6 +435,13 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
         <version>${japicmp.version}</version>
+        <exclusions>
+          <!-- Only XML reports need it. Its manifest names missing jars, which fails a forked javac. -->
+          <exclusion>
+            <groupId>org.glassfish.jaxb</groupId>
+            <artifactId>jaxb-runtime</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
