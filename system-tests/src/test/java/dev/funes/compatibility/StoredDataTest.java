@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Data directories that released builds left behind after kill -9 open with the same content,
  * before and after the feature level is raised, and accept new writes. The scripts {@code
- * write-data} and {@code write-messaging-data} make the fixtures.
+ * write-data}, {@code write-messaging-data} and {@code write-tiered-data} make the fixtures.
  */
 @Tag("slow")
 class StoredDataTest {
@@ -80,6 +80,51 @@ class StoredDataTest {
       assertThat(funes.run("queue consume second -e")).containsExactly("waiting");
     }
     assertNothingWasQuarantined();
+  }
+
+  @Test
+  void tieredTopicsOfLevel5OpenWithIdenticalContent() throws Exception {
+    unpack("data-level-5.tar.gz");
+    try (Distribution funes = new Distribution(directory)) {
+      funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171");
+      List<Process> nodes = startNodes(funes, 1);
+      assertGroupAndRetryQueueContinue(funes, "first");
+      assertThat(funes.run("cluster upgrade --yes").getLast())
+          .startsWith("raised the feature level");
+      stop(nodes);
+
+      startNodes(funes, 1);
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+      assertGroupAndRetryQueueContinue(funes, "second");
+    }
+    assertNothingWasQuarantined();
+  }
+
+  @Test
+  void aBackupOfLevel5RestoresWithIdenticalContent() throws Exception {
+    unpack("data-level-5.tar.gz");
+    Path config = directory.resolve("cluster.yaml");
+    Files.writeString(config, Files.readString(config).replace("node-{id}", "restored-{id}"));
+    // The restored cluster must not depend on the objects of its source.
+    Files.move(directory.resolve("store/tier"), directory.resolve("source-tier"));
+    try (Distribution funes = new Distribution(directory)) {
+      funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171");
+      funes.run("restore latest --config cluster.yaml --node 1");
+
+      startNodes(funes, 1);
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+      assertGroupAndRetryQueueContinue(funes, "second");
+    }
+    assertNothingWasQuarantined();
+  }
+
+  private static void assertGroupAndRetryQueueContinue(Distribution funes, String round)
+      throws Exception {
+    assertThat(funes.run("consume trail-%s --group readers-%s -n 1".formatted(round, round)))
+        .map(Integer::parseInt)
+        .containsExactly(6);
+    funes.run("queue consume " + round + "-retry -n 1 --exec false --reject-on 1");
+    assertThat(funes.run("queue consume " + round + " -n 1")).containsExactly("waiting");
   }
 
   private void unpack(String fixture) throws Exception {
