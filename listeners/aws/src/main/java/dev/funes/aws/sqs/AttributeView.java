@@ -84,6 +84,6 @@ final class AttributeView {
     return Map.of(
         COUNTS.get(0), Long.toString(figures.getReady()),
         COUNTS.get(1), Long.toString(figures.getLeased()),
-        COUNTS.get(2), Long.toString(figures.getDelayed()));
+        COUNTS.get(2), Long.toString(figures.getDelayed() + figures.getBehindTransaction()));
   }
 }
