@@ -16,6 +16,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SessionInfo;
+import dev.funes.server.NodeBrokers;
 import dev.funes.server.testing.FunesCluster;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -189,6 +190,8 @@ class MqttSecurityTest {
     client.send(MqttMessageBuilders.disconnect().reasonCode((byte) 4).build()).rest();
 
     assertThat(watcher.publish("w", "end").bodies(1)).containsExactly("end");
+    var meters = NodeBrokers.of(cluster.node(1)).metrics().registry();
+    assertThat(meters.counter("sessions.wills.dropped").count()).isPositive();
   }
 
   @Test

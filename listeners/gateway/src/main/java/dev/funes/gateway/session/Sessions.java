@@ -76,7 +76,9 @@ public final class Sessions implements AutoCloseable {
                 .open(new Caller(broker, node.own(), RetainedMessages.VIRTUAL_HOST), 0),
             node.routes(),
             clock,
-            counter(registry, "sessions.wills", "Wills that this node has published"));
+            counter(registry, "sessions.wills", "Wills that this node has published"),
+            counter(
+                registry, "sessions.wills.dropped", "Wills that were rejected when they were due"));
     this.departures =
         new Departures(
             new SessionRows(broker.rows()),

@@ -33,8 +33,15 @@ final class Wills {
   private final Routes routes;
   private final InstantSource clock;
   private final Counter published;
+  private final Counter dropped;
 
-  Wills(ClientPublisher publisher, Routes routes, InstantSource clock, Counter published) {
+  Wills(
+      ClientPublisher publisher,
+      Routes routes,
+      InstantSource clock,
+      Counter published,
+      Counter dropped) {
+    this.dropped = dropped;
     this.publisher = publisher;
     this.routes = routes;
     this.clock = clock;
@@ -88,7 +95,10 @@ final class Wills {
             (_, failure) ->
                 failure == null
                     || switch (GatewayException.from(failure).kind()) {
-                      case ACCESS_DENIED, UNAUTHENTICATED -> false;
+                      case ACCESS_DENIED, UNAUTHENTICATED -> {
+                        dropped.increment();
+                        yield false;
+                      }
                       default -> true;
                     });
   }
@@ -114,6 +124,7 @@ final class Wills {
               } else if (cause.kind() == GatewayException.Kind.UNAVAILABLE) {
                 throw cause;
               } else {
+                dropped.increment();
                 LOG.warn(
                     "dropped the will for '{}': {}",
                     GatewayException.shown(timed.routingKey()),

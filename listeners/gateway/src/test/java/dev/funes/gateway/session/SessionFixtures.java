@@ -47,7 +47,12 @@ final class SessionFixtures {
     var dispatcher = new Dispatcher(parts, _ -> own, routes, new Definitions(broker, routes));
     Counter unused = new SimpleMeterRegistry().counter("unused");
     var wills =
-        new Wills(dispatcher.open(new Caller(broker, own, "/"), 0), routes, parts.clock(), unused);
+        new Wills(
+            dispatcher.open(new Caller(broker, own, "/"), 0),
+            routes,
+            parts.clock(),
+            unused,
+            unused);
     var departures = new Departures(new SessionRows(broker.rows()), wills, parts.clock(), unused);
     return new SessionSweeper(broker, own, node, departures, held, 0);
   }
