@@ -11,12 +11,16 @@ import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DiscardReason;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedriveRequest;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -133,13 +137,14 @@ final class DeadLetterForwarder implements Workers.Task {
                         ? target.publish(DeadMessage.of(source, letter))
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
-    var done = RedriveRequest.newBuilder().setQueue(source.queue().getName()).setDiscard(true);
+    Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
     GatewayException failure = null;
     for (int i = 0; i < letters.size(); i++) {
       QueuePosition position = letters.get(i).getPosition();
       try {
-        meters.count(await(results.get(i)));
-        done.addPositions(position);
+        DeadLetterResult result = await(results.get(i));
+        meters.count(result);
+        done.computeIfAbsent(discardReason(result), _ -> new ArrayList<>()).add(position);
       } catch (GatewayException e) {
         if (Calls.isPermanent(e)) {
           kept.add(position.getOffset());
@@ -150,13 +155,30 @@ final class DeadLetterForwarder implements Workers.Task {
         }
       }
     }
-    // A request without positions would discard all dead letters.
-    if (done.getPositionsCount() > 0 && !node.broker().queueLookup().isDeleted(queueId)) {
-      await(node.broker().queues().redrive(node.own(), done.build()));
+    for (var each : done.entrySet()) {
+      if (!node.broker().queueLookup().isDeleted(queueId)) {
+        var discard =
+            RedriveRequest.newBuilder()
+                .setQueue(source.queue().getName())
+                .setDiscard(true)
+                .setDiscardReason(each.getKey())
+                .addAllPositions(each.getValue());
+        await(node.broker().queues().redrive(node.own(), discard.build()));
+      }
     }
     if (failure != null) {
       throw failure;
     }
+  }
+
+  private static DiscardReason discardReason(DeadLetterResult result) {
+    return switch (result) {
+      case FORWARDED -> DiscardReason.DISCARD_REASON_FORWARDED;
+      case UNROUTABLE -> DiscardReason.DISCARD_REASON_UNROUTABLE;
+      case CYCLE -> DiscardReason.DISCARD_REASON_CYCLE;
+      case LOST -> DiscardReason.DISCARD_REASON_REMOVED;
+      case KEPT -> throw new IllegalArgumentException("a kept dead letter is not discarded");
+    };
   }
 
   /** Returns null if the policy names no target, or one that does not exist. */

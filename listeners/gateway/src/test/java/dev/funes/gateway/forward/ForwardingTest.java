@@ -41,6 +41,7 @@ import dev.funes.record.MessageHeaders;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -109,6 +110,10 @@ class ForwardingTest {
     client.api.deleteQueue("ring.watch", false, false).join();
     client.publish("", "ring.self", "dropped");
     await(() -> assertThat(client.count("gateway.dead.letters", "result", "cycle")).isPositive());
+    await(
+        () ->
+            assertThat(figures("ring.self").getDroppedTotalMap())
+                .isEqualTo(Map.of("dead-letter-cycle", 1L)));
   }
 
   @Test
