@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
+import java.util.regex.Pattern;
 
 /** The topics and queues that only nodes use. No access rule applies to them. */
 public final class InternalNames {
@@ -11,7 +12,19 @@ public final class InternalNames {
   /** These queues route the records that were written directly to the topic of an exchange. */
   public static final String QUEUE_PREFIX = "funes.route.";
 
+  private static final Pattern ROUTER = Pattern.compile(Pattern.quote(QUEUE_PREFIX) + "[0-9]+");
+
   private InternalNames() {}
+
+  /** Returns the queue that routes the records of the exchange with this catalog id. */
+  public static String router(long exchangeId) {
+    return QUEUE_PREFIX + exchangeId;
+  }
+
+  /** False also for the internal queue of a subscribed URL. */
+  public static boolean isRouter(String queue) {
+    return ROUTER.matcher(queue).matches();
+  }
 
   public static boolean contains(Resource resource) {
     return (resource.type() == ResourceType.TOPIC && resource.name().startsWith(TOPIC_PREFIX))

@@ -8,6 +8,7 @@ import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DeleteQueueResponse;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
@@ -72,4 +73,10 @@ public interface QueueApi {
    * policy names a target: when they appear, and then every second. The listener must not block.
    */
   void watchDeadLetters(ObjIntConsumer<Queue> listener);
+
+  /**
+   * Adds a gateway's findings to the description of a queue. It checks no permissions, and is not
+   * idempotent.
+   */
+  CompletableFuture<Void> report(Queue queue, ForwardingReport report);
 }

@@ -12,6 +12,8 @@ import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
+import dev.funes.proto.v1.ReportForwardingResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -43,4 +45,6 @@ public interface QueuePeerApi {
   CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request);
 
   CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request);
+
+  CompletableFuture<ReportForwardingResponse> report(ReportForwardingRequest request);
 }

@@ -1,7 +1,10 @@
 package dev.funes.client;
 
 import dev.funes.proto.v1.DescribeExchangeResponse;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** An exchange with its bindings. Immutable. */
 public final class ExchangeDescription {
@@ -19,6 +22,24 @@ public final class ExchangeDescription {
   /** Returns up to 1,000 of the bindings whose destinations the principal may describe. */
   public List<ExchangeBinding> bindings() {
     return message.getBindingsList().stream().map(ExchangeBinding::new).toList();
+  }
+
+  /**
+   * Returns the messages that the exchange and its subscribed URLs have dropped, by reason, such as
+   * {@code unroutable}. A queue counts the copies that it has rejected itself.
+   */
+  public SortedMap<String, Long> droppedTotal() {
+    return Collections.unmodifiableSortedMap(new TreeMap<>(message.getDroppedTotalMap()));
+  }
+
+  /** Returns the number of records that wait to be routed or sent to a URL, once for each. */
+  public long waiting() {
+    return message.getWaiting();
+  }
+
+  /** Returns true if a partition did not respond, so that the counts may be too low. */
+  public boolean incomplete() {
+    return message.getIncomplete();
   }
 
   @Override

@@ -20,6 +20,7 @@ import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DeleteQueueResponse;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
@@ -189,6 +190,11 @@ final class AuthorizedQueues implements QueueApi {
   @Override
   public void watchDeadLetters(ObjIntConsumer<Queue> listener) {
     queues.operations(QueueAccess.NONE).watchDeadLetters(listener);
+  }
+
+  @Override
+  public CompletableFuture<Void> report(Queue queue, ForwardingReport report) {
+    return queues.operations(QueueAccess.NONE).report(queue, report);
   }
 
   private interface Call<Q, R> {

@@ -32,6 +32,7 @@ public final class QueueMeters {
   private final List<Total> totals;
   private final GaugeFamily consumers;
   private final GaugeFamily dropped;
+  private final GaugeFamily droppedByExchanges;
   private final InstantSource clock;
   private long previousMillis;
   private Map<Part, QueueFigures> previous = Map.of();
@@ -46,6 +47,15 @@ public final class QueueMeters {
                 "Records that left the queue without an acknowledgement and were not forwarded",
                 Double::sum,
                 "queue",
+                "topic",
+                "reason")
+            .counting();
+    this.droppedByExchanges =
+        new GaugeFamily(
+                registry,
+                "exchange.dropped.records",
+                "Messages that an exchange or its subscribed URLs have dropped",
+                Double::sum,
                 "topic",
                 "reason")
             .counting();
@@ -93,17 +103,22 @@ public final class QueueMeters {
     Map<List<String>, Double> counts = new HashMap<>();
     Map<List<String>, Double> drops = new HashMap<>();
     Map<Part, QueueFigures> current = new HashMap<>();
-    for (ShardFigures shard : shards) {
-      counts.merge(labels(shard.queue()), (double) shard.consumerCount(), Double::sum);
+    Map<List<String>, Double> exchangeDrops = new HashMap<>();
+    for (ShardFigures shard : all) {
+      boolean isInternal = shard.queue().getInternal();
+      if (!isInternal) {
+        counts.merge(labels(shard.queue()), (double) shard.consumerCount(), Double::sum);
+      }
       for (QueuePartition partition : shard.partitions()) {
         if (partition.hasFigures()) {
           current.put(part(shard.queue(), partition), partition.getFigures());
-          addDrops(shard.queue(), partition, drops);
+          addDrops(shard.queue(), partition, isInternal ? exchangeDrops : drops);
         }
       }
     }
     consumers.set(counts);
     dropped.set(drops);
+    droppedByExchanges.set(exchangeDrops);
     previous = current;
     previousMillis = clock.millis();
   }
@@ -111,7 +126,9 @@ public final class QueueMeters {
   private void addDrops(Queue queue, QueuePartition partition, Map<List<String>, Double> drops) {
     for (String reason : partition.getFigures().getDroppedTotalMap().keySet()) {
       drops.merge(
-          List.of(queue.getName(), queue.getTopic(), reason),
+          queue.getInternal()
+              ? List.of(queue.getTopic(), reason)
+              : List.of(queue.getName(), queue.getTopic(), reason),
           increase(figures -> figures.getDroppedTotalOrDefault(reason, 0), queue, partition),
           Double::sum);
     }

@@ -9,6 +9,7 @@ import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.Severity;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Explains the state of a queue. */
 final class QueueFindings {
@@ -49,7 +50,9 @@ final class QueueFindings {
     reportBlockingKeys();
     reportBacklog();
     reportDeadLetters();
+    reportOpenTransaction();
     reportLosses();
+    reportRejectedCopies();
     if (findings.isOk()) {
       findings.okFirst(
           "healthy",
@@ -145,12 +148,50 @@ final class QueueFindings {
                 "dead-letters",
                 "The queue has %s.".formatted(Words.count(figures.getDead(), "dead letter")))
             .with(Figures.bytes("retained log", figures.getRetainedBytes()));
-    if (policy.getTarget().isEmpty()) {
+    List<QueuePartition> stuck = partitions(each -> !each.getForwardingProblem().isEmpty());
+    if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE
+        && policy.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
       finding.advice(
           "Read them with 'funes queue dead-letters %s'. 'funes queue redrive %s' delivers them again."
               .formatted(argument, argument));
+    } else if (stuck.isEmpty()) {
+      finding.advice("They wait to be forwarded. If they stay, ask again for the cause.");
     } else {
-      finding.advice("They wait to be forwarded. If they stay, check that the target exists.");
+      finding.advice(
+          "They cannot be forwarded: %s. Forwarding is retried at least once a minute."
+              .formatted(stuck.getFirst().getForwardingProblem()));
+    }
+  }
+
+  /**
+   * Transactions are usually short, so this is a warning only while consumers have nothing else.
+   */
+  private void reportOpenTransaction() {
+    if (figures.getBehindTransaction() > 0 && figures.getReady() + figures.getLeased() == 0) {
+      findings
+          .warning(
+              "open-transaction",
+              "An open transaction holds back %s."
+                  .formatted(Words.count(figures.getBehindTransaction(), "record")))
+          .advice(
+              "If this lasts, run 'funes explain topic %s'."
+                  .formatted(Words.argument(summary.getQueue().getTopic(), "TOPIC")));
+    }
+  }
+
+  /** The counts cover the queue's whole life, so they are no warning. */
+  private void reportRejectedCopies() {
+    long count =
+        Stream.of("too-large", "missing-key", "schema-mismatch", "denied")
+            .mapToLong(reason -> figures.getDroppedTotalOrDefault(reason, 0))
+            .sum();
+    if (count > 0) {
+      findings
+          .ok(
+              "rejected-copies",
+              "The queue has missed %s because of its topic's settings or an access rule."
+                  .formatted(Words.count(count, "routed message")))
+          .advice("'funes queue describe %s' counts them by reason.".formatted(argument));
     }
   }
 

@@ -6,7 +6,9 @@ import dev.funes.broker.CatalogApi;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.ExchangeApi;
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
+import dev.funes.broker.QueueApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
@@ -14,12 +16,17 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeResponse;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeSummary;
 import dev.funes.proto.v1.ListExchangesRequest;
 import dev.funes.proto.v1.ListExchangesResponse;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.QueueSummary;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +39,11 @@ public final class ExchangeOperations implements ExchangeApi {
   private final CatalogApi catalog;
   private final Authorizer authorizer;
 
-  public ExchangeOperations(CatalogApi catalog, Authorizer authorizer) {
+  private final QueueApi queues;
+
+  /** The queues must check no permissions, because no rule applies to the internal ones. */
+  public ExchangeOperations(CatalogApi catalog, Authorizer authorizer, QueueApi queues) {
+    this.queues = queues;
     this.catalog = catalog;
     this.authorizer = authorizer;
   }
@@ -72,7 +83,7 @@ public final class ExchangeOperations implements ExchangeApi {
     return authorizer
         .require(context, Operation.DESCRIBE, Resource.topic(topic))
         .thenCompose(_ -> catalog.sync())
-        .thenApply(
+        .thenCompose(
             _ -> {
               Catalog current = catalog.current();
               CatalogEntry entry = current.get(CatalogKind.EXCHANGE, topic);
@@ -80,22 +91,68 @@ public final class ExchangeOperations implements ExchangeApi {
                 throw unknown(host, request.getName());
               }
               List<Binding> bindings = bindings(context, current, entry);
-              return DescribeExchangeResponse.newBuilder()
-                  .setSummary(summary(context, entry, bindings))
-                  .addAllBindings(
-                      bindings.stream()
-                          .sorted(
-                              Comparator.comparing(Binding::getDestination)
-                                  .thenComparing(Binding::getRoutingKey))
-                          .limit(PAGE_MAX)
-                          .toList())
-                  .build();
+              var response =
+                  DescribeExchangeResponse.newBuilder()
+                      .setSummary(summary(context, entry, bindings))
+                      .addAllBindings(
+                          bindings.stream()
+                              .sorted(
+                                  Comparator.comparing(Binding::getDestination)
+                                      .thenComparing(Binding::getRoutingKey))
+                              .limit(PAGE_MAX)
+                              .toList());
+              return addFigures(context, current.ofTopic(entry.topicId()), response);
             });
+  }
+
+  /** Adds up the internal queues of the exchange's topic. */
+  private CompletableFuture<DescribeExchangeResponse> addFigures(
+      RequestContext context,
+      Collection<CatalogEntry> ofTopic,
+      DescribeExchangeResponse.Builder response) {
+    List<CompletableFuture<QueueSummary>> calls =
+        ofTopic.stream()
+            .filter(
+                entry ->
+                    entry.key().kind() == CatalogKind.QUEUE
+                        && entry.name().startsWith(InternalNames.QUEUE_PREFIX))
+            .map(entry -> summary(context, entry.name()))
+            .toList();
+    return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+        .thenApply(
+            _ -> {
+              calls.forEach(call -> add(call.resultNow(), response));
+              return response.build();
+            });
+  }
+
+  private static void add(QueueSummary queue, DescribeExchangeResponse.Builder sum) {
+    QueueFigures figures = queue.getFigures();
+    sum.setIncomplete(sum.getIncomplete() || queue.getIncomplete())
+        .setWaiting(
+            sum.getWaiting()
+                + figures.getReady()
+                + figures.getLeased()
+                + figures.getDelayed()
+                + figures.getBehindTransaction());
+    figures
+        .getDroppedTotalMap()
+        .forEach(
+            (reason, count) ->
+                sum.putDroppedTotal(reason, sum.getDroppedTotalOrDefault(reason, 0) + count));
+  }
+
+  private CompletableFuture<QueueSummary> summary(RequestContext context, String queue) {
+    return queues
+        .describe(context, DescribeQueueRequest.newBuilder().setName(queue).build())
+        .thenApply(DescribeQueueResponse::getSummary)
+        .exceptionally(_ -> QueueSummary.newBuilder().setIncomplete(true).build());
   }
 
   private ExchangeSummary summary(
       RequestContext context, CatalogEntry entry, List<Binding> bindings) {
-    Exchange.Builder exchange = ExchangeEntries.exchange(entry).toBuilder().clearAttributes();
+    Exchange.Builder exchange =
+        ExchangeEntries.exchange(entry).toBuilder().clearAttributes().clearAlternateAuthor();
     if (exchange.hasAlternateExchange()) {
       String topic =
           ResourceNames.exchangeTopic(exchange.getVirtualHost(), exchange.getAlternateExchange());

@@ -38,6 +38,7 @@ import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.exchange.ExchangeOperations;
+import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.rows.SessionOperations;
@@ -176,7 +177,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public ExchangeApi exchanges() {
-    return new ExchangeOperations(catalog(), authorizer());
+    return new ExchangeOperations(
+        catalog(), authorizer(), parts.queues.operations(QueueAccess.NONE));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.broker.routing.OffsetLookup;
+import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
@@ -17,6 +18,7 @@ import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
@@ -109,6 +111,15 @@ final class QueueChanges {
                             .sorted(Comparator.comparingInt(QueuePosition::getPartition))
                             .toList())
                     .build());
+  }
+
+  CompletableFuture<Void> report(QueueLayout layout, ForwardingReport report) {
+    var request =
+        ReportForwardingRequest.newBuilder()
+            .setParts(layout.partsOf(report.getPartition()))
+            .setReport(report)
+            .build();
+    return retry.nonIdempotent(() -> leaders.report(request)).thenAccept(_ -> {});
   }
 
   private static List<OffsetQuery> queries(QueueLayout layout, RewindQueueRequest request) {

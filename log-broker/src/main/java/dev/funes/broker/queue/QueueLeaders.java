@@ -21,6 +21,8 @@ import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
+import dev.funes.proto.v1.ReportForwardingResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -102,6 +104,11 @@ final class QueueLeaders implements QueuePeerApi {
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
     return bulk(request.getParts(), request, engine::purge, PurgeQueueResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<ReportForwardingResponse> report(ReportForwardingRequest request) {
+    return bulk(request.getParts(), request, engine::report, ReportForwardingResponse.class);
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DeleteQueueResponse;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.ListDeadLettersResponse;
 import dev.funes.proto.v1.ListQueuesRequest;
@@ -274,6 +275,12 @@ final class QueueOperations implements QueueApi {
   @Override
   public void watchDeadLetters(ObjIntConsumer<Queue> listener) {
     node.engine.watchDeadLetters(listener);
+  }
+
+  @Override
+  public CompletableFuture<Void> report(Queue queue, ForwardingReport report) {
+    return layout(queue, IntStream.of(report.getPartition()))
+        .thenCompose(layout -> node.changes.report(layout, report));
   }
 
   /** Finds and authorizes a queue. The id 0 matches any. */

@@ -21,6 +21,8 @@ final class QueueFindingsTest {
           summary {unused_millis: 30000 figures {ready: 5 dead: 1}} | PROBLEM | no-consumers dead-letters
           summary {consumer_count: 1 figures {ready: 5 oldest_age_millis: 60000}} | WARNING | backlog
           summary {consumer_count: 1 figures {leased: 5 oldest_age_millis: 60000}} | OK | healthy
+          summary {figures {behind_transaction: 3}} | WARNING | open-transaction
+          summary {figures {dropped_total {key: "denied" value: 1}}} | OK | healthy rejected-copies
           partitions {blocking_key: "secret"} | PROBLEM | blocking-key
           summary {incomplete: true figures {ready: 5}} partitions {error {}} | PROBLEM | partition-unavailable
           """)

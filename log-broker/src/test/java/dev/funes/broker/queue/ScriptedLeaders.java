@@ -25,6 +25,8 @@ import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
+import dev.funes.proto.v1.ReportForwardingResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -147,6 +149,11 @@ final class ScriptedLeaders implements QueuePeerApi {
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
     return add(purges, request);
+  }
+
+  @Override
+  public CompletableFuture<ReportForwardingResponse> report(ReportForwardingRequest request) {
+    return CompletableFuture.completedFuture(ReportForwardingResponse.getDefaultInstance());
   }
 
   @Override

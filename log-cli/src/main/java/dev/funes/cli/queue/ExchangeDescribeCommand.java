@@ -103,10 +103,18 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
       json.writeEndObject();
     }
     json.writeEndArray();
+    json.writeNumberField("waiting", exchange.waiting());
+    json.writeObjectFieldStart("droppedTotal");
+    for (var reason : exchange.droppedTotal().entrySet()) {
+      json.writeNumberField(reason.getKey(), reason.getValue());
+    }
+    json.writeEndObject();
+    json.writeBooleanField("incomplete", exchange.incomplete());
   }
 
   private static void print(ExchangeDescription exchange, PrintWriter out) {
     ExchangeCommand.print(List.of(exchange.info()), out);
+    printCounts(exchange, out);
     if (exchange.bindings().isEmpty()) {
       return;
     }
@@ -126,5 +134,21 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
           ExchangeCommand.cell(arguments));
     }
     table.print(out);
+  }
+
+  private static void printCounts(ExchangeDescription exchange, PrintWriter out) {
+    if (exchange.waiting() > 0 || !exchange.droppedTotal().isEmpty()) {
+      out.println();
+      Table table = new Table("MESSAGES", "COUNT");
+      table.row("waiting", Long.toString(exchange.waiting()));
+      exchange
+          .droppedTotal()
+          .forEach((reason, count) -> table.row("dropped: " + reason, Long.toString(count)));
+      table.print(out);
+    }
+    if (exchange.incomplete()) {
+      out.println();
+      out.println("A partition did not respond, so counts of messages may be missing.");
+    }
   }
 }

@@ -23,7 +23,7 @@ public final class InternalQueues {
 
   /** Returns the name of the queue from which the records of an exchange's topic are routed. */
   public static String ofRouter(CatalogEntry exchange) {
-    return InternalNames.QUEUE_PREFIX + exchange.id();
+    return InternalNames.router(exchange.id());
   }
 
   /** Returns the name of the queue from which a confirmed URL is served. */

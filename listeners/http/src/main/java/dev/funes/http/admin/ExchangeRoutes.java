@@ -58,7 +58,12 @@ record ExchangeRoutes(Broker broker) {
     }
   }
 
-  record Details(@JsonUnwrapped Summary exchange, List<BindingRow> bindings) {}
+  record Details(
+      @JsonUnwrapped Summary exchange,
+      List<BindingRow> bindings,
+      long waiting,
+      Map<String, Long> droppedTotal,
+      boolean incomplete) {}
 
   record BindingRow(
       String destinationType,
@@ -115,6 +120,9 @@ record ExchangeRoutes(Broker broker) {
     return Response.json(
         new Details(
             Summary.of(found.getSummary()),
-            found.getBindingsList().stream().map(BindingRow::of).toList()));
+            found.getBindingsList().stream().map(BindingRow::of).toList(),
+            found.getWaiting(),
+            new TreeMap<>(found.getDroppedTotalMap()),
+            found.getIncomplete()));
   }
 }

@@ -55,7 +55,7 @@ components:
         bindingCount: {type: integer}
     Exchange:
       type: object
-      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount, bindings]
+      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount, bindings, waiting, droppedTotal, incomplete]
       properties:
         vhost: {type: string}
         name: {type: string}
@@ -67,6 +67,9 @@ components:
         alternateExchange: {$ref: "#/components/schemas/ExchangeSummary/properties/alternateExchange"}
         bindingCount: {type: integer}
         bindings: {type: array, items: {$ref: "#/components/schemas/Binding"}, description: "At most 1,000 of those whose destinations the principal may describe."}
+        waiting: {type: integer, format: int64, description: "The records that wait to be routed or sent to a URL, once for each."}
+        droppedTotal: {type: object, additionalProperties: {type: integer, format: int64}, description: "The messages that the exchange and its subscribed URLs have dropped, by reason."}
+        incomplete: {type: boolean, description: "True if a partition did not respond, so that the counts may be too low."}
     Binding:
       type: object
       required: [destinationType, destination, resource, routingKey, arguments, presentHeaders]

@@ -18,6 +18,7 @@ final class DeadRows {
   private long sweepOffset = NO_SWEEP;
   private long sweepSinceMillis;
   private long sweepAgainMillis;
+  private String forwardingProblem = "";
 
   DeadRows(RowDraft draft, int partition, Head head) {
     this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, head.dead());
@@ -57,6 +58,18 @@ final class DeadRows {
 
   void remove(Dead dead) {
     rows.remove(dead.offset());
+    if (count() == 0) {
+      forwardingProblem = "";
+    }
+  }
+
+  /** Why the dead letters are not forwarded; empty if no cause is known. It is not stored. */
+  String forwardingProblem() {
+    return forwardingProblem;
+  }
+
+  void setForwardingProblem(String problem) {
+    forwardingProblem = count() == 0 ? "" : problem;
   }
 
   /** Deletes the dead letters that have been kept long enough, and returns their number. */

@@ -20,7 +20,14 @@ enum DropReason {
   DEAD_LETTER_EXPIRED,
   DEAD_LETTER_DISCARDED,
   DEAD_LETTER_UNROUTABLE,
-  DEAD_LETTER_CYCLE;
+  DEAD_LETTER_CYCLE,
+  // The gateway reports the following ones.
+  TOO_LARGE,
+  MISSING_KEY,
+  SCHEMA_MISMATCH,
+  DENIED,
+  UNROUTABLE,
+  UNDELIVERABLE;
 
   /** The reason for a record that the queue's policy does not keep as a dead letter. */
   static DropReason of(DeadLetterReason reason) {

@@ -57,7 +57,8 @@ final class FigureReader {
             .setPartition(part.partition())
             .setLeaderNodeId(context.replica().self().value())
             .setNextOffset(head.next())
-            .setStartOffset(part.startOffset());
+            .setStartOffset(part.startOffset())
+            .setForwardingProblem(part.forwardingProblem());
     PartitionId id = new PartitionId(topicId, part.partition());
     PartitionLog log = group.log(id);
     if (log != null) {

@@ -288,7 +288,8 @@ final class Part {
         Math.min(unsettled, next),
         Math.min(Math.min(unsettled, dead.lowestOffset()), stored.next()),
         purged.tail().remaining(),
-        front.problem());
+        front.problem(),
+        dead.forwardingProblem());
   }
 
   private Head head() {

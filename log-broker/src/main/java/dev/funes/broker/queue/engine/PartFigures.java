@@ -22,4 +22,5 @@ record PartFigures(
     long startOffset,
     long heldOffset,
     long purgedAhead,
-    @Nullable String problem) {}
+    @Nullable String problem,
+    String forwardingProblem) {}

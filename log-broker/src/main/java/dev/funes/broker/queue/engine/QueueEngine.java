@@ -27,6 +27,8 @@ import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
+import dev.funes.proto.v1.ReportForwardingResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -148,6 +150,11 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
     return submit(request.getParts(), new PurgeCall(request.getIncludeLeased()));
+  }
+
+  @Override
+  public CompletableFuture<ReportForwardingResponse> report(ReportForwardingRequest request) {
+    return submit(request.getParts(), new ReportCall(request.getReport()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -23,6 +24,7 @@ final class RecordRules {
   private final ValueDecoder decoder;
   private final Queue queue;
   private final QueueSettings settings;
+  private final boolean isRouter;
   private @Nullable Filter filter;
 
   /** The queue must have every setting. */
@@ -30,6 +32,7 @@ final class RecordRules {
     this.decoder = decoder;
     this.queue = queue;
     this.settings = queue.getSettings();
+    this.isRouter = InternalNames.isRouter(queue.getName());
   }
 
   RecordRules with(Queue altered) {
@@ -42,6 +45,11 @@ final class RecordRules {
 
   QueueSettings settings() {
     return settings;
+  }
+
+  /** True if the queue routes the records of an exchange. Its filter skips those already routed. */
+  boolean isRouter() {
+    return isRouter;
   }
 
   boolean hasFilter() {

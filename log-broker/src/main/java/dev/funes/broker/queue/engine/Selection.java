@@ -18,7 +18,7 @@ final class Selection {
         case MATCH -> {
           return true;
         }
-        case NO_MATCH -> part.countDropped(DropReason.FILTERED, 1);
+        case NO_MATCH -> part.countDropped(DropReason.FILTERED, step.rules().isRouter() ? 0 : 1);
         case ERROR -> part.countDropped(DropReason.FILTER_ERROR, 1);
         case UNDECODABLE ->
             reject(

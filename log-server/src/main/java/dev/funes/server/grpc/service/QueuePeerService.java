@@ -14,6 +14,8 @@ import dev.funes.proto.v1.RedrivePartsRequest;
 import dev.funes.proto.v1.RedriveResponse;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
+import dev.funes.proto.v1.ReportForwardingRequest;
+import dev.funes.proto.v1.ReportForwardingResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -74,5 +76,11 @@ final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBa
   public void rewindParts(
       RewindPartsRequest request, StreamObserver<RewindQueueResponse> responses) {
     unary.respond(responses, () -> api.rewind(request));
+  }
+
+  @Override
+  public void reportForwarding(
+      ReportForwardingRequest request, StreamObserver<ReportForwardingResponse> responses) {
+    unary.respond(responses, () -> api.report(request));
   }
 }

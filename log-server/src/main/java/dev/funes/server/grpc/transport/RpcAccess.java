@@ -143,6 +143,7 @@ public enum RpcAccess {
                   "ReadDeadLetters",
                   "RedriveParts",
                   "PurgeParts",
+                  "ReportForwarding",
                   "RewindParts"),
               CLIENTS.to(
                   SchemaServiceGrpc.SERVICE_NAME,
