@@ -105,6 +105,17 @@ public final class StoredFile {
         store, key, sizeBytes, checksums, Arrays.copyOfRange(bytes, end - attachmentBytes, end));
   }
 
+  /** Reads the manifest of a file, and checks that the data exists and has the expected size. */
+  public static StoredFile open(ObjectStore store, String key, long sizeBytes)
+      throws StoreException {
+    StoredFile file = open(store, key);
+    ObjectInfo data = store.stat(key + DATA).orElseThrow(() -> StoreException.missing(key + DATA));
+    if (file.sizeBytes != sizeBytes || data.sizeBytes() != sizeBytes) {
+      throw StoreException.damaged(key + DATA, "it does not have " + sizeBytes + " bytes");
+    }
+    return file;
+  }
+
   /** Deletes both objects of a file, if they exist. */
   public static void delete(ObjectStore store, String key) throws StoreException {
     store.delete(key + MANIFEST);

@@ -156,12 +156,7 @@ public final class TieredStorage implements AutoCloseable {
   }
 
   private void carryOut(DataGroup group, Partition partition, TierPlan plan) {
-    boolean offloads = plan.offloadOffset() > 0;
-    if (offloads && uploads.skipsConfirmation()) {
-      // The uploads were verified, and an outage must not fill the disks sooner than necessary.
-      var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
-    }
-    if ((offloads || plan.upload() != null)
+    if ((plan.offloadOffset() > 0 || plan.upload() != null)
         && !uploads.isPaused(partition.id())
         && uploading.add(partition.id())) {
       enqueue(group, partition);
@@ -194,22 +189,20 @@ public final class TieredStorage implements AutoCloseable {
     }
   }
 
-  /** Offloads what is due and uploads one segment. Returns true if another may follow at once. */
+  /** Offloads one segment and uploads one. Returns true if another may follow at once. */
   private boolean advance(DataGroup group, Partition partition) {
     long term = group.readyTerm();
     TierPlan plan = plan(partition);
     if (term < 0 || plan == null || uploads.isPaused(partition.id())) {
       return false;
     }
-    if (plan.offloadOffset() > 0) {
-      if (!uploads.confirm(partition.id(), partition.log(), plan.offloadOffset())) {
-        return false;
-      }
-      var _ = group.propose(new TierCommand.Offload(partition.id(), plan.offloadOffset()));
+    boolean offloads = plan.offloadOffset() > 0;
+    if (offloads && !offloadOldest(group, partition, plan.offloadOffset())) {
+      return false;
     }
     SegmentInfo segment = plan.upload();
     if (segment == null) {
-      return false;
+      return offloads;
     }
     String namespace = TierRows.namespace(group.state().rows());
     if (namespace == null) {
@@ -220,6 +213,18 @@ public final class TieredStorage implements AutoCloseable {
         new Uploads.Leadership(group, term),
         namespace,
         new Uploads.Source(partition.id(), partition.log(), segment));
+  }
+
+  /** One segment at a time, so that its deletion directly follows the store's confirmation. */
+  private boolean offloadOldest(DataGroup group, Partition partition, long offsetMax) {
+    List<SegmentInfo> segments = partition.log().segments();
+    if (segments.isEmpty()) {
+      return false;
+    }
+    long offset = Math.min(offsetMax, segments.getFirst().nextOffset());
+    return uploads.confirm(partition.id(), partition.log(), offset)
+        && group.propose(new TierCommand.Offload(partition.id(), offset)).join()
+            instanceof Outcome.Done;
   }
 
   private void sweep() {

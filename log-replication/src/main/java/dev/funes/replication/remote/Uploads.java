@@ -12,7 +12,6 @@ import dev.funes.replication.command.TierCommand;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ByteSource;
-import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
 import dev.funes.store.StoredFile;
@@ -35,6 +34,7 @@ final class Uploads {
   private static final long PAUSE_MILLIS_MIN = 500;
   private static final long PAUSE_MILLIS_MAX = 15_000;
   private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long REPAIR_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /** A local segment to upload. */
@@ -59,8 +59,8 @@ final class Uploads {
   /** The keys that may yet be added to a tier. One whose outcome is unknown stays for its term. */
   private final Map<String, Leadership> inFlight = new ConcurrentHashMap<>();
 
-  /** The segments of a tier that the store lacks, until they have been uploaded again. */
-  private final Map<String, Source> missing = new ConcurrentHashMap<>();
+  /** When this node last read a segment's objects back, for as long as that counts as recent. */
+  private final Map<String, Long> verifiedNanos = new ConcurrentHashMap<>();
 
   /**
    * When a partition's next segment was found corrupt. Checking it again at once would be wasted.
@@ -109,15 +109,9 @@ final class Uploads {
         && System.nanoTime() - failedNanos < TimeUnit.MILLISECONDS.toNanos(pauseMillis);
   }
 
-  /** True while the store is failing, unless it is known to lack a segment. */
-  boolean skipsConfirmation() {
-    missing.values().removeIf(Source::isGone);
-    return isPaused() && missing.isEmpty();
-  }
-
   /**
    * Returns true if the store has the local segments below an offset, and uploads again those that
-   * it lacks. Their uploads may be hours old, or may have gone to another store.
+   * are missing or damaged. Their uploads may be hours old, or may have gone to another store.
    */
   boolean confirm(PartitionId id, PartitionLog log, long offset) {
     Tier tier = log.tier();
@@ -136,26 +130,26 @@ final class Uploads {
 
   private boolean confirm(Source source, String key) {
     try {
-      if (!missing.containsKey(key)) {
-        if (store.stat(key + StoredFile.MANIFEST).isPresent()
-            && store.stat(key + StoredFile.DATA).map(ObjectInfo::sizeBytes).orElse(-1L)
-                == source.segment().sizeBytes()) {
-          return true;
-        }
-        LOG.warn(
-            "uploading {} again, because the object store lacks it; check that all nodes use the same store",
-            key);
-        missing.put(key, source);
-      }
+      verify(key, source.segment().sizeBytes());
+      return true;
     } catch (StoreException e) {
-      failed(e);
-      return false;
+      if (!e.isDamage()) {
+        failed(e);
+        return false;
+      }
+      LOG.warn(
+          "uploading a segment again, because {}; check that all nodes use the same store",
+          e.getMessage());
+      return transfer(source, key).isPresent();
     }
-    if (transfer(source, key).isEmpty()) {
-      return false;
+  }
+
+  private void verify(String key, long sizeBytes) throws StoreException {
+    StoredFile file = StoredFile.open(store, key, sizeBytes);
+    Long verified = verifiedNanos.remove(key);
+    if (verified == null || System.nanoTime() - verified > RECENT_NANOS) {
+      file.verify();
     }
-    missing.remove(key);
-    return true;
   }
 
   /** Returns true if the segment has joined the tier. */
@@ -205,6 +199,8 @@ final class Uploads {
       }
       var _ = export.check(); // The store's checksums would hide damage from during the upload.
       uploadedBytes.add(sizeBytes);
+      verifiedNanos.values().removeIf(each -> System.nanoTime() - each > RECENT_NANOS);
+      verifiedNanos.put(key, System.nanoTime());
       succeeded();
       return OptionalLong.of(contents.recordCount());
     } catch (CorruptSegmentException e) {

@@ -239,6 +239,18 @@ class TierTest {
   }
 
   @Test
+  void aDamagedObjectIsUploadedAgainBeforeItsSegmentIsOffloaded() throws IOException {
+    commit(upload(0));
+    String key = log().tier().key(log().tier().segmentOf(0));
+    damage(directory.resolve("store").resolve(key + StoredFile.DATA));
+
+    assertThat(new Uploads(store, (_, _, _) -> {}).confirm(ID, log(), log().tier().endOffset()))
+        .isTrue();
+
+    StoredFile.open(store, key).verify();
+  }
+
+  @Test
   void aSweepDeletesOnlyWhatCanNeverBeReferencedAndOnlyAfterTheDelay() throws IOException {
     offload(2);
     Tier tier = log().tier();
