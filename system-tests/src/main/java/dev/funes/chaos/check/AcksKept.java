@@ -48,6 +48,6 @@ final class AcksKept implements Check {
         verdict.red(life.send.nanos(), life + " arrived twice without the redelivered flag");
       }
     }
-    return verdict.done();
+    return verdict.done("confirmed acks");
   }
 }

@@ -34,7 +34,7 @@ final class AtomicTransactions implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     KeyedFacts facts = new KeyedFacts(history);
-    for (Read read : facts.reads(Kind.INPUT)) {
+    for (Read read : facts.reads(Kind.INPUT)) { verdict.count("reads", 1);
       for (Send send : facts.missing(read)) {
         verdict.red(
             read.nanos(),
@@ -65,6 +65,6 @@ final class AtomicTransactions implements Check {
       }
     }
     facts.requireOfEveryWriter(history.all(Step.class), Phase.COMMITTED, verdict);
-    return verdict.count("commits with an unknown outcome", unknown.size()).done();
+    return verdict.count("commits with an unknown outcome", unknown.size()).done("reads");
   }
 }

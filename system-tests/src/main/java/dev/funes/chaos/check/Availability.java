@@ -71,7 +71,7 @@ final class Availability implements Check {
               .formatted(afterKills, KILL_GAP_MILLIS));
     }
     failed(history, verdict);
-    return verdict.done();
+    return verdict.done("waits");
   }
 
   private static void failed(History history, Verdict.Builder verdict) {

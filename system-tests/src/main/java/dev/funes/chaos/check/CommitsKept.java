@@ -59,7 +59,7 @@ final class CommitsKept implements Check {
                     logs.startOffset(place.part()),
                     verdict)
                 .run(events));
-    return verdict.done();
+    return verdict.require("commits").done("looks");
   }
 
   /** One partition of one group. */

@@ -45,7 +45,7 @@ final class Dense implements Check {
         default -> {}
       }
     }
-    return verdict.done();
+    return verdict.require("offsets").done("reads");
   }
 
   private static void holes(FinalLogs.Log log, int part, History history, Verdict.Builder verdict) {

@@ -74,7 +74,7 @@ final class ExactlyOnceCopies implements Check {
         }
       }
     }
-    return verdict.done();
+    return verdict.done("records copied");
   }
 
   /** The copiers record no transactions, so the final log tells which copies were committed. */

@@ -48,7 +48,7 @@ final class GroupDelivery implements Check {
         stranger(commit, tenures, history, verdict);
       }
     }
-    return verdict.done();
+    return verdict.require("commits").done("tenures");
   }
 
   private static void coverage(History history, Verdict.Builder verdict) {

@@ -60,7 +60,7 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
           new Amount("disk MiB", 20, DISK_SLACK_BYTES),
           lowest(before, Op.Sample::diskBytes),
           lowest(after, Op.Sample::diskBytes));
-    }
+    } else { note.append(isLong ? " disk not compared: the topics still grow" : " native memory and disk not compared: too short"); }
     verdict.note(note.toString());
   }
 
@@ -69,7 +69,7 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
    *
    * @param shift from bytes to what the name says
    */
-  private record Amount(String name, int shift, long slack) {}
+  private record Amount(String name, int shift, long slack) { String resource(){ return name.split(" ", 2)[0]; } }
 
   private void compare(StringBuilder note, long nanos, Amount amount, long before, long after) {
     if (before < 0 || after < 0) {
@@ -79,7 +79,7 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
     long first = before >> amount.shift;
     long last = after >> amount.shift;
     note.append(" %s %d to %d,".formatted(amount.name, first, last));
-    verdict.count("comparisons", 1);
+    verdict.count("comparisons of " + amount.resource(), 1);
     if (after > before + before * percent / 100 + amount.slack) {
       verdict.red(nanos, "%s %s grew from %d to %d".formatted(note, amount.name, first, last));
     }

@@ -46,7 +46,7 @@ final class Intact implements Check {
         default -> {}
       }
     }
-    return verdict.done();
+    return verdict.done("records read");
   }
 
   private static String id(Op.Mark mark) {

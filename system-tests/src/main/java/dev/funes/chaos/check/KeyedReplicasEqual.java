@@ -63,6 +63,6 @@ final class KeyedReplicasEqual implements Check {
       }
       verdict.count("replicas by files", files.size()).count("final reads", finals.size());
     }
-    return verdict.done();
+    return verdict.done("final reads");
   }
 }

@@ -90,7 +90,7 @@ final class LatestValues implements Check {
         .count("keys", byKey.size())
         .count(GAPS, gaps)
         .count(TOMBSTONES, removedTombstones.size())
-        .done();
+        .done("keys");
   }
 
   /**

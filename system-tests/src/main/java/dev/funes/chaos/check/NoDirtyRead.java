@@ -54,7 +54,7 @@ final class NoDirtyRead implements Check {
         look(read, logs, sent, refused, history, verdict);
       }
     }
-    return verdict.done();
+    return verdict.require("reads with a final log").done("records read");
   }
 
   private static void look(
@@ -64,7 +64,7 @@ final class NoDirtyRead implements Check {
       Set<Place> refused,
       History history,
       Verdict.Builder verdict) {
-    FinalLogs.Log last = logs.longest(read.part());
+    FinalLogs.Log last = logs.longest(read.part()); verdict.count("reads with a final log", last == null ? 0 : 1);
     Reads.forEach(
         read,
         (offset, key) -> {

@@ -28,7 +28,7 @@ final class NoDuplicates implements Check {
         look(log, part, idempotent, history, verdict);
       }
     }
-    return verdict.count("duplicates", 0).done();
+    return verdict.count("duplicates", 0).done("records");
   }
 
   private static void look(

@@ -35,7 +35,7 @@ final class NoHangingTransaction implements Check {
     KeyedFacts facts = new KeyedFacts(history);
     List<Ending> endings = history.all(Ending.class);
     if (endings.isEmpty()) {
-      return verdict.red("the state of the transactions could not be read at the end").done();
+      return verdict.red("the state of the transactions could not be read at the end").done("partitions");
     }
     Ending ending = endings.getLast();
     ending.unfinished().forEach(each -> verdict.red(ending.nanos(), "unfinished: " + each));
@@ -65,6 +65,6 @@ final class NoHangingTransaction implements Check {
         }
       }
     }
-    return verdict.count("partitions", ending.ends().size()).done();
+    return verdict.count("partitions", ending.ends().size()).done("partitions");
   }
 }

@@ -49,7 +49,7 @@ final class OneHolder implements Check {
       }
     }
     checkOrder(facts.of(Queue.ORDERED), verdict);
-    return verdict.done();
+    return verdict.done("records in key order");
   }
 
   /** A lease starts after its record was sent, which is the only bound that clients know. */

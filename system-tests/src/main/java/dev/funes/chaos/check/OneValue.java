@@ -41,7 +41,7 @@ final class OneValue implements Check {
         default -> {}
       }
     }
-    return verdict.count("offsets with two values", 0).done();
+    return verdict.count("offsets with two values", 0).done("comparisons");
   }
 
   private static void claim(
@@ -53,7 +53,7 @@ final class OneValue implements Check {
       long key,
       Verdict.Builder verdict) {
     LongColumn column = parts.computeIfAbsent(part, _ -> new LongColumn());
-    long known = column.at(offset);
+    long known = column.at(offset); verdict.count("comparisons", known == LongColumn.NONE ? 0 : 1);
     if (known == LongColumn.NONE) {
       column.set(offset, key);
       verdict.count("offsets", 1);

@@ -36,7 +36,7 @@ final class ProducerOrder implements Check {
         look(log, idempotent, unknown.getOrDefault(part, Set.of()), part, history, verdict);
       }
     }
-    return verdict.count("out of order", 0).done();
+    return verdict.count("out of order", 0).done("records");
   }
 
   private static Map<Integer, Set<Long>> unknown(History history) {

@@ -54,7 +54,7 @@ final class QueueRecordsKept implements Check {
       }
       checkEnding(queue, history, verdict);
     }
-    return verdict.done();
+    return verdict.done("deliveries");
   }
 
   private static void checkEnding(Queue queue, History history, Verdict.Builder verdict) {

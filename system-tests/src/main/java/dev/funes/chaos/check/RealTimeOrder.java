@@ -48,7 +48,7 @@ final class RealTimeOrder implements Check {
       }
     }
     parts.forEach((part, ops) -> new Sweep(part, ops, logs.longest(part), history, verdict).run());
-    return verdict.done();
+    return verdict.require("writes").done("ends");
   }
 
   private record Event(long nanos, boolean begins, Op op) {}

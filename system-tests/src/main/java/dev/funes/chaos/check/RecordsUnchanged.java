@@ -71,7 +71,7 @@ final class RecordsUnchanged implements Check {
         .forEach(
             (error, count) ->
                 verdict.note("clients recovered from %d x %s".formatted(count, error)));
-    return verdict.count("records sent", facts.sends.size()).done();
+    return verdict.count("records sent", facts.sends.size()).done("records read");
   }
 
   private static @Nullable String problem(KeyedFacts facts, Read read, Seen seen) {

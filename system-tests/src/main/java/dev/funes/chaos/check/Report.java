@@ -20,7 +20,7 @@ public record Report(List<Verdict> verdicts) {
     return verdicts.stream().allMatch(Verdict::green);
   }
 
-  /** The names of the checks that are red. */
+  /** The names of the checks that are red or were not evaluated. */
   public List<String> red() {
     return verdicts.stream().filter(verdict -> !verdict.green()).map(Verdict::check).toList();
   }
@@ -36,7 +36,7 @@ public record Report(List<Verdict> verdicts) {
       text.append(
           "%-3s %-5s %s: %s%n"
               .formatted(
-                  verdict.check(), verdict.green() ? "green" : "RED", verdict.title(), numbers));
+                  verdict.check(), verdict.result(), verdict.title(), numbers));
       for (String note : verdict.notes()) {
         text.append("          ").append(note).append(System.lineSeparator());
       }

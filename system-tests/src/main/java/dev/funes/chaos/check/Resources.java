@@ -69,7 +69,7 @@ final class Resources implements Check {
                 : diskBytesKept(history.info().topics()),
             verdict);
     nodes.forEach((node, samples) -> judge(node, samples, growth, verdict));
-    return verdict.done();
+    return verdict.require("comparisons of heap").require("comparisons of descriptors").done("comparisons of threads");
   }
 
   private static long diskBytesKept(List<RunInfo.TopicPlan> topics) {

@@ -64,7 +64,7 @@ final class RunHealth implements Check {
     }
     watchers(history, verdict);
     KafkaProgress.check(history, verdict);
-    return verdict.count("partitions", parts).done();
+    return verdict.count("partitions", parts).done("acknowledged");
   }
 
   /** Each kind of look at the log was there, and until shortly before the load ended. */

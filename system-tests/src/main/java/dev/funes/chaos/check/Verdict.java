@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param check its name
  * @param title what it makes sure of
- * @param green true: no violation
+ * @param green true if it was evaluated and found no violation
  * @param numbers what it looked at and found, by name
  * @param notes what it looked at and how, in words, where numbers do not tell it
  * @param findings the first ten violations, a line each
@@ -43,13 +43,16 @@ public record Verdict(
     findings = List.copyOf(findings);
   }
 
-  /** Gathers what a check finds. Not thread-safe. */
+  /** The result in words. A check that is not evaluated found no violation, but does not pass. */
+public String result(){ return green ? "green" : findingCount > 0 ? "RED" : "NOT EVALUATED"; }
+
+/** Gathers what a check finds. Not thread-safe. */
   static final class Builder {
     private final Check check;
     private final Map<String, Long> numbers = new TreeMap<>();
     private final List<String> notes = new java.util.ArrayList<>();
     private final List<Finding> findings = new java.util.ArrayList<>();
-    private long findingCount;
+    private long findingCount; private boolean evaluated = true;
 
     Builder(Check check) {
       this.check = check;
@@ -82,11 +85,17 @@ public record Verdict(
       return red(Finding.NO_TIME, text);
     }
 
-    Verdict done() {
+    /** The check is not evaluated unless this count is positive by now. */
+Builder require(String count){
+if (numbers.getOrDefault(count, 0L) == 0) { evaluated = false; note("nothing to compare: no " + count); }
+return this; }
+
+/** Takes the name of the count that proves that the check has compared something. */
+Verdict done(String compared) { require(compared);
       return new Verdict(
           check.name(),
           check.title(),
-          findingCount == 0,
+          evaluated && findingCount == 0,
           new TreeMap<>(numbers),
           notes,
           findings,

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Draws a run: what was written and read, how long it took, the faults, and the violations. */
@@ -119,8 +120,7 @@ public final class Timeline {
         .formatted(
             verdict.check(),
             verdict.green() ? "green" : "red",
-            verdict.green() ? "green" : "red",
-            Picture.escaped(verdict.title()),
+            verdict.result().toLowerCase(Locale.ROOT), Picture.escaped(verdict.title()),
             Picture.escaped(numbers),
             findings);
   }

@@ -72,7 +72,14 @@ final class ChecksTest {
         .isFalse();
   }
 
-  @Test
+  @Test void noCheckPassesAnEmptyHistory(){
+Report report = Checks.all().run(GoodHistory.random(SEED).with(List.of()));
+
+assertThat(report.verdicts()).noneMatch(Verdict::green);
+assertThat(report.text()).contains("C13 NOT EVALUATED", "nothing to compare: no comparisons of heap");
+}
+
+@Test
   void everyCheckHasAMutator() {
     TreeSet<String> checks = new TreeSet<>();
     Checks.all().checks().forEach(check -> checks.add(check.name()));

@@ -19,7 +19,7 @@ class GrowthTest {
     Verdict.Builder verdict = new Verdict.Builder(new Resources());
     new Growth(10, KEPT_BYTES, verdict)
         .judge("node 1", List.of(sample(before)), List.of(sample(after)), true);
-    return verdict.done();
+    return verdict.done("comparisons of heap");
   }
 
   private static Op.Sample sample(long diskBytes) {

@@ -3,7 +3,6 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.check.Checks;
 import dev.funes.chaos.check.Report;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.RunClock;
@@ -68,7 +67,7 @@ final class BulkLoadTest {
     assertThat(Quiescence.await(nodes, Access.PLAINTEXT, 60)).isEmpty();
     FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
 
-    Report report = Checks.all().run(History.load(dir));
+    Report report = Runs.check(History.load(dir));
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
     assertThat(info.idempotent()).contains(SETTINGS.bulkProducer());

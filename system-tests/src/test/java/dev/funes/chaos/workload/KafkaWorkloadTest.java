@@ -88,7 +88,7 @@ final class KafkaWorkloadTest {
 
   @Test
   void theRecordedHistoryPasses() {
-    Report report = Checks.all().run(history);
+    Report report = Runs.check(history);
 
     assertThat(report.isGreen()).as(report.text()).isTrue();
     assertThat(report.text()).contains("Kafka records acknowledged", "Kafka commits");

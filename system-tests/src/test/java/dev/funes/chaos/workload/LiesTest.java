@@ -3,7 +3,6 @@ package dev.funes.chaos.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.check.Checks;
 import dev.funes.chaos.check.Report;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.RunClock;
@@ -99,6 +98,6 @@ final class LiesTest {
                       && lies.count() >= liesMin);
     }
     FinalReads.fromNodes(nodes, Access.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
-    return Checks.all().run(History.load(dir));
+    return Runs.check(History.load(dir));
   }
 }

@@ -1,5 +1,8 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.chaos.check.Checks;
+import dev.funes.chaos.check.Report;
+import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Limits;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.client.NodeAddress;
@@ -21,7 +24,10 @@ final class Runs {
     return List.copyOf(nodes);
   }
 
-  static WorkloadSettings settings(String topic) {
+  /** Runs every check but C13, because nodes in this process cannot be sampled. */
+static Report check(History history){ return new Checks(Checks.all().checks().stream().filter(check -> !check.name().equals("C13")).toList()).run(history); }
+
+static WorkloadSettings settings(String topic) {
     return new WorkloadSettings(
         List.of(RunInfo.TopicPlan.of(topic, 3, 1 << 20)),
         2,
