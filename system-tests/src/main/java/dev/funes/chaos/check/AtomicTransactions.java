@@ -34,7 +34,8 @@ final class AtomicTransactions implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     KeyedFacts facts = new KeyedFacts(history);
-    for (Read read : facts.reads(Kind.INPUT)) { verdict.count("reads", 1);
+    for (Read read : facts.reads(Kind.INPUT)) {
+      verdict.count("reads", 1);
       for (Send send : facts.missing(read)) {
         verdict.red(
             read.nanos(),

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * C12: while writes are wanted, some are acknowledged: the longest time in which none was, in each
  * partition, without a fault, with one, and after one. And a producer that sends again until it
  * knows hides all of it. Native and Kafka producers are measured separately, so that neither hides
- * a stall of the other.
+ * a stall of the other. So is each writer of an extra workload.
  */
 final class Availability implements Check {
   /** An acknowledgement this soon after the loss of a majority may have been sent before it. */
@@ -30,11 +30,11 @@ final class Availability implements Check {
   private static final int MANY_FAULTS = 100;
 
   /**
-   * A time in which a partition was written to, and acknowledged nothing.
+   * A time in which a partition or a writer waited for an acknowledgement.
    *
    * @param acknowledgedNanos the last acknowledgement before it
    */
-  private record Gap(int part, long acknowledgedNanos, long fromNanos, long toNanos) {
+  private record Gap(String subject, long acknowledgedNanos, long fromNanos, long toNanos) {
     long millis() {
       return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
     }
@@ -62,6 +62,20 @@ final class Availability implements Check {
     for (Gap gap : gaps(history, kafka::performed)) {
       judge(gap, "Kafka: ", faults, history, verdict);
     }
+    verdict.count("waits", gaps.size());
+    ExtraWriters.progress(history)
+        .forEach(
+            (writer, times) -> {
+              for (int i = 1; i < times.size(); i++) {
+                long before = times.get(i - 1);
+                judge(
+                    new Gap(writer, before, before, times.get(i)),
+                    "extra workloads: ",
+                    faults,
+                    history,
+                    verdict);
+              }
+            });
     takeovers("fault", _ -> true, gaps, faults, verdict);
     long afterKills =
         takeovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);
@@ -105,14 +119,15 @@ final class Availability implements Check {
               .filter(write -> write.outcome() == Outcome.OK)
               .sorted(Comparator.comparingLong(Op.Write::endedNanos))
               .toList();
+      String name = history.info().partitionName(part.getKey());
       long[] waitingSince = waitingSince(done);
       long before = Long.MIN_VALUE;
       for (int i = 0; i < done.size(); i++) {
         long ended = done.get(i).endedNanos();
-        gaps.add(new Gap(part.getKey(), before, Math.max(before, waitingSince[i]), ended));
+        gaps.add(new Gap(name, before, Math.max(before, waitingSince[i]), ended));
         before = ended;
       }
-      unanswered(part.getKey(), part.getValue(), before, stop, gaps);
+      unanswered(name, part.getValue(), before, stop, gaps);
     }
     return gaps;
   }
@@ -130,7 +145,7 @@ final class Availability implements Check {
 
   /** What came after the last acknowledgement, and waited until the end. */
   private static void unanswered(
-      int part, List<Op.Write> writes, long lastNanos, long stop, List<Gap> gaps) {
+      String part, List<Op.Write> writes, long lastNanos, long stop, List<Gap> gaps) {
     if (stop == Op.NEVER) {
       return;
     }
@@ -186,7 +201,7 @@ final class Availability implements Check {
           prefix
               + "%s had no acknowledgement for %d ms %s; the limit is %d ms"
                   .formatted(
-                      history.info().partitionName(gap.part()),
+                      gap.subject(),
                       gap.millis(),
                       switch (impact) {
                         case NONE -> "without a fault";

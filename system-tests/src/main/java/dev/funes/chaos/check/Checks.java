@@ -36,7 +36,11 @@ public record Checks(List<Check> checks) {
             new NoHangingTransaction(),
             new QueueRecordsKept(),
             new AcksKept(),
-            new OneHolder()));
+            new OneHolder(),
+            new MqttDelivery(),
+            new SqsDelivery(),
+            new TierKept(),
+            new BackupsRestore()));
   }
 
   /** Runs those that apply, one after the other. */

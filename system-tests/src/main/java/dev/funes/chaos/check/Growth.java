@@ -60,7 +60,12 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
           new Amount("disk MiB", 20, DISK_SLACK_BYTES),
           lowest(before, Op.Sample::diskBytes),
           lowest(after, Op.Sample::diskBytes));
-    } else { note.append(isLong ? " disk not compared: the topics still grow" : " native memory and disk not compared: too short"); }
+    } else {
+      note.append(
+          isLong
+              ? " disk not compared: the topics still grow"
+              : " native memory and disk not compared: too short");
+    }
     verdict.note(note.toString());
   }
 
@@ -69,7 +74,11 @@ record Growth(int percent, long diskBytesKept, Verdict.Builder verdict) {
    *
    * @param shift from bytes to what the name says
    */
-  private record Amount(String name, int shift, long slack) { String resource(){ return name.split(" ", 2)[0]; } }
+  private record Amount(String name, int shift, long slack) {
+    String resource() {
+      return name.split(" ", 2)[0];
+    }
+  }
 
   private void compare(StringBuilder note, long nanos, Amount amount, long before, long after) {
     if (before < 0 || after < 0) {

@@ -32,7 +32,8 @@ final class NoAbortedRead implements Check {
   public Verdict run(History history) {
     Verdict.Builder verdict = new Verdict.Builder(this);
     KeyedFacts facts = new KeyedFacts(history);
-    for (Read read : facts.reads) { verdict.count("records read", read.records().size());
+    for (Read read : facts.reads) {
+      verdict.count("records read", read.records().size());
       for (Seen seen : read.records()) {
         Send send = facts.sends.get(seen.id());
         if (send == null) {
@@ -73,6 +74,7 @@ final class NoAbortedRead implements Check {
                 .filter(send -> facts.fate(send) == KeyedFacts.Fate.ABORTED)
                 .filter(send -> facts.offset(send) >= 0)
                 .count())
-        .require("records read").done("aborted records in the logs");
+        .require("records read")
+        .done("aborted records in the logs");
   }
 }

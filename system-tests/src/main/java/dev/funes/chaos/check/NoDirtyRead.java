@@ -64,7 +64,8 @@ final class NoDirtyRead implements Check {
       Set<Place> refused,
       History history,
       Verdict.Builder verdict) {
-    FinalLogs.Log last = logs.longest(read.part()); verdict.count("reads with a final log", last == null ? 0 : 1);
+    FinalLogs.Log last = logs.longest(read.part());
+    verdict.count("reads with a final log", last == null ? 0 : 1);
     Reads.forEach(
         read,
         (offset, key) -> {

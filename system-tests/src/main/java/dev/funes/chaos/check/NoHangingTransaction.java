@@ -35,7 +35,9 @@ final class NoHangingTransaction implements Check {
     KeyedFacts facts = new KeyedFacts(history);
     List<Ending> endings = history.all(Ending.class);
     if (endings.isEmpty()) {
-      return verdict.red("the state of the transactions could not be read at the end").done("partitions");
+      return verdict
+          .red("the state of the transactions could not be read at the end")
+          .done("partitions");
     }
     Ending ending = endings.getLast();
     ending.unfinished().forEach(each -> verdict.red(ending.nanos(), "unfinished: " + each));

@@ -37,7 +37,8 @@ final class NothingLost implements Check {
     long key = RecordKey.of(write.producer(), write.epoch(), write.firstSeq());
     for (int i = 0; i < write.count(); i++) {
       long offset = write.firstOffset() + i;
-      long found = log.keys.at(offset); verdict.count("copies compared", log.isTaken(offset) ? 0 : 1);
+      long found = log.keys.at(offset);
+      verdict.count("copies compared", log.isTaken(offset) ? 0 : 1);
       if (log.isTaken(offset)) {
         // What readers saw there before is compared by another check.
         verdict.count("taken by retention", 1);

@@ -53,7 +53,8 @@ final class OneValue implements Check {
       long key,
       Verdict.Builder verdict) {
     LongColumn column = parts.computeIfAbsent(part, _ -> new LongColumn());
-    long known = column.at(offset); verdict.count("comparisons", known == LongColumn.NONE ? 0 : 1);
+    long known = column.at(offset);
+    verdict.count("comparisons", known == LongColumn.NONE ? 0 : 1);
     if (known == LongColumn.NONE) {
       column.set(offset, key);
       verdict.count("offsets", 1);

@@ -38,7 +38,8 @@ final class ReplicasEqual implements Check {
       verdict.count("replicas by " + replica.source(), 1);
       String partition = history.info().partitionName(replica.part());
       if (replica.source().equals(SERVED)) {
-        Op.Replica other = served.putIfAbsent(replica.part(), replica); verdict.count("pairs compared", other == null ? 0 : 1);
+        Op.Replica other = served.putIfAbsent(replica.part(), replica);
+        verdict.count("pairs compared", other == null ? 0 : 1);
         if (other != null && !same(other, replica)) {
           red(partition, other, replica, "", verdict);
         }

@@ -35,8 +35,7 @@ public record Report(List<Verdict> verdicts) {
               .collect(Collectors.joining(", "));
       text.append(
           "%-3s %-5s %s: %s%n"
-              .formatted(
-                  verdict.check(), verdict.result(), verdict.title(), numbers));
+              .formatted(verdict.check(), verdict.result(), verdict.title(), numbers));
       for (String note : verdict.notes()) {
         text.append("          ").append(note).append(System.lineSeparator());
       }

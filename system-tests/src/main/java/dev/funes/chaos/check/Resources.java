@@ -1,9 +1,13 @@
 package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
+import dev.funes.chaos.history.KeyedOp;
+import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
+import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.RunInfo;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,13 +26,22 @@ import java.util.concurrent.TimeUnit;
  * against that of the last three, without the disk. The disk is judged only when every topic has a
  * retention, and from when it has what that leaves: else it has to grow.
  *
- * <p>A scale-out changes how many replicas each node has, so only later samples are compared.
+ * <p>A scale-out changes how many replicas each node has, so only later samples are compared. The
+ * topics of the extra workloads keep their records, so their final size is limited by what was sent
+ * instead.
  */
 final class Resources implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final int WARM_UP_OF = 4;
   private static final int WINDOW_OF = 6;
+  private static final int STEADY_SAMPLES_MIN = 6;
+
+  /** A small record with its batch header, its transaction markers and its copies. */
+  private static final long EXTRA_BYTES_PER_RECORD = 2 << 10;
+
+  /** The large values that compaction keeps, and files that wait for the next checkpoint. */
+  private static final long EXTRA_SLACK_BYTES = 32 << 20;
 
   @Override
   public String name() {
@@ -64,12 +77,49 @@ final class Resources implements Check {
     Growth growth =
         new Growth(
             history.info().limits().growthPercent(),
-            KeyedFacts.hasWorkload(history) || QueueFacts.hasWorkload(history)
-                ? Growth.WITHOUT_END
-                : diskBytesKept(history.info().topics()),
+            diskBytesKept(history.info().topics()),
             verdict);
     nodes.forEach((node, samples) -> judge(node, samples, growth, verdict));
-    return verdict.require("comparisons of heap").require("comparisons of descriptors").done("comparisons of threads");
+    if (scaledNanos != Long.MIN_VALUE) {
+      String steady = "nodes with a steady phase after the scale-out";
+      verdict
+          .count(
+              steady,
+              nodes.values().stream()
+                  .filter(own -> settled(own).size() >= STEADY_SAMPLES_MIN)
+                  .count())
+          .require(steady);
+    }
+    limitExtraTopics(history, nodes.values(), verdict);
+    return verdict
+        .require("comparisons of heap")
+        .require("comparisons of descriptors")
+        .done("comparisons of threads");
+  }
+
+  private static void limitExtraTopics(
+      History history, Collection<List<Op.Sample>> nodes, Verdict.Builder verdict) {
+    long sent =
+        (long) history.all(KeyedOp.Send.class).size()
+            + history.all(QueueOp.Send.class).size()
+            + history.all(MessageOp.Sent.class).size();
+    long limit = EXTRA_SLACK_BYTES + sent * EXTRA_BYTES_PER_RECORD;
+    for (List<Op.Sample> samples : nodes) {
+      Op.Sample last = samples.getLast();
+      if (last.settled() && last.extraDiskBytes() > 0) {
+        verdict.most("final size of the extra topics, KiB", last.extraDiskBytes() >> 10);
+        if (last.extraDiskBytes() > limit) {
+          verdict.red(
+              last.invokedNanos(),
+              "node %d keeps %d MiB for %d records of the extra workloads; the limit is %d MiB"
+                  .formatted(last.node(), last.extraDiskBytes() >> 20, sent, limit >> 20));
+        }
+      }
+    }
+  }
+
+  private static List<Op.Sample> settled(List<Op.Sample> samples) {
+    return samples.stream().filter(Op.Sample::settled).toList();
   }
 
   private static long diskBytesKept(List<RunInfo.TopicPlan> topics) {
@@ -90,8 +140,11 @@ final class Resources implements Check {
         warm.add(sample);
       }
     }
-    if (!isLong(samples)) {
-      List<Op.Sample> settled = samples.stream().filter(Op.Sample::settled).toList();
+    if (isLong(samples)
+        && windows(name + ", " + processes.size() + " processes", samples, warm, growth)) {
+      verdict.count("nodes compared", 1);
+    } else {
+      List<Op.Sample> settled = settled(samples);
       if (settled.size() >= 2) {
         verdict.count("nodes compared", 1);
         int few = Math.max(1, Math.min(3, settled.size() / 2));
@@ -101,16 +154,12 @@ final class Resources implements Check {
             settled.subList(settled.size() - few, settled.size()),
             false);
       }
-      return;
     }
-    verdict.count("nodes compared", 1);
-    windows(name + ", " + processes.size() + " processes", samples, warm, growth);
     if (processes.size() > 1) {
       processes.forEach(
           (pid, own) -> {
-            if (isLong(own)) {
+            if (isLong(own) && windows(name + ", process " + pid, own, own, growth)) {
               verdict.count("processes compared", 1);
-              windows(name + ", process " + pid, own, own, growth);
             }
           });
     }
@@ -121,22 +170,30 @@ final class Resources implements Check {
   }
 
   /**
+   * Returns false if a window has no sample, as when every process in it was young.
+   *
    * @param all they say how long it was looked at
    * @param counted they count
    */
-  private static void windows(
+  private static boolean windows(
       String name, List<Op.Sample> all, List<Op.Sample> counted, Growth growth) {
     long begin = all.getFirst().invokedNanos();
     long end = all.getLast().invokedNanos();
     long first = begin + (end - begin) / WARM_UP_OF;
     long width = (end - begin) / WINDOW_OF;
+    List<Op.Sample> early = between(counted, first, first + width);
+    List<Op.Sample> late = between(counted, end - width, end);
+    if (early.isEmpty() || late.isEmpty()) {
+      return false;
+    }
     growth.judge(
         "%s, %d to %d s compared with %d to %d s"
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),
-        between(counted, first, first + width),
-        between(counted, end - width, end),
+        early,
+        late,
         true);
+    return true;
   }
 
   private static List<Op.Sample> between(List<Op.Sample> samples, long from, long to) {

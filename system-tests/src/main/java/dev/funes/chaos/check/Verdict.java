@@ -44,15 +44,18 @@ public record Verdict(
   }
 
   /** The result in words. A check that is not evaluated found no violation, but does not pass. */
-public String result(){ return green ? "green" : findingCount > 0 ? "RED" : "NOT EVALUATED"; }
+  public String result() {
+    return green ? "green" : findingCount > 0 ? "RED" : "NOT EVALUATED";
+  }
 
-/** Gathers what a check finds. Not thread-safe. */
+  /** Gathers what a check finds. Not thread-safe. */
   static final class Builder {
     private final Check check;
     private final Map<String, Long> numbers = new TreeMap<>();
     private final List<String> notes = new java.util.ArrayList<>();
     private final List<Finding> findings = new java.util.ArrayList<>();
-    private long findingCount; private boolean evaluated = true;
+    private long findingCount;
+    private boolean evaluated = true;
 
     Builder(Check check) {
       this.check = check;
@@ -86,12 +89,17 @@ public String result(){ return green ? "green" : findingCount > 0 ? "RED" : "NOT
     }
 
     /** The check is not evaluated unless this count is positive by now. */
-Builder require(String count){
-if (numbers.getOrDefault(count, 0L) == 0) { evaluated = false; note("nothing to compare: no " + count); }
-return this; }
+    Builder require(String count) {
+      if (numbers.getOrDefault(count, 0L) == 0) {
+        evaluated = false;
+        note("nothing to compare: no " + count);
+      }
+      return this;
+    }
 
-/** Takes the name of the count that proves that the check has compared something. */
-Verdict done(String compared) { require(compared);
+    /** Takes the name of the count that proves that the check has compared something. */
+    Verdict done(String compared) {
+      require(compared);
       return new Verdict(
           check.name(),
           check.title(),

@@ -1,4 +1,4 @@
-/** The checks C0 to C13, which validate a recorded history against the guarantees. */
+/** The checks, which validate a recorded history against the guarantees. */
 @NullMarked
 package dev.funes.chaos.check;
 

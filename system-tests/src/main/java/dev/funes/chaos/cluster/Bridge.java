@@ -1,5 +1,6 @@
 package dev.funes.chaos.cluster;
 
+import dev.funes.client.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ public final class Bridge implements NodeNetwork {
   private static final int RAFT_PORT = 7080;
   private static final int KAFKA_PORT = 9092;
   private static final int AMQP_PORT = 5672;
+  private static final int MQTT_PORT = 1883;
+  private static final int AWS_PORT = 9324;
   private static final int SUBNET_MIN = 20;
   private static final int SUBNET_MAX = 250;
   private static final Pattern PACKETS = Pattern.compile("counter packets (\\d+)");
@@ -78,7 +81,8 @@ public final class Bridge implements NodeNetwork {
       Shell.must("ip", "-n", namespace, "link", "set", "eth0", "up");
       Shell.must("ip", "-n", namespace, "link", "set", "lo", "up");
     }
-    return new NodeAddress(host(nodeId), PORT, RAFT_PORT, KAFKA_PORT, AMQP_PORT);
+    return new NodeAddress(
+        host(nodeId), PORT, RAFT_PORT, KAFKA_PORT, AMQP_PORT, MQTT_PORT, AWS_PORT);
   }
 
   @Override

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -135,22 +137,30 @@ public final class ChaosCluster implements AutoCloseable {
   public synchronized void writeConfig() throws IOException {
     StringBuilder yaml = new StringBuilder();
     yaml.append("cluster: ").append(clusterId()).append('\n');
-    yaml.append("raft-groups: ").append(options.raftGroups()).append('\n');
+    if (options.raftGroups() > 0) {
+      yaml.append("raft-groups: ").append(options.raftGroups()).append('\n');
+    }
     yaml.append("data: ").append(directory).append("/nodes/n{id}/disk/data\n");
     options.settings().forEach((key, value) -> yaml.append(key + ": " + value + "\n"));
     yaml.append("nodes:\n");
     for (ChaosNode node : nodes.values()) {
       NodeNetwork.NodeAddress address = node.address();
-      String kafka =
-          options.has(ClusterOptions.Feature.KAFKA) ? ", kafka-port: " + address.kafkaPort() : "";
-      String amqp =
-          options.has(ClusterOptions.Feature.AMQP) ? ", amqp-port: " + address.amqpPort() : "";
+      String listeners =
+          listener(ClusterOptions.Feature.KAFKA, address.kafkaPort())
+              + listener(ClusterOptions.Feature.AMQP, address.amqpPort())
+              + listener(ClusterOptions.Feature.MQTT, address.mqttPort())
+              + listener(ClusterOptions.Feature.AWS, address.awsPort());
       yaml.append(
           "  - {id: %d, host: %s, port: %d, raft-port: %d%s}%n"
-              .formatted(
-                  node.id(), address.host(), address.port(), address.raftPort(), kafka + amqp));
+              .formatted(node.id(), address.host(), address.port(), address.raftPort(), listeners));
     }
     Files.writeString(directory.resolve("cluster.yaml"), yaml);
+  }
+
+  private String listener(ClusterOptions.Feature protocol, int port) {
+    return options.has(protocol)
+        ? ", %s-port: %d".formatted(protocol.name().toLowerCase(Locale.ROOT), port)
+        : "";
   }
 
   public void startAll() {
@@ -219,16 +229,14 @@ public final class ChaosCluster implements AutoCloseable {
 
   /** The {@code bootstrap.servers} of Kafka clients. */
   public String kafkaServers() {
-    return nodes().stream()
-        .map(node -> node.address().host() + ":" + node.address().kafkaPort())
-        .collect(Collectors.joining(","));
+    return String.join(",", addresses(NodeNetwork.NodeAddress::kafkaPort));
   }
 
-  /** The addresses for AMQP clients, separated by commas. */
-  public String amqpServers() {
+  /** The {@code host:port} of one listener of every node. */
+  public List<String> addresses(ToIntFunction<NodeNetwork.NodeAddress> port) {
     return nodes().stream()
-        .map(node -> node.address().host() + ":" + node.address().amqpPort())
-        .collect(Collectors.joining(","));
+        .map(node -> node.address().host() + ":" + port.applyAsInt(node.address()))
+        .toList();
   }
 
   /** A client's settings, with short timeouts. */

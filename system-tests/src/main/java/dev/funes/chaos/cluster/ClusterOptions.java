@@ -13,7 +13,7 @@ import java.util.Set;
  * @param funes the command {@code funes} of the distribution under test
  * @param nodes how many begin, with ids from 1
  * @param nodesMax how many there may ever be, those included
- * @param raftGroups data raft groups
+ * @param raftGroups data raft groups; 0 in a cluster that gets those of a backup
  * @param diskMib size of each node's file system
  * @param settings further lines of the configuration file, by key
  * @param environment for each node process, beside the prover's own; {home} stands for the
@@ -39,6 +39,10 @@ public record ClusterOptions(
     KAFKA,
     /** The nodes serve AMQP clients. */
     AMQP,
+    /** The nodes serve MQTT clients. */
+    MQTT,
+    /** The nodes serve SQS clients. */
+    AWS,
     /** TLS, authentication and access control. Nodes cannot be added. */
     SECURITY
   }
@@ -63,6 +67,16 @@ public record ClusterOptions(
     // Retention has to finish before the cluster counts as quiescent and its replicas are compared.
     settings.put("retention-check-millis", "1000");
     return new ClusterOptions(funes, 3, 3, 3, 768, settings, Map.of(), List.of(), Set.of());
+  }
+
+  /** One node with default settings, to restore a backup into. */
+  static ClusterOptions forRestore(Path funes) {
+    return new ClusterOptions(
+        funes, 1, 1, 0, 0, Map.of("disk-reserve-bytes", "0"), Map.of(), List.of(), Set.of());
+  }
+
+  public ClusterOptions withStore(StoreDirectory store) {
+    return withSetting("object-store", "{directory: " + store.path() + "}");
   }
 
   public ClusterOptions withNodesMax(int count) {

@@ -6,25 +6,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** How much a directory has, while files come and go in it. */
-final class DataSize extends SimpleFileVisitor<Path> {
+public final class DataSize extends SimpleFileVisitor<Path> {
 
+  private final Predicate<Path> counted;
   private long bytes;
 
-  private DataSize() {}
+  private DataSize(Predicate<Path> counted) {
+    this.counted = counted;
+  }
 
   /** Of all files below the directory; 0 when it is not there. */
   static long of(Path directory) throws IOException {
-    DataSize size = new DataSize();
+    return of(directory, _ -> true);
+  }
+
+  /** The same for some of the files. */
+  public static long of(Path directory, Predicate<Path> counted) throws IOException {
+    DataSize size = new DataSize(counted);
     Files.walkFileTree(directory, size);
     return size.bytes;
   }
 
   @Override
   public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-    bytes += attributes.size();
+    bytes += counted.test(file) ? attributes.size() : 0;
     return FileVisitResult.CONTINUE;
   }
 

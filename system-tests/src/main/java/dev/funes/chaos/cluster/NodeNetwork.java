@@ -19,6 +19,15 @@ public sealed interface NodeNetwork permits Loopback, Bridge {
    * @param raftPort for the other nodes
    * @param kafkaPort for Kafka clients, if the cluster serves them
    * @param amqpPort for AMQP clients, if the cluster serves them
+   * @param mqttPort the same for MQTT clients
+   * @param awsPort the same for SQS clients
    */
-  record NodeAddress(String host, int port, int raftPort, int kafkaPort, int amqpPort) {}
+  record NodeAddress(
+      String host,
+      int port,
+      int raftPort,
+      int kafkaPort,
+      int amqpPort,
+      int mqttPort,
+      int awsPort) {}
 }

@@ -12,10 +12,13 @@ import java.util.stream.Stream;
 
 /** The kinds of files that a node keeps, by where they lie in its data directory. */
 public enum FileKind {
-  /** Record batches. Not of compacted topics, whose files are replaced before a node reads them. */
-  SEGMENT("groups/\\d+/partitions/(?![^/]*-compacted-)[^/]+/\\d+\\.log"),
+  /**
+   * Record batches. Not of compacted or tiered topics, whose files are gone before a node reads
+   * them.
+   */
+  SEGMENT("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.log"),
   /** Where record batches are in a segment; can be made again. */
-  INDEX("groups/\\d+/partitions/(?![^/]*-compacted-)[^/]+/\\d+\\.index"),
+  INDEX("groups/\\d+/partitions/(?![^/]*-(?:compacted|tiered)-)[^/]+/\\d+\\.index"),
   /** Files of a Raft log that nothing more is written to. */
   RAFT_LOG("raft/[0-9a-f-]+/current/log_\\d+-\\d+"),
   /** The file of a Raft log that is written to. */

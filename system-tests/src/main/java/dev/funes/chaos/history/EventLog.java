@@ -11,9 +11,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Writes and reads the events of one workload, one JSON object per line. Thread-safe. */
 public final class EventLog<T extends Op> implements Closeable {
+  private static final Map<Class<?>, String> FILES =
+      Map.of(
+          KeyedOp.class,
+          "keyed",
+          QueueOp.class,
+          "queues",
+          MessageOp.class,
+          "messages",
+          StoreOp.class,
+          "store");
+
   private final Path file;
   private final ObjectMapper json;
   private final BufferedWriter out;
@@ -25,7 +37,7 @@ public final class EventLog<T extends Op> implements Closeable {
   }
 
   private static Path file(Path dir, Class<?> type) {
-    return dir.resolve(type == KeyedOp.class ? "keyed.ndjson" : "queues.ndjson");
+    return dir.resolve(FILES.get(type) + ".ndjson");
   }
 
   private static ObjectMapper mapper(Class<?> type) {
@@ -33,7 +45,7 @@ public final class EventLog<T extends Op> implements Closeable {
         .registerModule(new SimpleModule().registerSubtypes(type.getPermittedSubclasses()));
   }
 
-  /** Creates the file for {@link KeyedOp} or {@link QueueOp} in the directory of a history. */
+  /** Creates the file for one kind of {@link Event} in the directory of a history. */
   public static <T extends Op> EventLog<T> open(Path dir, Class<T> type) {
     try {
       return new EventLog<>(dir, type);

@@ -1,7 +1,6 @@
 package dev.funes.chaos.history;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.funes.client.TopicPartition;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -10,23 +9,9 @@ import java.util.stream.IntStream;
  * An event of the compaction and transaction workloads. These have their own topics, which {@link
  * Plan} numbers, so that the other checks can rely on a record at every offset of theirs.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op")
-public sealed interface KeyedOp extends Op {
+public sealed interface KeyedOp extends Event {
   /** The transaction of a record that is sent without one. */
   long NO_TRANSACTION = 0;
-
-  /** When the event was recorded. */
-  long nanos();
-
-  @Override
-  default long invokedNanos() {
-    return nanos();
-  }
-
-  @Override
-  default long endedNanos() {
-    return nanos();
-  }
 
   /** What a partition is for. */
   enum Kind {
@@ -73,7 +58,8 @@ public sealed interface KeyedOp extends Op {
   }
 
   /** Recorded before a record is sent. Ids of records and of transactions are unique in a run. */
-  record Send(long nanos, long id, long transaction, int part, int key, boolean tombstone)
+  record Send(
+      String writer, long nanos, long id, long transaction, int part, int key, boolean tombstone)
       implements KeyedOp {}
 
   /** A record was acknowledged. In a transaction, that does not mean that it is committed. */

@@ -88,6 +88,7 @@ public final class NemesisLog implements Closeable {
           json.writeNumberField("native", sample.nativeBytes());
           json.writeNumberField("disk", sample.diskBytes());
           json.writeNumberField("pid", sample.pid());
+          json.writeNumberField("extraDisk", sample.extraDiskBytes());
         });
   }
 

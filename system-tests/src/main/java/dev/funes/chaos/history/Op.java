@@ -7,8 +7,7 @@ import java.util.List;
  * an end that nobody saw is {@link #NEVER}.
  */
 public sealed interface Op
-    permits KeyedOp,
-        QueueOp,
+    permits Event,
         Op.Write,
         Op.Read,
         Op.End,
@@ -188,6 +187,7 @@ public sealed interface Op
    * @param settled true when the node was at rest: the cluster was whole, and its heap was
    *     collected
    * @param pid of the process; another one is another life. 0: not told
+   * @param extraDiskBytes of the topics of the extra workloads, which diskBytes leaves out
    */
   record Sample(
       long invokedNanos,
@@ -198,8 +198,33 @@ public sealed interface Op
       long nativeBytes,
       long diskBytes,
       boolean settled,
-      long pid)
+      long pid,
+      long extraDiskBytes)
       implements Op {
+    /** A sample of a run without extra workloads. */
+    public Sample(
+        long invokedNanos,
+        int node,
+        long heapBytes,
+        long descriptors,
+        long threads,
+        long nativeBytes,
+        long diskBytes,
+        boolean settled,
+        long pid) {
+      this(
+          invokedNanos,
+          node,
+          heapBytes,
+          descriptors,
+          threads,
+          nativeBytes,
+          diskBytes,
+          settled,
+          pid,
+          0);
+    }
+
     @Override
     public long endedNanos() {
       return invokedNanos;

@@ -188,7 +188,8 @@ final class OpReader {
             line.number("native", -1),
             line.number("disk"),
             line.phase().equals("settled"),
-            line.number("pid", 0)));
+            line.number("pid", 0),
+            line.number("extraDisk", 0)));
   }
 
   private void write(Line line) throws IOException {

@@ -1,25 +1,9 @@
 package dev.funes.chaos.history;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-
 /** An event of the queue workload. Records are named by ids that are unique in a run. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op")
-public sealed interface QueueOp extends Op {
+public sealed interface QueueOp extends Event {
   /** The offset and lease id of a delivery over AMQP, which has neither. */
   long UNKNOWN = -1;
-
-  /** When the event was recorded. */
-  long nanos();
-
-  @Override
-  default long invokedNanos() {
-    return nanos();
-  }
-
-  @Override
-  default long endedNanos() {
-    return nanos();
-  }
 
   /** The queues of the workload. */
   enum Queue {

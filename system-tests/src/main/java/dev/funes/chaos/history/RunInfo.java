@@ -80,6 +80,11 @@ public record RunInfo(
     throw new IndexOutOfBoundsException("partition number " + part);
   }
 
+  /** The index within its topic of the partition with this number. */
+  public int indexInTopic(int part) {
+    return partitions().get(part).partition();
+  }
+
   /** All partitions; their place in the list is the number by which histories name them. */
   public List<TopicPartition> partitions() {
     List<TopicPartition> all = new ArrayList<>();

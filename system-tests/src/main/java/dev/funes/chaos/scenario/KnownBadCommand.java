@@ -3,13 +3,13 @@ package dev.funes.chaos.scenario;
 import dev.funes.chaos.check.Report;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.knownbad.TermLoss;
-import dev.funes.chaos.workload.KeyedLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,8 +96,7 @@ public final class KnownBadCommand implements Callable<Integer> {
           ScenarioRun.run(
               new RunPlan(
                   scenario,
-                  KeyedLoad.NONE,
-                  false,
+                  Set.of(),
                   seed + i,
                   scenario.faultCount(),
                   Duration.ofDays(1),
@@ -107,7 +106,9 @@ public final class KnownBadCommand implements Callable<Integer> {
                   places.keepData(),
                   List.of(front),
                   "funes-chaos known-bad " + bad.command() + " --seed " + (seed + i)));
-      if (report.red().contains(bad.expectedRed())) {
+      if (report.verdicts().stream()
+          .anyMatch(
+              verdict -> verdict.check().equals(bad.expectedRed()) && verdict.findingCount() > 0)) {
         return true;
       }
     }

@@ -2,10 +2,12 @@ package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.history.RunInfo.TopicPlan;
 import dev.funes.chaos.workload.BulkLoad;
+import dev.funes.chaos.workload.Extra;
 import dev.funes.chaos.workload.KafkaLoad;
 import dev.funes.chaos.workload.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The workloads of the scenarios. Each has a share of bulk load, in a topic whose retention keeps
@@ -98,12 +100,19 @@ final class Loads {
     return load.equals(WITH_KAFKA) ? STANDARD : load.withKafka(KafkaLoad.NONE);
   }
 
-  /** Reduces the small records and the Kafka clients, to leave CPU time for further workloads. */
-  static WorkloadSettings reduced(WorkloadSettings load) {
-    return load.withRecordsPerSecond(Math.min(load.recordsPerSecond(), 100))
+  /** The share of their full rates at which so many workloads fit on two CPU cores. */
+  static double rateShare(Set<Extra> extras) {
+    return extras.size() > 3 ? 0.4 : 1;
+  }
+
+  /** Reduces the rates and the Kafka clients, to leave CPU time for further workloads. */
+  static WorkloadSettings reduced(WorkloadSettings load, Set<Extra> extras) {
+    int rate = (int) (100 * rateShare(extras));
+    return load.withRecordsPerSecond(Math.min(load.recordsPerSecond(), rate))
+        .withBulkShare(rateShare(extras))
         .withKafka(
             load.kafka().isEnabled()
-                ? new KafkaLoad(1, 50, List.of(KafkaLoad.Protocol.CONSUMER))
+                ? new KafkaLoad(1, rate / 2, List.of(KafkaLoad.Protocol.CONSUMER))
                 : KafkaLoad.NONE);
   }
 

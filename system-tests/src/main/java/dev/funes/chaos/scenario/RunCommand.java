@@ -1,11 +1,12 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.Report;
-import dev.funes.chaos.workload.KeyedLoad;
+import dev.funes.chaos.workload.Extra;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,18 +20,18 @@ import picocli.CommandLine.Spec;
 /** {@code funes-chaos run}. */
 @Command(
     name = "run",
-    description =
-        "Run a scenario and print a verdict for each check: green (passed) or red (failed).",
+    description = "Run a scenario and print a verdict for each check: green, red or not evaluated.",
     mixinStandardHelpOptions = true,
     footer = {
       "",
       "Examples:",
       "  funes-chaos run kill --seed 1 --faults 20",
       "  funes-chaos run power-loss --compaction --transactions",
+      "  funes-chaos run partition --all-workloads --faults 20",
       "  funes-chaos run mixed --duration 1h",
       "  funes-chaos run short --seed 1",
       "",
-      "Exit codes: 0 all checks passed, 1 a check failed, 2 invalid usage, 3 the run itself failed."
+      "Exit codes: 0 all checks passed, 1 a check did not, 2 invalid usage, 3 the run itself failed."
     })
 public final class RunCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -68,20 +69,7 @@ public final class RunCommand implements Callable<Integer> {
           "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition and short.")
   private @Nullable Boolean kafka;
 
-  @Option(
-      names = "--compaction",
-      description = "Also write keyed records and tombstones to compacted topics.")
-  private boolean compaction;
-
-  @Option(
-      names = "--transactions",
-      description = "Also run transactions, and groups that copy their records exactly once.")
-  private boolean transactions;
-
-  @Option(
-      names = "--queues",
-      description = "Also run work queues, with native and AMQP clients. Not with --secure.")
-  private boolean queues;
+  @Mixin private ExtraOptions workloads;
 
   @Option(
       names = "--secure",
@@ -109,15 +97,18 @@ public final class RunCommand implements Callable<Integer> {
           chosen.withLoad(
               kafka ? chosen.load().withKafka(Loads.KAFKA) : Loads.withoutKafka(chosen.load()));
     }
-    KeyedLoad keyed = new KeyedLoad(compaction, transactions);
-    if (keyed.isEnabled() || queues) {
-      chosen = chosen.withLoad(Loads.reduced(chosen.load()));
+    Set<Extra> extras = workloads.chosen();
+    if (!extras.isEmpty()) {
+      chosen = chosen.withLoad(Loads.reduced(chosen.load(), extras));
     }
     if (rate != null) {
       chosen = chosen.withLoad(chosen.load().withRecordsPerSecond(rate));
     }
-    if (secure && queues) {
-      throw new ParameterException(spec.commandLine(), "--secure cannot be used with --queues");
+    for (Extra extra : extras) {
+      if (secure && !extra.supportsSecurity()) {
+        throw new ParameterException(
+            spec.commandLine(), "--secure cannot be used with " + extra.option());
+      }
     }
     if (secure) {
       if (chosen.changesMembership()) {
@@ -133,8 +124,7 @@ public final class RunCommand implements Callable<Integer> {
     RunPlan plan =
         new RunPlan(
             chosen,
-            keyed,
-            queues,
+            extras,
             usedSeed,
             count,
             time,
@@ -163,8 +153,7 @@ public final class RunCommand implements Callable<Integer> {
     if (kafka != null) {
       command.append(kafka ? " --kafka" : " --no-kafka");
     }
-    command.append(compaction ? " --compaction" : "").append(transactions ? " --transactions" : "");
-    command.append(queues ? " --queues" : "");
+    command.append(workloads.repeat());
     return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");
   }
 

@@ -1,15 +1,15 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.workload.KeyedLoad;
+import dev.funes.chaos.workload.Extra;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A run that was asked for.
  *
- * @param keyed the workloads that run beside the scenario's
- * @param queues true if the queue workload runs too
+ * @param extras the workloads that run beside the scenario's
  * @param faults how many; {@link Integer#MAX_VALUE} for as many as the time allows
  * @param duration how long faults are inflicted
  * @param plain true: loopback and plain directories, whatever the machine could do
@@ -19,8 +19,7 @@ import java.util.List;
  */
 record RunPlan(
     Scenario scenario,
-    KeyedLoad keyed,
-    boolean queues,
+    Set<Extra> extras,
     long seed,
     int faults,
     Duration duration,

@@ -2,8 +2,11 @@ package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.workload.Sampler;
+import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Notes every ten seconds what each node uses, and on demand what it uses at rest. */
@@ -14,9 +17,13 @@ final class Sampling implements AutoCloseable {
   /** A JVM that has only begun may take a question for an order to end. */
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+  private static final int STEADY_SAMPLES = 7;
+  private static final long STEADY_PAUSE_MILLIS = 20_000;
+
   private final ChaosCluster cluster;
   private final NemesisLog log;
   private final Thread thread = new Thread(this::run, "sampling");
+  private Set<String> extraTopics = Set.of();
   private long atRestNanos;
 
   Sampling(ChaosCluster cluster, NemesisLog log) {
@@ -24,7 +31,10 @@ final class Sampling implements AutoCloseable {
     this.log = log;
   }
 
-  void start() {
+  /** Takes the first sample at rest, and starts the periodic ones. */
+  void start(Set<String> extraTopics) {
+    this.extraTopics = extraTopics;
+    atRestNow();
     thread.setDaemon(true);
     thread.start();
   }
@@ -57,11 +67,19 @@ final class Sampling implements AutoCloseable {
     atRestNanos = System.nanoTime() | 1;
   }
 
+  /** Samples a cluster under load and without faults, for long enough to compare. */
+  void steadyPhase() throws IOException {
+    for (int i = 0; i < STEADY_SAMPLES; i++) {
+      Shell.pause(STEADY_PAUSE_MILLIS);
+      atRestNow();
+    }
+  }
+
   private void sample(boolean settled) {
     for (ChaosNode node : cluster.nodes()) {
       Process process = node.process();
       if (process != null && (settled || System.nanoTime() - node.startedAtNanos() > YOUNG_NANOS)) {
-        Sampler.sample(log, node.id(), process.pid(), node.disk().data(), settled);
+        Sampler.sample(log, node.id(), process.pid(), node.disk().data(), extraTopics, settled);
       }
     }
   }

@@ -9,15 +9,16 @@ import dev.funes.chaos.cluster.Machine;
 import dev.funes.chaos.cluster.SecuritySetup;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.fault.Members;
+import dev.funes.chaos.fault.ScaleOut;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.timeline.Timeline;
 import dev.funes.chaos.workload.Access;
+import dev.funes.chaos.workload.Extra;
+import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.FinalReads;
-import dev.funes.chaos.workload.KeyedWorkload;
-import dev.funes.chaos.workload.QueueWorkload;
 import dev.funes.chaos.workload.Quiescence;
 import dev.funes.chaos.workload.SecureAccess;
 import dev.funes.chaos.workload.Workload;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -49,14 +49,14 @@ final class ScenarioRun {
   private final Path history;
   private final RunClock clock = RunClock.started();
   private final String runId;
-  private Optional<KeyedWorkload> keyed = Optional.empty();
-  private Optional<QueueWorkload> queues = Optional.empty();
+  private final Extras extras;
 
   private ScenarioRun(RunPlan plan, RunJournal journal, String runId) {
     this.plan = plan;
     this.journal = journal;
     this.history = plan.directory().resolve("history");
     this.runId = runId;
+    this.extras = new Extras(plan.extras());
   }
 
   /** Runs it and prints the verdicts. */
@@ -94,16 +94,14 @@ final class ScenarioRun {
     if (scenario.load().kafka().isEnabled()) {
       options = options.with(ClusterOptions.Feature.KAFKA);
     }
-    if (plan.queues()) {
-      options = options.with(ClusterOptions.Feature.AMQP);
-    }
+
     Path work = plan.directory().resolve("cluster");
+    options = extras.configure(options, work);
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
       inflict(cluster, info, nemesis);
     } finally {
-      keyed.ifPresent(KeyedWorkload::close);
-      queues.ifPresent(QueueWorkload::close);
+      extras.close();
     }
   }
 
@@ -125,16 +123,10 @@ final class ScenarioRun {
                 info,
                 history,
                 clock)) {
-      if (plan.keyed().isEnabled()) {
-        keyed = Optional.of(KeyedWorkload.start(load, plan.keyed()));
-      }
-      if (plan.queues()) {
-        queues = Optional.of(QueueWorkload.start(load, cluster::amqpServers));
-      }
+      extras.start(load, cluster);
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
-      keyed.ifPresent(KeyedWorkload::awaitStarted);
-      sampling.atRestNow();
-      sampling.start();
+      extras.forEach(ExtraWorkload::awaitStarted);
+      sampling.start(extras.topics());
       nemesis.mark("load", "");
       FaultSequence faults =
           new FaultSequence(
@@ -149,6 +141,10 @@ final class ScenarioRun {
       try {
         faults.run(plan.faults(), plan.duration());
         nemesis.mark("healed", faults.inflicted() + " faults");
+        if (plan.scenario().faults().stream().anyMatch(ScaleOut.class::isInstance)) {
+          journal.say("sampling the remaining nodes under steady load");
+          sampling.steadyPhase();
+        }
         Shell.pause(LAST_LOAD_MILLIS);
       } catch (IOException e) {
         journal.say("RED " + e.getMessage());
@@ -156,19 +152,14 @@ final class ScenarioRun {
         nemesis.mark("stuck", String.valueOf(e.getMessage()));
       }
       nemesis.mark("unload", "");
-      keyed.ifPresent(KeyedWorkload::stopWriting);
-      queues.ifPresent(QueueWorkload::stopWriting);
+      extras.forEach(ExtraWorkload::stopWriting);
       load.stop();
       exits.look();
       journal.say(load.acknowledged() + " records acknowledged, " + faults.inflicted() + " faults");
     }
-    if (keyed.isPresent()) {
-      journal.say("waiting for transactions and compaction to finish");
-      keyed.get().settle();
-    }
-    if (queues.isPresent()) {
-      journal.say("waiting for the queues to become empty");
-      queues.get().drain();
+    if (!plan.extras().isEmpty()) {
+      journal.say("waiting for the extra workloads to finish");
+      extras.forEach(ExtraWorkload::settle);
     }
     String problem = Quiescence.await(addresses(cluster), access, info.limits().healSeconds());
     nemesis.mark(problem.isEmpty() ? "quiescent" : "stuck", problem);
@@ -188,7 +179,7 @@ final class ScenarioRun {
       return Access.PLAINTEXT;
     }
     security.addUser(cluster.servers(), Loads.TOPIC_PREFIX);
-    if (plan.keyed().transactions()) {
+    if (plan.extras().contains(Extra.TRANSACTIONS)) {
       security.allowTransactions(cluster.servers(), Loads.TOPIC_PREFIX);
     }
     journal.say("security is on: requests without credentials or rights are rejected");
@@ -225,7 +216,7 @@ final class ScenarioRun {
       throws IOException {
     journal.say("reading everything from every node");
     FinalReads.fromNodes(addresses(cluster), access, patience, info, history, clock);
-    keyed.ifPresent(workload -> workload.readAll(patience));
+    extras.forEach(workload -> workload.readAll(patience));
     exits.look();
     Map<Integer, Path> data = new TreeMap<>();
     for (ChaosNode node : cluster.nodes()) {
@@ -240,7 +231,11 @@ final class ScenarioRun {
         history,
         clock,
         (node, partition, end, sha256) ->
-            keyed.ifPresent(workload -> workload.verified(node, partition, end, sha256)));
+            extras.forEach(workload -> workload.verified(node, partition, end, sha256)));
+    if (plan.extras().contains(Extra.BACKUPS)) {
+      journal.say("restoring and verifying the backups");
+    }
+    extras.forEach(ExtraWorkload::finish);
   }
 
   private void awaitAcknowledged(Workload load, long count) throws IOException {
@@ -276,6 +271,9 @@ final class ScenarioRun {
 
   /** Of a run that was green nobody wants to look into them. */
   private void removeDisks() throws IOException {
+    for (String name : List.of("cluster/objects", "cluster/restored")) {
+      Shell.run("rm", "-rf", "--one-file-system", plan.directory().resolve(name).toString());
+    }
     try (Stream<Path> nodes = Files.list(plan.directory().resolve("cluster/nodes"))) {
       for (Path node : nodes.toList()) {
         Shell.run(

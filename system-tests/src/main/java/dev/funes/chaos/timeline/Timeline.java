@@ -120,7 +120,8 @@ public final class Timeline {
         .formatted(
             verdict.check(),
             verdict.green() ? "green" : "red",
-            verdict.result().toLowerCase(Locale.ROOT), Picture.escaped(verdict.title()),
+            verdict.result().toLowerCase(Locale.ROOT),
+            Picture.escaped(verdict.title()),
             Picture.escaped(numbers),
             findings);
   }

@@ -8,39 +8,49 @@ import dev.funes.chaos.history.QueueOp.Queue;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
-/** Connects RabbitMQ's Java client to any node, and declares the workload's exchange and queue. */
-record AmqpConnections(Supplier<String> servers) {
+/**
+ * Connects one AMQP client, and declares the workload's exchange and queue once. For one thread.
+ */
+final class AmqpConnections {
   static final String EXCHANGE = "chaos-exchange";
-  static final int TIMEOUT_MILLIS = 10_000;
-  static final long RETRY_MILLIS = 300;
 
-  private static final int CONNECT_MILLIS = 2_000;
+  private static final int CLOSE_MILLIS = 200;
   private static final int HEARTBEAT_SECONDS = 5;
+
+  private final NodeRotation nodes;
+  private boolean declared;
+
+  AmqpConnections(NodeRotation nodes) {
+    this.nodes = nodes;
+  }
 
   /** The caller aborts the channel's connection. */
   Channel open() throws IOException, TimeoutException {
     ConnectionFactory factory = new ConnectionFactory();
     factory.setAutomaticRecoveryEnabled(false);
-    factory.setConnectionTimeout(CONNECT_MILLIS);
-    factory.setChannelRpcTimeout(TIMEOUT_MILLIS);
+    factory.setConnectionTimeout(NodeRotation.CONNECT_MILLIS);
+    factory.setHandshakeTimeout(NodeRotation.TIMEOUT_MILLIS);
+    factory.setChannelRpcTimeout(NodeRotation.TIMEOUT_MILLIS);
     factory.setRequestedHeartbeat(HEARTBEAT_SECONDS);
     factory.setThreadFactory(Thread.ofPlatform().name("amqp").daemon().factory());
-    Connection connection = factory.newConnection(Address.parseAddresses(servers.get()));
+    Connection connection = factory.newConnection(Address.parseAddresses(nodes.next()));
     try {
       Channel channel = connection.createChannel();
-      channel.exchangeDeclare(EXCHANGE, "fanout", true);
-      channel.queueDeclare(Queue.AMQP.queueName(), true, false, false, Map.of());
-      channel.queueBind(Queue.AMQP.queueName(), EXCHANGE, "");
+      if (!declared) {
+        channel.exchangeDeclare(EXCHANGE, "fanout", true);
+        channel.queueDeclare(Queue.AMQP.queueName(), true, false, false, Map.of());
+        channel.queueBind(Queue.AMQP.queueName(), EXCHANGE, "");
+        declared = true;
+      }
       return channel;
     } catch (IOException | RuntimeException e) {
-      connection.abort(CONNECT_MILLIS);
+      connection.abort(CLOSE_MILLIS);
       throw e;
     }
   }
 
   static void close(Channel channel) {
-    channel.getConnection().abort(CONNECT_MILLIS);
+    channel.getConnection().abort(CLOSE_MILLIS);
   }
 }

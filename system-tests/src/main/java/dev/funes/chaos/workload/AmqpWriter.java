@@ -2,7 +2,6 @@ package dev.funes.chaos.workload;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.MessageProperties;
-import dev.funes.chaos.history.QueueOp.Confirmed;
 import dev.funes.chaos.history.QueueOp.Queue;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 /** Publishes to the exchange with confirms. It never publishes a message twice. */
 final class AmqpWriter extends QueueClient {
   private final AmqpConnections connections;
-  private final Pace pace = new Pace(QueueRun.RECORDS_PER_SECOND);
+  private final Pace pace = new Pace(run.recordsPerSecond);
 
   AmqpWriter(QueueRun run, AmqpConnections connections) {
     super(run, "writer-" + Queue.AMQP.queueName());
@@ -28,8 +27,7 @@ final class AmqpWriter extends QueueClient {
       NavigableMap<Long, Long> ids = new ConcurrentSkipListMap<>();
       channel.confirmSelect();
       channel.addConfirmListener(
-          (tag, multiple) ->
-              take(ids, tag, multiple).forEach(id -> run.log.add(new Confirmed(run.now(), id))),
+          (tag, multiple) -> take(ids, tag, multiple).forEach(id -> run.confirmed(Queue.AMQP, id)),
           (tag, multiple) -> {
             var _ = take(ids, tag, multiple);
           });
@@ -40,9 +38,12 @@ final class AmqpWriter extends QueueClient {
           long id = run.nextSend(Queue.AMQP, random).id();
           ids.put(channel.getNextPublishSeqNo(), id);
           channel.basicPublish(
-              AmqpConnections.EXCHANGE, "", MessageProperties.PERSISTENT_BASIC, QueueRun.value(id));
+              AmqpConnections.EXCHANGE,
+              "",
+              MessageProperties.PERSISTENT_BASIC,
+              IdValues.SMALL.bytes(id));
         }
-        var _ = channel.waitForConfirms(AmqpConnections.TIMEOUT_MILLIS);
+        var _ = channel.waitForConfirms(NodeRotation.TIMEOUT_MILLIS);
       }
     } finally {
       AmqpConnections.close(channel);

@@ -50,6 +50,11 @@ abstract class Client {
     return !thread.isAlive();
   }
 
+  /** Sleeps, but not beyond {@link #stop}. */
+  final void pause(long millis) {
+    new Pace(1_000).await(Math.toIntExact(millis), this::isStopped);
+  }
+
   /** Fails the run if this is an error that no fault should cause. */
   final void reportIfFatal(Throwable failure) {
     if (Outcomes.isFatal(failure)) {

@@ -5,9 +5,9 @@ package dev.funes.chaos.workload;
  *
  * @param compaction plain writes and tombstones to compacted topics
  * @param transactions transactions over a plain and a compacted topic, and groups that copy them
+ * @param rateShare the share of their full rate at which the writers run
  */
-public record KeyedLoad(boolean compaction, boolean transactions) {
-  public static final KeyedLoad NONE = new KeyedLoad(false, false);
+public record KeyedLoad(boolean compaction, boolean transactions, double rateShare) {
 
   public boolean isEnabled() {
     return compaction || transactions;

@@ -64,12 +64,7 @@ final class KeyedRun {
   }
 
   ClientConfig.Builder nativeConfig() {
-    return shared
-        .access
-        .user()
-        .servers(shared.servers())
-        .requestTimeout(REQUEST_TIMEOUT)
-        .deliveryTimeout(DELIVERY_TIMEOUT);
+    return shared.extraClient();
   }
 
   Admin admin(Isolation isolation) {
@@ -85,9 +80,11 @@ final class KeyedRun {
 
   /** Sends a new record, and records the send and its acknowledgement. */
   CompletableFuture<?> send(
-      KeyedSender sender, long transaction, int part, SplittableRandom random) {
+      String writer, KeyedSender sender, long transaction, int part, SplittableRandom random) {
     KeyedRecord record = nextRecord(part, random);
-    log.add(new Send(now(), record.id(), transaction, part, record.key(), record.value() == null));
+    log.add(
+        new Send(
+            writer, now(), record.id(), transaction, part, record.key(), record.value() == null));
     return sender
         .send(name(part), record)
         .thenAccept(offset -> log.add(new Ack(now(), record.id(), offset)));

@@ -9,7 +9,6 @@ import dev.funes.chaos.history.KeyedOp.Plan;
 import dev.funes.chaos.history.KeyedOp.Read;
 import dev.funes.chaos.history.KeyedOp.Scope;
 import dev.funes.chaos.history.KeyedOp.Stored;
-import dev.funes.chaos.history.WorkLog;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.Isolation;
@@ -21,21 +20,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/**
- * The compaction and transaction workloads, which run beside a {@link Workload}. Call {@link
- * #stopWriting}, {@link #settle} and {@link #readAll} in this order, on one thread.
- */
-public final class KeyedWorkload implements AutoCloseable {
+/** The compaction and transaction workloads. */
+public final class KeyedWorkload implements ExtraWorkload {
   private static final int COPIERS_PER_GROUP = 2;
-  private static final long POLL_MILLIS = 500;
 
   private final KeyedRun run;
-  private final WorkLog problems;
+  private final Waits waits;
   private final Admin admin;
   private final Channels channels;
   private final ReplicaScanner scanner;
@@ -48,7 +42,7 @@ public final class KeyedWorkload implements AutoCloseable {
 
   private KeyedWorkload(KeyedRun run) {
     this.run = run;
-    this.problems = run.shared.log("keyed");
+    this.waits = new Waits(run.shared, "keyed");
     this.admin = run.admin(Isolation.READ_COMMITTED);
     this.channels = new Channels(run.shared.access.nodeChannel());
     this.scanner = new ReplicaScanner(run, channels);
@@ -84,10 +78,10 @@ public final class KeyedWorkload implements AutoCloseable {
   private void addClients(KeyedLoad load, ClientKind kind) {
     readers.add(new KeyedReader(run, kind));
     if (load.compaction()) {
-      writers.add(new KeyedWriter(run, kind));
+      writers.add(new KeyedWriter(run, kind, load.rateShare()));
     }
     if (load.transactions()) {
-      transactionWriters.add(new TransactionWriter(run, kind, admin));
+      transactionWriters.add(new TransactionWriter(run, kind, admin, load.rateShare()));
       writers.add(transactionWriters.getLast());
       for (int i = 0; i < COPIERS_PER_GROUP; i++) {
         copiers.add(kind == ClientKind.KAFKA ? new KafkaCopier(run, i) : new NativeCopier(run, i));
@@ -101,14 +95,20 @@ public final class KeyedWorkload implements AutoCloseable {
         .toList();
   }
 
+  @Override
+  public List<String> topics() {
+    return run.plan.parts().stream().map(Part::topic).distinct().toList();
+  }
+
   /** Waits until each transaction writer has committed, aborted and fenced a transaction. */
+  @Override
   public void awaitStarted() {
     if (!await(() -> transactionWriters.stream().allMatch(TransactionWriter::hasStarted))) {
-      problems.red("a transaction writer could not complete its first transactions");
+      waits.fail("a transaction writer could not complete its first transactions");
     }
   }
 
-  /** Asks the writers to finish, and does not wait. */
+  @Override
   public void stopWriting() {
     writers.forEach(Client::stop);
   }
@@ -117,13 +117,14 @@ public final class KeyedWorkload implements AutoCloseable {
    * Stops all clients, waits for transactions and compaction to finish, and records the state. The
    * checks report what has not finished in time.
    */
+  @Override
   public void settle() {
-    stop(writers);
+    waits.stop(writers);
     var _ = await(ending::isInputCopied);
-    stop(copiers);
+    waits.stop(copiers);
     var _ = await(ending::haveTransactionsEnded) && await(ending::isCompacted);
-    stop(List.of(scanner));
-    stop(readers);
+    waits.stop(List.of(scanner));
+    waits.stop(readers);
     var _ =
         await(
             () -> {
@@ -136,6 +137,7 @@ public final class KeyedWorkload implements AutoCloseable {
   }
 
   /** Reads every partition from each of its replicas, and with each client. */
+  @Override
   public void readAll(Duration patience) {
     try {
       for (int part = 0; part < run.plan.parts().size(); part++) {
@@ -148,11 +150,12 @@ public final class KeyedWorkload implements AutoCloseable {
       }
       readers.forEach(reader -> reader.readAll(ends, run.now() + healNanos()));
     } catch (FunesException | KafkaException | StatusRuntimeException | InvalidBatchException e) {
-      problems.red("the final read of the keyed topics failed: " + e);
+      waits.fail("the final read of the keyed topics failed: " + e);
     }
   }
 
   /** Records what {@code funes verify} found, if the partition belongs to these workloads. */
+  @Override
   public void verified(int node, TopicPartition partition, long endOffset, String sha256) {
     int part = run.plan.parts().stream().map(Part::name).toList().indexOf(partition);
     if (part >= 0) {
@@ -160,30 +163,16 @@ public final class KeyedWorkload implements AutoCloseable {
     }
   }
 
-  private void stop(List<? extends Client> clients) {
-    clients.forEach(Client::stop);
-    if (!await(() -> clients.stream().noneMatch(Client::isAlive))) {
-      clients.stream()
-          .filter(Client::isAlive)
-          .forEach(
-              client -> problems.red("workload client %s did not finish".formatted(client.name())));
-    }
-  }
-
-  /** Returns false if the condition does not hold within the time that a cluster has to heal. */
   private boolean await(BooleanSupplier condition) {
-    long deadline = run.now() + healNanos();
-    while (run.now() < deadline) {
-      try {
-        if (condition.getAsBoolean()) {
-          return true;
-        }
-      } catch (FunesException | StatusRuntimeException e) {
-        scanner.failed(e);
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-    }
-    return false;
+    return waits.until(
+        () -> {
+          try {
+            return condition.getAsBoolean();
+          } catch (FunesException | StatusRuntimeException e) {
+            scanner.failed(e);
+            return false;
+          }
+        });
   }
 
   private long healNanos() {
@@ -196,7 +185,7 @@ public final class KeyedWorkload implements AutoCloseable {
     ending.close();
     admin.close();
     channels.close();
-    problems.close();
+    waits.close();
     run.log.close();
   }
 }

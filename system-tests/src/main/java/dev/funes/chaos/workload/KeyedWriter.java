@@ -13,11 +13,12 @@ final class KeyedWriter extends KeyedClient {
   private static final int BURST_MAX = 20;
 
   private final ClientKind kind;
-  private final Pace pace = new Pace(RECORDS_PER_SECOND);
+  private final Pace pace;
 
-  KeyedWriter(KeyedRun run, ClientKind kind) {
+  KeyedWriter(KeyedRun run, ClientKind kind, double rateShare) {
     super(run, "keyed-writer-" + kind.label());
     this.kind = kind;
+    this.pace = new Pace(RECORDS_PER_SECOND * rateShare);
   }
 
   @Override
@@ -30,7 +31,7 @@ final class KeyedWriter extends KeyedClient {
         int part = parts.get(random.nextInt(parts.size()));
         List<CompletableFuture<?>> sends = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-          sends.add(run.send(sender, KeyedOp.NO_TRANSACTION, part, random));
+          sends.add(run.send(name(), sender, KeyedOp.NO_TRANSACTION, part, random));
         }
         sender.flush();
         try {

@@ -25,7 +25,7 @@ abstract class QueueClient extends Client {
       } catch (FunesException e) {
         recover(e);
       } catch (IOException | TimeoutException | ShutdownSignalException e) {
-        Thread.sleep(AmqpConnections.RETRY_MILLIS);
+        Thread.sleep(NodeRotation.RETRY_MILLIS);
       }
     }
   }

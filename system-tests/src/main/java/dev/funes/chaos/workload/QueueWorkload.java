@@ -3,48 +3,41 @@ package dev.funes.chaos.workload;
 import dev.funes.chaos.history.QueueOp.Ending;
 import dev.funes.chaos.history.QueueOp.Plan;
 import dev.funes.chaos.history.QueueOp.Queue;
-import dev.funes.chaos.history.WorkLog;
 import dev.funes.client.Admin;
-import dev.funes.client.FunesException;
 import dev.funes.client.NewQueue;
 import dev.funes.client.QueueFigures;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.QueueSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/**
- * The queue workload, which runs beside a {@link Workload}. Call {@link #stopWriting} and then
- * {@link #drain}, on one thread.
- */
-public final class QueueWorkload implements AutoCloseable {
+/** The queue workload, with native and AMQP clients. */
+public final class QueueWorkload implements ExtraWorkload {
   private static final int PARTITIONS = 3;
   private static final int WORKERS_PER_QUEUE = 2;
-  private static final long POLL_MILLIS = 500;
 
   private final QueueRun run;
   private final Admin admin;
-  private final WorkLog problems;
+  private final Waits waits;
   private final List<Client> writers = new ArrayList<>();
   private final List<Client> workers = new ArrayList<>();
 
-  private QueueWorkload(Workload beside) {
-    this.run = new QueueRun(beside.shared());
+  private QueueWorkload(Workload beside, double rateShare) {
+    this.run = new QueueRun(beside.shared(), rateShare);
     this.admin = beside.adminForTopics();
-    this.problems = run.shared.log("queues");
+    this.waits = new Waits(run.shared, "queues");
   }
 
   /** Creates the queues and starts the clients. */
-  public static QueueWorkload start(Workload beside, Supplier<String> amqpServers) {
-    QueueWorkload workload = new QueueWorkload(beside);
+  public static QueueWorkload start(
+      Workload beside, Supplier<List<String>> amqpServers, double rateShare) {
+    QueueWorkload workload = new QueueWorkload(beside, rateShare);
     workload.run.log.add(new Plan(workload.run.now(), QueueRun.LEASE.toMillis()));
     workload.addNative(Queue.WORK);
     workload.addNative(Queue.ORDERED);
-    workload.addAmqp(new AmqpConnections(amqpServers));
+    workload.addAmqp(amqpServers);
     workload.workers.forEach(Client::start);
     workload.writers.forEach(Client::start);
     return workload;
@@ -66,26 +59,40 @@ public final class QueueWorkload implements AutoCloseable {
     }
   }
 
-  private void addAmqp(AmqpConnections connections) {
-    writers.add(new AmqpWriter(run, connections));
+  private void addAmqp(Supplier<List<String>> servers) {
+    writers.add(new AmqpWriter(run, new AmqpConnections(new NodeRotation(servers, 0))));
     for (int i = 0; i < WORKERS_PER_QUEUE; i++) {
-      workers.add(new AmqpWorker(run, connections, i));
+      workers.add(new AmqpWorker(run, new AmqpConnections(new NodeRotation(servers, i + 1)), i));
     }
   }
 
-  /** Asks the writers to finish, and does not wait. */
+  @Override
+  public List<String> topics() {
+    return Stream.concat(
+            Stream.of(Queue.values()).map(Queue::queueName),
+            Stream.of("exchange." + AmqpConnections.EXCHANGE))
+        .toList();
+  }
+
+  @Override
+  public void awaitStarted() {
+    waits.require("a record in every queue", run::hasStarted);
+  }
+
+  @Override
   public void stopWriting() {
     writers.forEach(Client::stop);
     run.draining = true;
   }
 
   /** Redrives dead letters, waits until the queues are empty, and records their figures. */
-  public void drain() {
-    stop(writers);
+  @Override
+  public void settle() {
+    waits.stop(writers);
     for (Queue queue : Queue.values()) {
-      var _ = await(() -> isEmpty(queue));
+      var _ = waits.until(() -> isEmpty(queue));
     }
-    stop(workers);
+    waits.stop(workers);
   }
 
   private boolean isEmpty(Queue queue) {
@@ -100,35 +107,12 @@ public final class QueueWorkload implements AutoCloseable {
     return unsettled == 0;
   }
 
-  private void stop(List<Client> clients) {
-    clients.forEach(Client::stop);
-    if (!await(() -> clients.stream().noneMatch(Client::isAlive))) {
-      problems.red("a client of the queue workload did not finish");
-    }
-  }
-
-  /** Returns false if the condition does not hold within the time that a cluster has to heal. */
-  private boolean await(BooleanSupplier condition) {
-    long deadline = run.now() + TimeUnit.SECONDS.toNanos(run.shared.info.limits().healSeconds());
-    while (run.now() < deadline) {
-      try {
-        if (condition.getAsBoolean()) {
-          return true;
-        }
-      } catch (FunesException e) {
-        // A leader is still starting.
-      }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-    }
-    return false;
-  }
-
   @Override
   public void close() {
     writers.forEach(Client::stop);
     workers.forEach(Client::stop);
     admin.close();
-    problems.close();
+    waits.close();
     run.log.close();
   }
 }

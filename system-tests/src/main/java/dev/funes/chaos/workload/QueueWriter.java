@@ -1,6 +1,5 @@
 package dev.funes.chaos.workload;
 
-import dev.funes.chaos.history.QueueOp.Confirmed;
 import dev.funes.chaos.history.QueueOp.Queue;
 import dev.funes.chaos.history.QueueOp.Send;
 import dev.funes.client.Producer;
@@ -12,7 +11,7 @@ final class QueueWriter extends QueueClient {
   private static final int DELAY_MILLIS_MAX = 3_000;
 
   private final Queue queue;
-  private final Pace pace = new Pace(QueueRun.RECORDS_PER_SECOND);
+  private final Pace pace = new Pace(run.recordsPerSecond);
 
   QueueWriter(QueueRun run, Queue queue) {
     super(run, "writer-" + queue.queueName());
@@ -27,10 +26,7 @@ final class QueueWriter extends QueueClient {
         pace.await(count, this::isStopped);
         for (int i = 0; i < count; i++) {
           Send send = run.nextSend(queue, random);
-          var _ =
-              producer
-                  .send(record(send))
-                  .thenRun(() -> run.log.add(new Confirmed(run.now(), send.id())));
+          var _ = producer.send(record(send)).thenRun(() -> run.confirmed(queue, send.id()));
         }
         producer.flush();
       }
@@ -40,7 +36,7 @@ final class QueueWriter extends QueueClient {
   private ProducerRecord record(Send send) {
     ProducerRecord record =
         ProducerRecord.of(
-            queue.queueName(), new byte[] {(byte) send.key()}, QueueRun.value(send.id()));
+            queue.queueName(), new byte[] {(byte) send.key()}, IdValues.SMALL.bytes(send.id()));
     return queue == Queue.WORK && random.nextInt(10) == 0
         ? record.withDelay(Duration.ofMillis(1 + random.nextInt(DELAY_MILLIS_MAX)))
         : record;

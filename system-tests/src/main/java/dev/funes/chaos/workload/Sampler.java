@@ -1,11 +1,14 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.chaos.cluster.DataSize;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +16,7 @@ import java.util.stream.Stream;
 /** Looks at what the process of a node uses, from outside. Linux; elsewhere nothing is known. */
 public final class Sampler {
   private static final Pattern HEAP = Pattern.compile("committed (\\d+)K, used (\\d+)K");
+  private static final Pattern TOPIC = Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+/");
   private static final long UNKNOWN = -1;
 
   private Sampler() {}
@@ -22,10 +26,12 @@ public final class Sampler {
    *
    * @param pid of its process
    * @param data its data directory
+   * @param extraTopics the topics whose disk use is recorded separately
    * @param settled true: the node is at rest, so this is compared with other samples of that kind,
    *     and its heap is collected first
    */
-  public static void sample(NemesisLog log, int node, long pid, Path data, boolean settled) {
+  public static void sample(
+      NemesisLog log, int node, long pid, Path data, Set<String> extraTopics, boolean settled) {
     Path process = Path.of("/proc", Long.toString(pid));
     Heap heap = heap(pid, settled);
     log.sample(
@@ -36,9 +42,10 @@ public final class Sampler {
             entries(process.resolve("fd")),
             entries(process.resolve("task")),
             nativeBytes(process.resolve("status"), heap),
-            bytesBelow(data),
+            bytesBelow(data, file -> !belongsTo(extraTopics, file)),
             settled,
-            pid));
+            pid,
+            bytesBelow(data, file -> belongsTo(extraTopics, file))));
   }
 
   private static long entries(Path directory) {
@@ -66,19 +73,16 @@ public final class Sampler {
     }
   }
 
-  private static long bytesBelow(Path data) {
-    try (Stream<Path> files = Files.walk(data)) {
-      return files.filter(Files::isRegularFile).mapToLong(Sampler::size).sum();
-    } catch (IOException | UncheckedIOException e) {
-      return UNKNOWN;
-    }
+  private static boolean belongsTo(Set<String> topics, Path file) {
+    Matcher topic = TOPIC.matcher(file.toString());
+    return topic.find() && topics.contains(topic.group(1));
   }
 
-  private static long size(Path file) {
+  private static long bytesBelow(Path data, Predicate<Path> counted) {
     try {
-      return Files.size(file);
+      return Files.isDirectory(data) ? DataSize.of(data, counted) : UNKNOWN;
     } catch (IOException e) {
-      return 0; // deleted meanwhile
+      return UNKNOWN;
     }
   }
 

@@ -3,6 +3,7 @@ package dev.funes.chaos.workload;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.history.WorkLog;
+import dev.funes.client.ClientConfig;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.ServerAddress;
 import dev.funes.client.TopicPartition;
@@ -30,6 +31,7 @@ final class Shared {
 
   final Supplier<String> kafkaServers;
   final KafkaLag kafkaLag;
+  final List<String> groups = new CopyOnWriteArrayList<>();
 
   /** Set once the producers have stopped. Consumers then catch up without disturbing themselves. */
   volatile boolean draining;
@@ -58,6 +60,15 @@ final class Shared {
 
   List<ServerAddress> servers() {
     return nodes.stream().map(NodeAddress::server).toList();
+  }
+
+  /** The settings of a native client of an extra workload. */
+  ClientConfig.Builder extraClient() {
+    return access
+        .user()
+        .servers(servers())
+        .requestTimeout(KeyedRun.REQUEST_TIMEOUT)
+        .deliveryTimeout(KeyedRun.DELIVERY_TIMEOUT);
   }
 
   /** The number by which the history names a partition. */

@@ -35,7 +35,7 @@ final class TransactionWriter extends KeyedClient {
   private final ClientKind kind;
   private final Admin admin;
   private final List<Integer> parts;
-  private final Pace pace = new Pace(TRANSACTIONS_PER_SECOND);
+  private final Pace pace;
   private final Deque<Way> first = new ArrayDeque<>(List.of(Way.COMMIT, Way.ABORT, Way.FENCE));
   private final List<Zombie> zombies = new CopyOnWriteArrayList<>();
   private @Nullable Transactor producer;
@@ -44,9 +44,10 @@ final class TransactionWriter extends KeyedClient {
   private boolean done;
   private volatile boolean hasStarted;
 
-  TransactionWriter(KeyedRun run, ClientKind kind, Admin admin) {
+  TransactionWriter(KeyedRun run, ClientKind kind, Admin admin, double rateShare) {
     super(run, name(kind));
     this.kind = kind;
+    this.pace = new Pace(TRANSACTIONS_PER_SECOND * rateShare);
     this.admin = admin;
     this.parts =
         IntStream.range(0, run.plan.parts().size())
@@ -167,7 +168,8 @@ final class TransactionWriter extends KeyedClient {
 
   private void send(Transactor through, long transaction, int count) {
     for (int i = 0; i < count; i++) {
-      var _ = run.send(through, transaction, parts.get(random.nextInt(parts.size())), random);
+      var _ =
+          run.send(name(), through, transaction, parts.get(random.nextInt(parts.size())), random);
     }
   }
 

@@ -111,7 +111,8 @@ public final class Workload implements AutoCloseable {
       Bursts bulk = new BulkBursts(settings.bulk(), shared.partitions);
       writers.add(IdempotentWriter.ofNative(shared, settings.bulkProducer(), bulk));
     }
-    List<String> groups = new ArrayList<>(settings.kafkaPlan().groups());
+    List<String> groups = shared.groups;
+    groups.addAll(settings.kafkaPlan().groups());
     for (int number = 0; number < settings.groups(); number++) {
       String group = "group-" + number;
       groups.add(group);

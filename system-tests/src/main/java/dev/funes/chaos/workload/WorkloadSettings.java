@@ -58,6 +58,24 @@ public record WorkloadSettings(
         kafka);
   }
 
+  /** The same with a share of the bulk load. */
+  public WorkloadSettings withBulkShare(double share) {
+    BulkLoad less =
+        new BulkLoad(bulk.topic(), (int) (bulk.bytesPerSecond() * share), bulk.batchBytesMax());
+    return new WorkloadSettings(
+        topics,
+        idempotentProducers,
+        plainProducers,
+        recordsPerSecond,
+        valueBytesMax,
+        less,
+        groups,
+        membersPerGroup,
+        nodeReaders,
+        deliveryTimeout,
+        kafka);
+  }
+
   /** The same with other Kafka clients. */
   public WorkloadSettings withKafka(KafkaLoad other) {
     return new WorkloadSettings(

@@ -49,8 +49,10 @@ final class ChecksTest {
       }
       applied++;
       Report report = Checks.all().run(wrong);
-      assertThat(report.red())
+      assertThat(report.verdicts())
           .as("%s, -Dfunes.seed=%d%n%s", mutator, seed, report.text())
+          .filteredOn(verdict -> verdict.findingCount() > 0)
+          .extracting(Verdict::check)
           .containsExactly(mutator.check());
     }
     assertThat(applied).as("%s found a place in few histories", mutator).isEqualTo(3);
@@ -72,14 +74,16 @@ final class ChecksTest {
         .isFalse();
   }
 
-  @Test void noCheckPassesAnEmptyHistory(){
-Report report = Checks.all().run(GoodHistory.random(SEED).with(List.of()));
+  @Test
+  void noCheckPassesAnEmptyHistory() {
+    Report report = Checks.all().run(GoodHistory.random(SEED).with(List.of()));
 
-assertThat(report.verdicts()).noneMatch(Verdict::green);
-assertThat(report.text()).contains("C13 NOT EVALUATED", "nothing to compare: no comparisons of heap");
-}
+    assertThat(report.verdicts()).noneMatch(Verdict::green);
+    assertThat(report.text())
+        .contains("C13 NOT EVALUATED", "nothing to compare: no comparisons of heap");
+  }
 
-@Test
+  @Test
   void everyCheckHasAMutator() {
     TreeSet<String> checks = new TreeSet<>();
     Checks.all().checks().forEach(check -> checks.add(check.name()));
@@ -87,6 +91,8 @@ assertThat(report.text()).contains("C13 NOT EVALUATED", "nothing to compare: no 
     Mutators.all().forEach(mutator -> covered.add(mutator.check()));
     KeyedMutator.all().forEach(mutator -> covered.add(mutator.check()));
     QueueChecksTest.faults().forEach(fault -> covered.add(fault.check()));
+    MessageChecksTest.faults().forEach(fault -> covered.add(fault.check()));
+    StoreChecksTest.faults().forEach(fault -> covered.add(fault.check()));
 
     assertThat(covered).isEqualTo(checks);
   }

@@ -43,7 +43,13 @@ final class KeyedChecksTest {
     KeyedHistory history = new KeyedHistory();
     history.ops.add(
         new Send(
-            KeyedHistory.seconds(18), 98, KeyedOp.NO_TRANSACTION, KeyedHistory.COMPACTED, 1, true));
+            "writer",
+            KeyedHistory.seconds(18),
+            98,
+            KeyedOp.NO_TRANSACTION,
+            KeyedHistory.COMPACTED,
+            1,
+            true));
     history.lose(13);
 
     assertThat(KEYED.run(history.build()).red()).isEmpty();

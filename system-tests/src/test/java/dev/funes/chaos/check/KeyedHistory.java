@@ -86,7 +86,7 @@ final class KeyedHistory {
     write(15, 6, 27, 0, false);
     steps(16, 6, Phase.COMMITTING);
     // A write with an unknown outcome that did not happen.
-    ops.add(new Send(seconds(17), 99, KeyedOp.NO_TRANSACTION, COMPACTED, 1, false));
+    ops.add(new Send("writer", seconds(17), 99, KeyedOp.NO_TRANSACTION, COMPACTED, 1, false));
 
     read(4, COMPACTED, 0, 5, 12, 13, 14);
     read(20, INPUT, 1, 7, 21, 26);
@@ -101,7 +101,14 @@ final class KeyedHistory {
 
   private void write(int second, long transaction, long id, int key, boolean tombstone) {
     ops.add(
-        new Send(seconds(second), id, transaction, id < 20 ? COMPACTED : INPUT, key, tombstone));
+        new Send(
+            "writer",
+            seconds(second),
+            id,
+            transaction,
+            id < 20 ? COMPACTED : INPUT,
+            key,
+            tombstone));
     ops.add(new Ack(seconds(second), id, id % 10));
     records.put(id, new Seen(id % 10, id, key, tombstone, true));
   }

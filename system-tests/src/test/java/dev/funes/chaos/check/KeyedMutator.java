@@ -156,7 +156,7 @@ record KeyedMutator(String check, String finding, Consumer<KeyedHistory> change)
         of(
             "C18",
             "never acknowledged or read",
-            h -> h.ops.add(new Send(seconds(4), 98, 1, INPUT, 0, false))),
+            h -> h.ops.add(new Send("writer", seconds(4), 98, 1, INPUT, 0, false))),
         of(
             "C18",
             "has no committed transaction",

@@ -2,9 +2,11 @@ package dev.funes.chaos.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.chaos.workload.Extra;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -32,6 +34,25 @@ class RunCommandTest {
   void rejectsSecurityInAScenarioThatAddsNodes() {
     assertThat(run("resize", "--secure")).isEqualTo(2);
     assertThat(errors.toString()).contains("--secure cannot be used with resize");
+  }
+
+  @Test
+  void rejectsSecurityWithClientsThatCannotLogIn() {
+    assertThat(run("kill", "--secure", "--mqtt")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--secure cannot be used with --mqtt");
+  }
+
+  @Test
+  void eachWorkloadHasAnOptionAndOneOptionChoosesAll() {
+    for (Extra extra : Extra.values()) {
+      assertThat(chosen(extra.option()))
+          .isEqualTo(extra == Extra.FAILING_STORE ? Set.of(extra, Extra.TIERING) : Set.of(extra));
+    }
+    assertThat(chosen("--all-workloads")).containsExactly(Extra.values());
+  }
+
+  private static Set<Extra> chosen(String option) {
+    return CommandLine.populateCommand(new ExtraOptions(), option).chosen();
   }
 
   @Test

@@ -25,9 +25,13 @@ final class Runs {
   }
 
   /** Runs every check but C13, because nodes in this process cannot be sampled. */
-static Report check(History history){ return new Checks(Checks.all().checks().stream().filter(check -> !check.name().equals("C13")).toList()).run(history); }
+  static Report check(History history) {
+    return new Checks(
+            Checks.all().checks().stream().filter(check -> !check.name().equals("C13")).toList())
+        .run(history);
+  }
 
-static WorkloadSettings settings(String topic) {
+  static WorkloadSettings settings(String topic) {
     return new WorkloadSettings(
         List.of(RunInfo.TopicPlan.of(topic, 3, 1 << 20)),
         2,

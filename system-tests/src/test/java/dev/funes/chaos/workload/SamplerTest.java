@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.lang.foreign.Arena;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,11 +53,13 @@ final class SamplerTest {
     Path data = Files.createDirectories(dir.resolve("data/below"));
     Files.write(data.resolve("file"), new byte[1000]);
     History.begin(dir, Runs.info(Runs.settings("t"), 1));
+    Path partition = Files.createDirectories(dir.resolve("data/groups/1/partitions/jobs-0.7"));
+    Files.write(partition.resolve("0.log"), new byte[30]);
     Process holder = startHolder();
     try (NemesisLog log = NemesisLog.open(dir, RunClock.started())) {
       assertThat(holder.inputReader(UTF_8).readLine()).isEqualTo("ready");
-      Sampler.sample(log, 2, holder.pid(), dir.resolve("data"), true);
-      Sampler.sample(log, 3, Long.MAX_VALUE, dir.resolve("nowhere"), false);
+      Sampler.sample(log, 2, holder.pid(), dir.resolve("data"), Set.of("jobs"), true);
+      Sampler.sample(log, 3, Long.MAX_VALUE, dir.resolve("nowhere"), Set.of(), false);
     } finally {
       holder.destroyForcibly();
     }
@@ -70,6 +73,7 @@ final class SamplerTest {
     assertThat(held.threads()).isPositive();
     assertThat(held.nativeBytes()).isGreaterThan(NATIVE_BYTES);
     assertThat(held.diskBytes()).isEqualTo(1000);
+    assertThat(held.extraDiskBytes()).isEqualTo(30);
     assertThat(history.all(Op.Sample.class).getLast().threads()).isEqualTo(-1);
   }
 }

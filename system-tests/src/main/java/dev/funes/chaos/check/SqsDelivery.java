@@ -1,0 +1,88 @@
+package dev.funes.chaos.check;
+
+import dev.funes.chaos.history.History;
+import dev.funes.chaos.history.MessageOp;
+import dev.funes.chaos.history.MessageOp.Deleted;
+import dev.funes.chaos.history.MessageOp.Deleting;
+import dev.funes.chaos.history.MessageOp.Destination;
+import dev.funes.chaos.history.MessageOp.Received;
+import dev.funes.chaos.history.Op;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * C25: an accepted message is delivered until it is deleted. A FIFO queue also stores it once,
+ * keeps the order of its group, and hides it for the visibility timeout and after its deletion. A
+ * standard queue may hold two copies, because HTTP clients repeat a request on a broken connection.
+ */
+final class SqsDelivery implements Check {
+  @Override
+  public String name() {
+    return "C25";
+  }
+
+  @Override
+  public String title() {
+    return "an SQS message is delivered until it is deleted";
+  }
+
+  @Override
+  public boolean appliesTo(History history) {
+    return MessageFacts.has(history, Destination.SQS_FIFO);
+  }
+
+  @Override
+  public Verdict run(History history) {
+    Verdict.Builder verdict = new Verdict.Builder(this);
+    Set<Long> deleting =
+        history.all(Deleting.class).stream().map(Deleting::id).collect(Collectors.toSet());
+    MessageFacts fifo = new MessageFacts(history, Destination.SQS_FIFO);
+    for (MessageFacts facts : List.of(new MessageFacts(history, Destination.SQS_STANDARD), fifo)) {
+      facts.checkDelivered(verdict);
+      for (long id : facts.accepted) {
+        if (facts.deliveries.containsKey(id) && !deleting.contains(id)) {
+          facts.red(id, "is gone, but was not deleted", verdict);
+        }
+      }
+    }
+    fifo.checkOrder(verdict);
+    // Nodes measure the timeout by their wall clocks.
+    boolean clocksJump =
+        history.all(Op.Fault.class).stream().anyMatch(fault -> fault.name().startsWith("clock"));
+    long hiddenNanos = clocksJump ? 0 : TimeUnit.SECONDS.toNanos(MessageOp.VISIBILITY_SECONDS);
+    fifo.deliveries.values().forEach(all -> checkHidden(fifo, all, hiddenNanos, verdict));
+    history.all(Deleted.class).forEach(deleted -> checkGone(fifo, deleted, hiddenNanos, verdict));
+    return verdict.done("deliveries");
+  }
+
+  private static void checkHidden(
+      MessageFacts facts, List<Received> all, long hiddenNanos, Verdict.Builder verdict) {
+    List<Received> byCount =
+        all.stream().sorted(Comparator.comparingInt(Received::receiveCount)).toList();
+    for (int i = 1; i < byCount.size(); i++) {
+      Received earlier = byCount.get(i - 1);
+      Received later = byCount.get(i);
+      if (earlier.receiveCount() == later.receiveCount()) {
+        facts.red(
+            later.id(), "arrived twice with the receive count " + later.receiveCount(), verdict);
+      } else if (later.nanos() < earlier.requestedNanos() + hiddenNanos) {
+        facts.red(later.id(), "was delivered again within its visibility timeout", verdict);
+      }
+    }
+  }
+
+  /** A deletion after the visibility timeout may succeed without effect, as in SQS. */
+  private static void checkGone(
+      MessageFacts facts, Deleted deleted, long hiddenNanos, Verdict.Builder verdict) {
+    List<Received> all = facts.deliveries.get(deleted.id());
+    if (all != null && deleted.nanos() < deleted.requestedNanos() + hiddenNanos) {
+      verdict.count("deletions compared", 1);
+      if (all.stream().anyMatch(each -> each.requestedNanos() > deleted.nanos())) {
+        facts.red(deleted.id(), "was delivered after its deletion", verdict);
+      }
+    }
+  }
+}

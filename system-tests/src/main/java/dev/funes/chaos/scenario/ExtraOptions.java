@@ -1,0 +1,77 @@
+package dev.funes.chaos.scenario;
+
+import dev.funes.chaos.workload.Extra;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** The options that add workloads to a run. */
+final class ExtraOptions {
+  @Option(
+      names = "--compaction",
+      description = "Also write keyed records and tombstones to compacted topics.")
+  private boolean compaction;
+
+  @Option(
+      names = "--transactions",
+      description = "Also run transactions, and groups that copy their records exactly once.")
+  private boolean transactions;
+
+  @Option(
+      names = "--queues",
+      description = "Also run work queues, with native and AMQP clients. Not with --secure.")
+  private boolean queues;
+
+  @Option(
+      names = "--mqtt",
+      description = "Also run MQTT clients with QoS 1 and 2. Not with --secure.")
+  private boolean mqtt;
+
+  @Option(
+      names = "--sqs",
+      description = "Also run a standard and a FIFO SQS queue. Not with --secure.")
+  private boolean sqs;
+
+  @Option(names = "--tiering", description = "Also write and replay a tiered topic.")
+  private boolean tiering;
+
+  @Option(names = "--backups", description = "Also take backups, and restore them at the end.")
+  private boolean backups;
+
+  @Option(
+      names = "--failing-store",
+      description = "Make the object store fail and lose objects. Implies --tiering.")
+  private boolean failingStore;
+
+  @Option(
+      names = "--all-workloads",
+      description = "Run all workloads together, at rates that two CPU cores can carry.")
+  private boolean all;
+
+  Set<Extra> chosen() {
+    Set<Extra> chosen = EnumSet.allOf(Extra.class);
+    chosen.removeIf(extra -> !all && !isGiven(extra));
+    return chosen;
+  }
+
+  private boolean isGiven(Extra extra) {
+    return switch (extra) {
+      case COMPACTION -> compaction;
+      case TRANSACTIONS -> transactions;
+      case QUEUES -> queues;
+      case MQTT -> mqtt;
+      case SQS -> sqs;
+      case TIERING -> tiering || failingStore;
+      case BACKUPS -> backups;
+      case FAILING_STORE -> failingStore;
+    };
+  }
+
+  /** The options that repeat this choice, each after a space. */
+  String repeat() {
+    return all
+        ? " --all-workloads"
+        : chosen().stream().map(extra -> " " + extra.option()).collect(Collectors.joining());
+  }
+}

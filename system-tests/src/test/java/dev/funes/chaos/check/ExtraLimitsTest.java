@@ -1,0 +1,114 @@
+package dev.funes.chaos.check;
+
+import static dev.funes.chaos.check.Edit.adding;
+import static dev.funes.chaos.check.Edit.replacing;
+import static dev.funes.chaos.check.KeyedHistory.seconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.chaos.history.History;
+import dev.funes.chaos.history.Impact;
+import dev.funes.chaos.history.KeyedOp;
+import dev.funes.chaos.history.Limits;
+import dev.funes.chaos.history.MessageOp;
+import dev.funes.chaos.history.Op;
+import dev.funes.chaos.history.Outcome;
+import dev.funes.chaos.history.QueueOp;
+import dev.funes.chaos.history.RunInfo;
+import dev.funes.chaos.history.StoreOp;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** C12 and C13 in runs with extra workloads, frequent restarts or a scale-out. */
+final class ExtraLimitsTest {
+  private static final Checks CHECKS = new Checks(List.of(new Availability(), new Resources()));
+  private static final int SECONDS = 720;
+  private static final History GOOD = good();
+
+  private static History good() {
+    List<Op> ops =
+        new ArrayList<>(
+            List.of(
+                new QueueOp.Plan(0, 5_000),
+                new Op.Mark(0, "load", ""),
+                new Op.Write("p", 0, 1, Outcome.OK, 0, 0, 0, 0, 1, 0, ""),
+                new Op.Mark(seconds(SECONDS), "unload", "")));
+    for (int i = 0; i < SECONDS; i += 4) {
+      long now = seconds(i);
+      ops.addAll(
+          List.of(
+              new KeyedOp.Send("keyed-writer", now, i, 0, 0, 0, false),
+              new KeyedOp.Ack(now, i, i),
+              new QueueOp.Send(now, QueueOp.Queue.AMQP, i, 0),
+              new QueueOp.Confirmed(now, i),
+              new MessageOp.Accepted(now, MessageOp.Destination.SQS_FIFO, i),
+              new StoreOp.Appended(now, 0, i, i),
+              sample(i, 100, 1, 1)));
+    }
+    return new History(
+        new RunInfo(
+            1,
+            1,
+            "limits",
+            0,
+            List.of(RunInfo.TopicPlan.of("a", 1, 0).keeping(1 << 20)),
+            List.of(),
+            Limits.DEFAULTS,
+            ""),
+        ops);
+  }
+
+  static List<Edit> faults() {
+    return List.of(
+        stall(KeyedOp.Ack.class, "keyed-writer"),
+        stall(QueueOp.Confirmed.class, "chaos-amqp"),
+        stall(MessageOp.Accepted.class, "chaos-sqs.fifo"),
+        stall(StoreOp.Appended.class, "chaos-tiered"),
+        replacing("C12", "for 720000 ms", KeyedOp.Ack.class::isInstance),
+        replacing(
+            "C13",
+            "disk MiB grew",
+            op -> op instanceof Op.Sample && op.invokedNanos() > seconds(500),
+            sample(SECONDS, 200, 1, 1)),
+        adding("C13", "keeps 50 MiB", sample(SECONDS, 100, 50, 1)),
+        adding("C13", "no nodes with a steady phase", scaleOut(SECONDS - 10)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void aFaultFailsItsCheckAndNoOther(Edit fault) {
+    fault.assertDetected(CHECKS, GOOD);
+  }
+
+  @Test
+  void aScaleOutWithASteadyPhasePasses() {
+    assertThat(CHECKS.run(Mutations.plus(GOOD, scaleOut(600))).verdicts()).allMatch(Verdict::green);
+  }
+
+  @Test
+  void aNodeWhoseProcessesAreAllYoungIsComparedBetweenFaults() {
+    Verdict verdict =
+        new Resources().run(GOOD.with(List.of(sample(0, 100, 1, 1), sample(SECONDS, 100, 1, 2))));
+
+    assertThat(verdict.green()).isTrue();
+    assertThat(verdict.notes().getFirst()).contains("between faults");
+  }
+
+  private static Edit stall(Class<?> kind, String writer) {
+    return replacing(
+        "C12",
+        writer + " had no acknowledgement for 8000 ms",
+        op -> kind.isInstance(op) && op.invokedNanos() == seconds(40));
+  }
+
+  private static Op scaleOut(int endSecond) {
+    return new Op.Fault(1, "scale-out", List.of(), Impact.MINORITY, 0, seconds(endSecond), "done");
+  }
+
+  private static Op sample(int second, long diskMib, long extraMib, long pid) {
+    return new Op.Sample(
+        seconds(second), 1, 1 << 20, 100, 100, 1 << 20, diskMib << 20, true, pid, extraMib << 20);
+  }
+}
