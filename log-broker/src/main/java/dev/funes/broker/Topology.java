@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param isViewCurrent true if the view is known to contain every change committed before the
  *     request
  * @param reachable the nodes that respond, each with its advertised addresses by listener name
+ * @param unreachable the nodes that no longer respond, with the addresses that they last advertised
  * @param raftGroups has an entry for every data Raft group
  */
 public record Topology(
@@ -25,6 +26,7 @@ public record Topology(
     ClusterView view,
     boolean isViewCurrent,
     Map<NodeId, Map<String, HostPort>> reachable,
+    Map<NodeId, Map<String, HostPort>> unreachable,
     Map<RaftGroupId, Replicas> raftGroups) {
 
   /**
@@ -54,6 +56,11 @@ public record Topology(
   /** Returns null if the node does not respond or does not run the listener. */
   public @Nullable HostPort address(NodeId node, String listener) {
     return reachable.getOrDefault(node, Map.of()).get(listener);
+  }
+
+  /** True if this node has lost contact with so many others that they may go on without it. */
+  public boolean isInMinority() {
+    return unreachable.size() >= reachable.size();
   }
 
   public Replicas replicasOf(PartitionId partition) {

@@ -78,6 +78,7 @@ final class AuthorizedTopology implements TopologyApi {
         known.view().withOnly(topics),
         known.isViewCurrent() && complete,
         known.reachable(),
+        known.unreachable(),
         known.raftGroups());
   }
 }

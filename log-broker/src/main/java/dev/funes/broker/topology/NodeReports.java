@@ -190,20 +190,29 @@ public final class NodeReports implements TopologyApi {
             .toList();
     Map<NodeId, Map<String, HostPort>> reachable = new TreeMap<>();
     for (NodeReportResponse report : reports) {
-      Map<String, HostPort> addresses = new HashMap<>();
-      report
-          .getListenersList()
-          .forEach(
-              listener ->
-                  addresses.put(
-                      listener.getName(), new HostPort(listener.getHost(), listener.getPort())));
-      reachable.put(new NodeId(report.getNodeId()), addresses);
+      reachable.put(new NodeId(report.getNodeId()), addresses(report));
     }
+    Map<NodeId, Map<String, HostPort>> unreachable = new TreeMap<>();
+    others.forEach(
+        (node, peer) -> {
+          NodeReportResponse last = peer.lastReceived();
+          if (last != null && !reachable.containsKey(node)) {
+            unreachable.put(node, addresses(last));
+          }
+        });
     LeaderClaims claims = new LeaderClaims(reports, local);
     Map<RaftGroupId, Topology.Replicas> raftGroups = new HashMap<>();
     for (RaftGroupId group : view.placement().dataRaftGroups()) {
       raftGroups.put(group, claims.replicas(group, view.placement().replicas(group)));
     }
-    return new Topology(replica.self(), view, isViewCurrent, reachable, raftGroups);
+    return new Topology(replica.self(), view, isViewCurrent, reachable, unreachable, raftGroups);
+  }
+
+  private static Map<String, HostPort> addresses(NodeReportResponse report) {
+    Map<String, HostPort> addresses = new HashMap<>();
+    for (var listener : report.getListenersList()) {
+      addresses.put(listener.getName(), new HostPort(listener.getHost(), listener.getPort()));
+    }
+    return addresses;
   }
 }

@@ -22,6 +22,7 @@ final class PeerReport {
 
   private final Supplier<CompletableFuture<NodeReportResponse>> poll;
   private volatile @Nullable NodeReportResponse latest;
+  private volatile @Nullable NodeReportResponse lastReceived;
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private CompletableFuture<?> wait = inFlight;
   private long dueNanos = System.nanoTime();
@@ -35,6 +36,11 @@ final class PeerReport {
     return latest;
   }
 
+  /** Returns null if the node has never responded. */
+  @Nullable NodeReportResponse lastReceived() {
+    return lastReceived;
+  }
+
   /** Polls the node unless that was just done. The future never fails. */
   synchronized CompletableFuture<?> refresh(int nodeCount) {
     long now = System.nanoTime();
@@ -43,7 +49,10 @@ final class PeerReport {
           now
               + TimeUnit.MILLISECONDS.toNanos(
                   Math.max(INTERVAL_MILLIS_MIN, INTERVAL_MILLIS_PER_NODE * nodeCount));
-      inFlight = poll.get().handle((report, _) -> latest = report);
+      inFlight =
+          poll.get()
+              .thenApply(report -> lastReceived = report)
+              .handle((report, _) -> latest = report);
       wait = inFlight.copy().completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
     return wait;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -62,6 +63,13 @@ final class MetadataHandler {
             ? broker.topology().describe(context)
             : describable(context, names, missing)
                 .thenCompose(allowed -> broker.topology().describeTopics(context, allowed));
+    AtomicBoolean disconnect = new AtomicBoolean();
+    request.afterResponse(
+        () -> {
+          if (disconnect.get()) {
+            request.disconnect();
+          }
+        });
     return first.thenCompose(
         topology -> {
           CompletableFuture<Topology> last =
@@ -78,9 +86,19 @@ final class MetadataHandler {
                 }
                 names.forEach(name -> response.add(name, missing.get(name)));
                 ids.forEach((id, topic) -> response.add(id, topic.name()));
+                disconnect.set(isCutOff(latest));
                 return response.data();
               });
         });
+  }
+
+  /**
+   * Whether the client should ask another node. Clients prefer an open connection for metadata, so
+   * only closing it makes them do that.
+   */
+  private static boolean isCutOff(Topology topology) {
+    return topology.isInMinority()
+        && topology.raftGroups().values().stream().allMatch(group -> group.leader() == null);
   }
 
   /** Returns the names that the client may describe, and puts errors for the others. */

@@ -38,7 +38,7 @@ final class MetadataResponse {
         .setControllerId(topology.self().value())
         .setClusterAuthorizedOperations(
             operations.ofCluster(request.includeClusterAuthorizedOperations()));
-    for (Node node : Brokers.of(topology)) {
+    for (Node node : Brokers.forMetadata(topology)) {
       data.brokers()
           .add(
               new MetadataResponseBroker()

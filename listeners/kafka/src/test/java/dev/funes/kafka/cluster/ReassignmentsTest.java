@@ -31,7 +31,12 @@ class ReassignmentsTest {
                 new Topology.Replicas(new NodeId(1), ids(1, 2, 4), ids(1, 2, 3), ids(1)));
     Topology topology =
         new Topology(
-            new NodeId(1), ClusterView.empty(placement).with(topic), true, Map.of(), raftGroups);
+            new NodeId(1),
+            ClusterView.empty(placement).with(topic),
+            true,
+            Map.of(),
+            Map.of(),
+            raftGroups);
 
     assertThat(
             ReassignmentsHandler.response(topology, new ListPartitionReassignmentsRequestData())
