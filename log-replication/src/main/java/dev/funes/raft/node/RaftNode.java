@@ -192,6 +192,7 @@ public final class RaftNode implements AutoCloseable {
                   GroupManagementRequest.newAdd(
                       client, server.getId(), id.value(), group, !directory.exists()))
               .thenAccept(reply -> added(id, ratisId, reply))
+              .thenRun(adapter.appendGate()::open)
               .exceptionallyCompose(failure -> notAdded(id, ratisId, adapter, failure));
       begun = true;
       return added;
@@ -255,6 +256,7 @@ public final class RaftNode implements AutoCloseable {
     if (adapter == null) {
       return;
     }
+    adapter.appendGate().close();
     try {
       RaftClientReply reply =
           server
@@ -449,6 +451,7 @@ public final class RaftNode implements AutoCloseable {
   public void close() {
     watch.close();
     leaderLoss.close();
+    adapters.values().forEach(adapter -> adapter.appendGate().close());
     RatisServer.close(server);
     RatisServer.close(entries);
     // Ratis closes a state when its raft group stops, but not one that never began.

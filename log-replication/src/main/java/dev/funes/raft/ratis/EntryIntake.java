@@ -185,7 +185,10 @@ final class EntryIntake implements InvocationHandler {
   /** By the server they would be handed to another thread, for which this one would wait. */
   private static CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
-    return ((RaftServerAsynchronousProtocol) division).appendEntriesAsync(withSafeCommit(request));
+    var replica = (RaftServerAsynchronousProtocol) division;
+    return adapter(division)
+        .appendGate()
+        .admit(() -> replica.appendEntriesAsync(withSafeCommit(request)));
   }
 
   /**

@@ -75,6 +75,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final AtomicLong proposedBytes = new AtomicLong();
   private final Lock turn = new ReentrantLock(true);
   private final LeaderRequests leaderRequests = new LeaderRequests();
+  private final AppendGate appendGate = new AppendGate();
   private final CatchUpWindow catchUpWindow = new CatchUpWindow(System::nanoTime);
   private final Map<RaftPeerId, RetryingAppender> appenders = new ConcurrentHashMap<>();
   private final DataBesideLog data;
@@ -118,6 +119,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   public LeaderRequests leaderRequests() {
     return leaderRequests;
+  }
+
+  public AppendGate appendGate() {
+    return appendGate;
   }
 
   CatchUpWindow catchUpWindow() {
