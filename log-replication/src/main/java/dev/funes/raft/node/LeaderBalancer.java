@@ -30,6 +30,7 @@ final class LeaderBalancer {
   private final NodeId self;
   private final Supplier<Placement> placements;
   private final int balanceMillis;
+  private final LinkProbe links;
   private final LongSupplier nanoTime;
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
   private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
@@ -48,10 +49,15 @@ final class LeaderBalancer {
   }
 
   LeaderBalancer(
-      NodeId self, Supplier<Placement> placements, int balanceMillis, LongSupplier nanoTime) {
+      NodeId self,
+      Supplier<Placement> placements,
+      int balanceMillis,
+      LinkProbe links,
+      LongSupplier nanoTime) {
     this.self = self;
     this.placements = placements;
     this.balanceMillis = balanceMillis;
+    this.links = links;
     this.nanoTime = nanoTime;
   }
 
@@ -65,10 +71,22 @@ final class LeaderBalancer {
       if (shouldTransfer(status)) {
         RaftGroupId id = status.group();
         NodeId to = preferred(status);
-        LOG.info("raft group {}: transferring leadership to preferred leader node {}", id, to);
         moving =
-            group
-                .transferLeadership(to, TRANSFER_MILLIS_MAX)
+            links
+                .isSlow(to)
+                .thenCompose(
+                    slow -> {
+                      if (slow) {
+                        LOG.info(
+                            "raft group {}: the link to preferred leader node {} is slow", id, to);
+                        return CompletableFuture.<Void>completedFuture(null);
+                      }
+                      LOG.info(
+                          "raft group {}: transferring leadership to preferred leader node {}",
+                          id,
+                          to);
+                      return group.transferLeadership(to, TRANSFER_MILLIS_MAX);
+                    })
                 .exceptionally(
                     failure -> {
                       LOG.info(

@@ -46,7 +46,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One raft group as it runs on this node. Any thread. */
-final class LocalRaftGroup implements LeaderBalancer.Movable {
+final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Group {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalRaftGroup.class);
   private static final long CHECKPOINT_MILLIS_MAX = 60_000;
@@ -171,7 +171,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
     return backlogs.demandShort(node, id, division.getRaftLog().getLastCommittedIndex());
   }
 
-  private CompletableFuture<Void> transferNow(NodeId to, int millisMax) {
+  @Override
+  public CompletableFuture<Void> transferNow(NodeId to, int millisMax) {
     return ratis.make(
         "transfer",
         2 * millisMax,

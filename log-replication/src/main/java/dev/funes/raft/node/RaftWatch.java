@@ -92,8 +92,11 @@ final class RaftWatch implements AutoCloseable {
         });
     watch.every(GradualPurge.STEP_MILLIS, () -> GradualPurge.step(groups.values()));
     if (settings.balanceMillis() > 0) {
+      LinkProbe links = LinkProbe.byHandshake(placements);
+      CongestedLeader congestion = new CongestedLeader(links, System::nanoTime);
+      watch.every(LOOK_MILLIS, () -> congestion.check(groups.values()));
       LeaderBalancer balancer =
-          new LeaderBalancer(self, placements, settings.balanceMillis(), System::nanoTime);
+          new LeaderBalancer(self, placements, settings.balanceMillis(), links, System::nanoTime);
       watch.every(LOOK_MILLIS, () -> balancer.look(groups.values()));
     }
     return watch;

@@ -31,8 +31,10 @@ class LeaderBalancerTest {
           6);
 
   private final AtomicLong nanos = new AtomicLong();
+  private boolean slowLink;
+  private final LinkProbe links = _ -> CompletableFuture.completedFuture(slowLink);
   private final LeaderBalancer balancer =
-      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, nanos::get);
+      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, nanos::get);
 
   @Test
   void waitsUntilThePreferredLeaderHasKeptUpForAWhile() {
@@ -118,13 +120,28 @@ class LeaderBalancerTest {
         new Asked(
             new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
             new CompletableFuture<>());
-    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 1_000, nanos::get);
+    LeaderBalancer onThird = new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, nanos::get);
 
     onThird.look(List.of(metadata));
     nanos.set(1_000_000_000L);
     onThird.look(List.of(metadata));
 
     assertThat(metadata.leads).containsExactly(SELF);
+  }
+
+  @Test
+  void keepsLeadershipWhileTheLinkToThePreferredLeaderIsSlow() {
+    Asked group = new Asked(leading(1, 1, 0), new CompletableFuture<>());
+    slowLink = true;
+    balancer.look(List.of(group));
+    nanos.set(1_000_000_000L);
+    balancer.look(List.of(group));
+    assertThat(group.leads).isEmpty();
+
+    slowLink = false;
+    nanos.set(3_000_000_000L);
+    balancer.look(List.of(group));
+    assertThat(group.leads).containsExactly(PREFERRED);
   }
 
   @Test
