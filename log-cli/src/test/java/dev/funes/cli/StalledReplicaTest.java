@@ -22,7 +22,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What the commands and the Java client report of a replica that is stuck a few entries behind. */
 @Tag("slow")
 class StalledReplicaTest {
-  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("http");
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String PROBLEM = "raft group 0: node 3 is stalled: it has ";
@@ -50,9 +51,15 @@ class StalledReplicaTest {
       assertThat(status.text()).contains("NOT HEALTHY", PROBLEM);
       assertThat(cli.run("cluster", "status", "-f", "json").text())
           .contains("\"healthy\":false", PROBLEM);
+      new Probes(CLUSTER, 3).awaitNotReady("the metadata Raft group is stalled on this node");
+      new Probes(CLUSTER, 1).awaitReady();
+      var doctor = cli.run("doctor");
+      assertThat(doctor.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
+      assertThat(doctor.text()).contains("Node 3 makes no progress in Raft group 0");
     } finally {
       intake.unlock();
     }
+    new Probes(CLUSTER, 3).awaitReady();
 
     cli.run("cluster", "status", "--wait-healthy").succeeded();
   }

@@ -5,6 +5,8 @@ import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.HostReport;
 import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.PortProbe;
+import dev.funes.proto.v1.RaftGroup;
+import dev.funes.proto.v1.Severity;
 import dev.funes.replication.disk.DiskReserve;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what the nodes have reported into the checks of each node. */
-record ClusterChecks(List<Node> nodes, List<Probed> probes) {
+record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> probes) {
 
   /**
    * The result of asking one node.
@@ -76,6 +78,8 @@ record ClusterChecks(List<Node> nodes, List<Probed> probes) {
         findings);
     ports(id, findings);
     version(node, probed, findings);
+    ReplicaRules.progress(raftGroups, id, Severity.SEVERITY_PROBLEM, findings);
+    ReplicaRules.corruption(node, Severity.SEVERITY_PROBLEM, findings);
     return findings.list();
   }
 

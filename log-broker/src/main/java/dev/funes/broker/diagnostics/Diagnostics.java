@@ -196,7 +196,12 @@ public final class Diagnostics implements DiagnosticsApi {
             broker.view().placement().nodes().stream().map(each -> probe(each.id())).toList());
     return when(
         List.of(cluster, probes),
-        () -> new ClusterChecks(cluster.join().getNodesList(), probes.join()).check());
+        () ->
+            new ClusterChecks(
+                    cluster.join().getNodesList(),
+                    cluster.join().getRaftGroupsList(),
+                    probes.join())
+                .check());
   }
 
   @Override

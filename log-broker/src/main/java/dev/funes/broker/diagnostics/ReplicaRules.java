@@ -107,7 +107,7 @@ final class ReplicaRules {
                 .formatted(
                     replica.getAddress().getNodeId(), group.getRaftGroup(), replica.getStall()))
         .advice(
-            "Read the node's log and run 'funes doctor'. Restart the node if it does not recover.")
+            "Read the node's log, and check its disk and network. Restart the node if it does not recover.")
         .with(Figures.count("entries behind", replica.getLagEntries()));
   }
 
@@ -138,6 +138,11 @@ final class ReplicaRules {
           .with(Figures.bytes("free", node.getDataBytesFree()))
           .with(Figures.bytes("reserve", node.getDiskReserveBytes()));
     }
+    corruption(node, ifCorrupt, findings);
+  }
+
+  static void corruption(Node node, Severity ifCorrupt, Findings findings) {
+    int id = node.getAddress().getNodeId();
     NodeScrub scrub = node.getScrub();
     if (scrub.getDamagedSegments() > 0) {
       findings

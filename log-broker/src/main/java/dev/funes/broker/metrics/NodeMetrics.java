@@ -120,7 +120,8 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
         placement.raftGroupsOf(replica.self()).stream()
             .filter(id -> !placement.isFounding(id))
             .toList(),
-        sampler.latest());
+        sampler.latest(),
+        !replica.scrubber().status().problem().isEmpty());
   }
 
   @Override

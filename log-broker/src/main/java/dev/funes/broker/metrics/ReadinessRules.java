@@ -2,6 +2,7 @@ package dev.funes.broker.metrics;
 
 import dev.funes.broker.Readiness;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.ReplicaProgress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +19,13 @@ final class ReadinessRules {
    * Returns one reason for each replica that cannot serve.
    *
    * @param placed the Raft groups that belong on this node. A replica that is leaving is ignored
+   * @param hasUnreadableRecords a segment is corrupt, and an attempt to repair it has failed
    */
   static Readiness check(
-      boolean shuttingDown, List<RaftGroupId> placed, Map<RaftGroupId, ReplicaSample> samples) {
+      boolean shuttingDown,
+      List<RaftGroupId> placed,
+      Map<RaftGroupId, ReplicaSample> samples,
+      boolean hasUnreadableRecords) {
     if (shuttingDown) {
       return new Readiness(List.of("the node is shutting down"));
     }
@@ -34,6 +39,9 @@ final class ReadinessRules {
         reasons.add((id.isMetadata() ? "the metadata Raft group" : "Raft group " + id) + problem);
       }
     }
+    if (hasUnreadableRecords) {
+      reasons.add("the node has records that it cannot read or repair");
+    }
     return new Readiness(reasons);
   }
 
@@ -44,11 +52,18 @@ final class ReadinessRules {
     if (sample.state().copy() != null || sample.state().progress().installing()) {
       return " is copying a checkpoint to this node";
     }
+
+    if (sample.state().stalls().own() != null) {
+      return " is stalled on this node";
+    }
     if (sample.leaderless()) {
       return " has no leader";
     }
-    if (sample.state().stalls().own() != null) {
-      return " is stalled on this node";
+    ReplicaProgress progress = sample.state().progress();
+    if (progress.lacksEntries()
+        && progress.leader() != null
+        && progress.leader().failure() != null) {
+      return " rejects its leader's entries on this node";
     }
     return sample.catchingUp() ? " is catching up on this node" : null;
   }

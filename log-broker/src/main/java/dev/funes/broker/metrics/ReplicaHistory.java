@@ -26,14 +26,16 @@ final class ReplicaHistory {
   private long lastLeaderNanos;
   private long firstTerm;
   private long leaderChanges;
-  private long startIndex = -1; // The committed index when a leader was first heard from.
+  private long startIndex = -1; // The committed index when it first led or followed.
   private boolean catchingUp = true;
 
   ReplicaSample update(ReplicaState state, long nowNanos) {
     updateLeader(state, nowNanos);
     long applied = state.progress().appliedIndex();
     long lagNanos = applyLag.update(state.knownCommittedIndex(), applied, nowNanos);
-    if (startIndex < 0 && (state.leads() || state.progress().leader() != null)) {
+    // A new leader's commit index may be too low until it has committed an entry of its own term.
+    boolean follows = state.progress().leader() != null && state.appliedTerm() >= state.term();
+    if (startIndex < 0 && (state.leads() || follows)) {
       startIndex = state.knownCommittedIndex();
     }
     catchingUp =

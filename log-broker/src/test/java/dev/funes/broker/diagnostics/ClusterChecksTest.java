@@ -44,7 +44,9 @@ class ClusterChecksTest {
             .toList();
     List<String> alarms = new ArrayList<>();
     for (NodeChecks node :
-        new ClusterChecks(cluster.facts().nodes(), probes).check().getNodesList()) {
+        new ClusterChecks(cluster.facts().nodes(), cluster.facts().raftGroups(), probes)
+            .check()
+            .getNodesList()) {
       for (Finding check : node.getChecksList()) {
         if (check.getSeverity() != Severity.SEVERITY_OK) {
           assertThat(check.getAdvice()).as(check.getText()).isNotEmpty();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.raft.ReplicaProgress.Leader;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.node.ReplicaState;
 import java.util.List;
@@ -21,7 +22,7 @@ class ReadinessRulesTest {
 
   private List<String> reasonsAt(int second, ReplicaState state) {
     sampler.sample(List.of(state), TimeUnit.SECONDS.toNanos(second), 0);
-    return ReadinessRules.check(false, List.of(GROUP), sampler.latest()).reasons();
+    return ReadinessRules.check(false, List.of(GROUP), sampler.latest(), false).reasons();
   }
 
   @Test
@@ -71,6 +72,22 @@ class ReadinessRulesTest {
   }
 
   @Test
+  void aRestartedReplicaIsNotReadyBeforeItAppliesAnEntryOfItsLeader() {
+    assertThat(reasonsAt(0, States.atFirstEntry(3, new Leader(0, -1, null))))
+        .containsExactly(CATCHING_UP);
+    assertThat(reasonsAt(1, States.atFirstEntry(3, new Leader(9, 9, null))))
+        .containsExactly(CATCHING_UP);
+    assertThat(reasonsAt(2, following(2, 3, 9, 9))).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatRejectsEntriesIsNotReadyEvenBeforeItCountsAsStalled() {
+    assertThat(reasonsAt(0, States.atFirstEntry(1, new Leader(0, 0, null)))).isEmpty();
+    assertThat(reasonsAt(1, States.atFirstEntry(1, new Leader(1, 1, "gap between entries"))))
+        .containsExactly("Raft group 1 rejects its leader's entries on this node");
+  }
+
+  @Test
   void aCopyAndAStallAreReasons() {
     assertThat(reasonsAt(0, States.troubled(null, new CopyProgress(new NodeId(2), 1, 2))))
         .containsExactly("Raft group 1 is copying a checkpoint to this node");
@@ -83,9 +100,10 @@ class ReadinessRulesTest {
     reasonsAt(0, leaderless(1));
 
     assertThat(
-            ReadinessRules.check(false, List.of(RaftGroupId.METADATA), sampler.latest()).reasons())
+            ReadinessRules.check(false, List.of(RaftGroupId.METADATA), sampler.latest(), false)
+                .reasons())
         .containsExactly("the metadata Raft group has not started on this node");
-    assertThat(ReadinessRules.check(false, List.of(), sampler.latest()).reasons())
+    assertThat(ReadinessRules.check(false, List.of(), sampler.latest(), false).reasons())
         .containsExactly("the node is not a member of the cluster");
   }
 }

@@ -20,12 +20,19 @@ final class States {
     var told = new ReplicaProgress.Leader(committed, committed, null);
     var progress = new ReplicaProgress(applied, applied, applied, applied, false, told, List.of());
     return new ReplicaState(
-        GROUP, term, new NodeId(leader), false, progress, NO_STALLS, null, 0, null);
+        GROUP, term, term, new NodeId(leader), false, progress, NO_STALLS, null, 0, null);
+  }
+
+  /** Has applied entry 0, of term 1, and nothing else. */
+  static ReplicaState atFirstEntry(long term, ReplicaProgress.Leader told) {
+    var progress = new ReplicaProgress(0, 0, 0, 0, false, told, List.of());
+    return new ReplicaState(
+        GROUP, term, 1, new NodeId(2), false, progress, NO_STALLS, null, 0, null);
   }
 
   static ReplicaState leaderless(long term) {
     var progress = new ReplicaProgress(5, 5, 5, 5, false, null, List.of());
-    return new ReplicaState(GROUP, term, null, false, progress, NO_STALLS, null, 0, null);
+    return new ReplicaState(GROUP, term, term, null, false, progress, NO_STALLS, null, 0, null);
   }
 
   /** The only follower is node 2. */
@@ -34,12 +41,12 @@ final class States {
         List.of(new ReplicaProgress.Follower(new NodeId(2), followerIndex, false, false));
     var progress =
         new ReplicaProgress(committed, committed, committed, committed, false, null, followers);
-    return new ReplicaState(GROUP, 1, new NodeId(1), true, progress, NO_STALLS, null, 0, null);
+    return new ReplicaState(GROUP, 1, 1, new NodeId(1), true, progress, NO_STALLS, null, 0, null);
   }
 
   static ReplicaState troubled(String stall, CopyProgress copy) {
     ReplicaProgress progress = following(2, 1, 5, 5).progress();
     return new ReplicaState(
-        GROUP, 1, new NodeId(2), false, progress, new Stalls(stall, Map.of()), copy, 0, null);
+        GROUP, 1, 1, new NodeId(2), false, progress, new Stalls(stall, Map.of()), copy, 0, null);
   }
 }

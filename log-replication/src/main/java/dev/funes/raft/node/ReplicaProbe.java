@@ -14,6 +14,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.CachedEntries;
 import org.apache.ratis.util.LifeCycle;
@@ -44,6 +45,12 @@ public final class ReplicaProbe {
 
   public long term() {
     return division.getInfo().getCurrentTerm();
+  }
+
+  /** Returns the term of the last applied entry. */
+  public long appliedTerm() {
+    TermIndex applied = adapter.getLastAppliedTermIndex();
+    return applied == null ? 0 : applied.getTerm();
   }
 
   /** The leader; null if none is known, or if this replica is elected but not yet ready. */

@@ -55,6 +55,7 @@ public final class ReplicaMonitor {
     return new ReplicaState(
         id,
         probe.term(),
+        probe.appliedTerm(),
         probe.readyLeader(),
         raft.isLeaderReady(id),
         probe.progress(),

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One replica on this node at one moment.
  *
+ * @param appliedTerm the term of the last applied entry
  * @param leader null if this replica knows of no leader, or is elected but not yet ready to lead
  * @param copy null unless the replica is copying a checkpoint
  * @param checkpoints null for the metadata Raft group
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record ReplicaState(
     RaftGroupId id,
     long term,
+    long appliedTerm,
     @Nullable NodeId leader,
     boolean leads,
     ReplicaProgress progress,

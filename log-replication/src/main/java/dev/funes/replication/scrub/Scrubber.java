@@ -210,6 +210,7 @@ public final class Scrubber implements AutoCloseable {
 
   private void lookAtSuspects() throws InterruptedException {
     suspectMissing();
+    repairer.retainPartitions(this::exists);
     for (SegmentRepairer.Target due : repairer.due()) {
       look(new Task(due.partition(), due.log(), due.baseOffset()), false);
     }
@@ -219,12 +220,17 @@ public final class Scrubber implements AutoCloseable {
     }
   }
 
+  private boolean exists(PartitionId partition) {
+    return groups.get().stream()
+        .anyMatch(group -> group.groupState().partitions().log(partition) != null);
+  }
+
   private void look(Task task, boolean fromDisk) throws InterruptedException {
+    var target = new SegmentRepairer.Target(task.partition, task.log, task.baseOffset);
     try {
-      repairer.look(
-          new SegmentRepairer.Target(task.partition, task.log, task.baseOffset), fromDisk);
+      repairer.look(target, fromDisk);
     } catch (IOException e) {
-      LOG.warn("failed to scrub a segment of partition {}: {}", task.partition, e.toString());
+      repairer.unreadable(target, e);
     } catch (IllegalStateException e) {
       LOG.debug("a segment of partition {} was removed during the scrub", task.partition, e);
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,7 +107,16 @@ final class SegmentRepairer {
         repairedBatches,
         repairedIndexes,
         cases.size(),
-        cases.values().stream().findFirst().map(each -> each.why).orElse(""));
+        cases.values().stream()
+            .map(each -> each.why)
+            .filter(why -> !why.isEmpty())
+            .findFirst()
+            .orElse(""));
+  }
+
+  /** Removes the cases of deleted partitions, whose logs stay open until a later checkpoint. */
+  synchronized void retainPartitions(Predicate<PartitionId> exists) {
+    cases.keySet().removeIf(segment -> !exists.test(segment.partition()));
   }
 
   /** Returns the corrupt segments that are due for a retry, and forgets those that are gone. */
@@ -208,6 +218,15 @@ final class SegmentRepairer {
         over(target, bytes, 0);
       }
       case SegmentRepair.Failed(String why) -> failed(target, why);
+    }
+  }
+
+  /** Counts a segment that could not be checked as corrupt, until a retry succeeds. */
+  synchronized void unreadable(Target target, IOException cause) {
+    long generation = new LogScrub(target.log).generation(target.baseOffset);
+    if (generation >= 0) {
+      cases.putIfAbsent(target.place(), new Case(target, generation));
+      failed(target, cause.toString());
     }
   }
 

@@ -54,11 +54,14 @@ class ConnectionLimitTest {
     assertThat(error.getField()).isEqualTo("connections-max");
     assertThat(error.getLimit()).isEqualTo(1);
     assertThat(error.getMessage()).contains("1 connections");
-    assertThat(
-            HealthGrpc.newBlockingStub(second)
-                .check(HealthCheckRequest.getDefaultInstance())
-                .getStatus())
-        .isEqualTo(ServingStatus.SERVING);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        HealthGrpc.newBlockingStub(second)
+                            .check(HealthCheckRequest.getDefaultInstance())
+                            .getStatus())
+                    .isEqualTo(ServingStatus.SERVING));
 
     first.shutdownNow();
 

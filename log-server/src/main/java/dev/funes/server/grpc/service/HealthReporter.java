@@ -7,7 +7,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Reports {@link Broker#isServing} through the standard gRPC health service. */
+/** Reports the node's readiness through the standard gRPC health service. */
 final class HealthReporter {
   private static final int POLL_MILLIS = 200;
 
@@ -33,7 +33,10 @@ final class HealthReporter {
   }
 
   private void poll() {
-    boolean serves = broker.isServing();
+    var _ = broker.metrics().readiness().thenAccept(readiness -> report(readiness.isReady()));
+  }
+
+  private void report(boolean serves) {
     health.setStatus(
         HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
         serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
