@@ -140,8 +140,10 @@ final class Part {
       return 0;
     }
     long records = log.count(next, offset);
-    // Without a read, compacted records cannot be told from markers and aborted records.
-    countDropped(DropReason.COMPACTED, log.hasTransactions() ? 0 : offset - next - records);
+    // Without a read, compacted records cannot be told from markers and aborted records. Once
+    // compaction has run, all of them count, so that no loss is hidden.
+    boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
+    countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
     moveNext(offset);
     front.reset();
     return records;

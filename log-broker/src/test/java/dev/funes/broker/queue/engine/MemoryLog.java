@@ -91,7 +91,7 @@ final class MemoryLog implements PartLog {
 
   @Override
   public boolean hasTransactions() {
-    return false;
+    return !transactional.isEmpty();
   }
 
   @Override

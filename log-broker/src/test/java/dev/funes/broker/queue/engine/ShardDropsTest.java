@@ -148,6 +148,18 @@ final class ShardDropsTest {
   }
 
   @Test
+  void aPurgeCountsTheCompactedRecordsOfATopicWithTransactions() {
+    test.append(5, null);
+    test.log().transactional.add(4L);
+    test.log().committed = true;
+    test.log().compact(1);
+    test.log().compact(2);
+    test.call(new PurgeCall(false));
+
+    assertDropped(Map.of(PURGED, 3L, COMPACTED, 2L));
+  }
+
+  @Test
   void countsAreNotStoredBelowTheirFeatureLevel() {
     test.featureLevel = FeatureLevel.DROP_COUNTS - 1;
     test.append(2, null);
