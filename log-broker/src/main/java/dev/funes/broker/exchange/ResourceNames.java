@@ -1,11 +1,13 @@
 package dev.funes.broker.exchange;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.cluster.TopicName;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Maps the names that messaging clients choose to the names of queues and topics.
@@ -26,6 +28,9 @@ public final class ResourceNames {
   private static final String SEPARATOR = "--";
   private static final int HASH_DIGITS = 32;
   private static final int READABLE_LENGTH_MAX = 180;
+
+  private static final Pattern SUBSCRIBED =
+      Pattern.compile("exchange\\.(amq\\.topic|[^.]*\\.amq\\.topic--[0-9a-f]{32})");
 
   private ResourceNames() {}
 
@@ -48,6 +53,16 @@ public final class ResourceNames {
   /** True for the topics of exchanges, and for the topics and queues that Funes itself uses. */
   public static boolean isReserved(String resource) {
     return resource.startsWith(EXCHANGE_PREFIX) || resource.startsWith(INTERNAL_PREFIX);
+  }
+
+  /** True for the topic of a virtual host's amq.topic, which MQTT and STOMP subscribers read. */
+  public static boolean isSubscribed(String topic) {
+    return topic.startsWith(EXCHANGE_PREFIX) && SUBSCRIBED.matcher(topic).matches();
+  }
+
+  /** True if the gateway reads only partition 0 of the topic, however many it has. */
+  public static boolean usesOnePartition(String topic) {
+    return topic.startsWith(InternalNames.TOPIC_PREFIX) || isSubscribed(topic);
   }
 
   /** Returns a hash that differs for different lists of texts. */

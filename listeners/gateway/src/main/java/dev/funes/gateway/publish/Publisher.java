@@ -10,6 +10,7 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
 import dev.funes.record.Murmur2;
@@ -93,12 +94,7 @@ final class Publisher implements AutoCloseable {
    * topic is deleted.
    */
   Queued append(Topic topic, Outgoing record, long bytes, Sender sender) {
-    // A duplicate must reach the partition of its first version, also from another connection.
-    byte[] key = record.key() != null ? record.key() : record.deduplicationId();
-    int partition =
-        key == null
-            ? Math.floorMod(sender.number(), topic.partitionCount())
-            : Murmur2.partition(key, topic.partitionCount());
+    int partition = partition(topic, record, sender);
     Queued queued;
     CompletableFuture<Void> room;
     synchronized (this) {
@@ -135,6 +131,17 @@ final class Publisher implements AutoCloseable {
     complete();
     writer.close();
     context.connection().close();
+  }
+
+  private static int partition(Topic topic, Outgoing record, Sender sender) {
+    if (topic.partitionCount() == 1 || ResourceNames.usesOnePartition(topic.name())) {
+      return 0;
+    }
+    // A duplicate must reach the partition of its first version, also from another connection.
+    byte[] key = record.key() != null ? record.key() : record.deduplicationId();
+    return key == null
+        ? Math.floorMod(sender.number(), topic.partitionCount())
+        : Murmur2.partition(key, topic.partitionCount());
   }
 
   private Lane newLane(NamedPartition partition) {
