@@ -83,6 +83,22 @@ public final class Catalog {
     return linkedTo(-topicId);
   }
 
+  /**
+   * The key of the entry which says that a topic stores the messages of the queue with this name.
+   * It outlives the queue, so that the next one does not deliver them again.
+   */
+  public static CatalogKey claim(long topicId, String queue) {
+    return CatalogKind.TOPIC_CLAIM.key(topicId + "/" + queue);
+  }
+
+  /** True for the id of a queue that owns its topic, or has a claim on it. */
+  public boolean holdsRetention(long id) {
+    CatalogEntry entry = get(id);
+    return entry != null
+        && entry.key().kind() == CatalogKind.QUEUE
+        && (entry.ownsTopic() || get(claim(entry.topicId(), entry.name())) != null);
+  }
+
   /** Returns the entries that have this one as a parent, oldest first. */
   public List<CatalogEntry> children(CatalogEntry parent) {
     return linkedTo(parent.id());

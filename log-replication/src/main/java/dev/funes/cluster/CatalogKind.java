@@ -10,6 +10,8 @@ public enum CatalogKind {
   TAP(4),
   /** An entry of the schema registry. */
   SCHEMA(10),
+  /** See {@link Catalog#claim}. It has no value, and does not count as a use of its topic. */
+  TOPIC_CLAIM(11),
   /** The configs of a Kafka share group. */
   SHARE_GROUP(5);
 

@@ -48,6 +48,9 @@ public final class FeatureLevel {
   /** Adds the eviction of idle entries from tables that have a fixed capacity. */
   public static final int IDLE_EVICTION = 6;
 
+  /** Adds the claims of queue names on topics. */
+  public static final int TOPIC_CLAIMS = 6;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = CLUSTER_ID;
 

@@ -1,7 +1,6 @@
 package dev.funes.replication.data;
 
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
@@ -100,7 +99,7 @@ final class Expiry {
       return RetentionFloor.UNKNOWN;
     }
     return catalogs.get().ofTopic(partition.topicId()).stream()
-        .filter(entry -> entry.ownsTopic() && entry.key().kind() == CatalogKind.QUEUE)
+        .filter(entry -> catalogs.get().holdsRetention(entry.id()))
         .mapToLong(queue -> floor.offset(queue.id(), partition))
         .min()
         .orElse(Long.MAX_VALUE);

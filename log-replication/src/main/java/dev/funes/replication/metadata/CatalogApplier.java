@@ -10,6 +10,7 @@ import dev.funes.cluster.CatalogChange.Require;
 import dev.funes.cluster.CatalogChange.Step;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
@@ -112,13 +113,18 @@ final class CatalogApplier {
       case CreateTopic create -> createTopic(create, partitionsMax);
       case DeleteTopic(long topicId, boolean ifUnused) -> {
         Topic topic = view.topic(topicId);
-        if (topic != null && (!ifUnused || catalog.ofTopic(topicId).isEmpty())) {
+        if (topic != null && (!ifUnused || isUnused(topicId))) {
           view = view.without(topic);
           topicDeleted(topicId);
         }
         yield null;
       }
     };
+  }
+
+  private boolean isUnused(long topicId) {
+    return catalog.ofTopic(topicId).stream()
+        .allMatch(entry -> entry.key().kind() == CatalogKind.TOPIC_CLAIM);
   }
 
   private @Nullable CatalogOutcome put(Put put) {
