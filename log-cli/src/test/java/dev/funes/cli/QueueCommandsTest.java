@@ -61,6 +61,15 @@ class QueueCommandsTest {
   }
 
   @Test
+  void aTopicWhoseQueueHasMessagesIsDeletedOnlyByForce() {
+    produce("a");
+
+    assertThat(cli.run("topic", "delete", name, "--yes").err())
+        .contains("queue " + name + " has messages", "--force");
+    cli.run("topic", "delete", name, "--yes", "--force").succeeded();
+  }
+
+  @Test
   void listsAndDeletesTheSessionsOfMqttClients() throws Exception {
     try (Socket mqtt =
         new Socket(

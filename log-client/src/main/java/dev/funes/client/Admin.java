@@ -243,10 +243,20 @@ public final class Admin implements AutoCloseable {
   /**
    * Deletes a topic and all of its records.
    *
-   * @throws FunesException UNKNOWN_TOPIC
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if a queue, an exchange or subscribers
+   *     still need the topic
    */
   public void deleteTopic(String name) {
-    topics.delete(name);
+    topics.delete(name, false);
+  }
+
+  /**
+   * Deletes a topic with its queues and its exchange, even if they have messages or bindings.
+   *
+   * @throws FunesException UNKNOWN_TOPIC
+   */
+  public void forceDeleteTopic(String name) {
+    topics.delete(name, true);
   }
 
   /**

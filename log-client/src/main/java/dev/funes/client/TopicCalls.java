@@ -248,11 +248,11 @@ final class TopicCalls {
     };
   }
 
-  void delete(String name) {
+  void delete(String name, boolean force) {
     UnaryCalls.Result<DeleteTopicResponse> result =
         calls.ask(
             TopicServiceGrpc.getDeleteTopicMethod(),
-            DeleteTopicRequest.newBuilder().setName(name).build(),
+            DeleteTopicRequest.newBuilder().setName(name).setForce(force).build(),
             true);
     boolean deletedBefore =
         result.failedWith(ErrorCode.UNKNOWN_TOPIC) && result.maybeRepeated(); // by our lost try

@@ -115,6 +115,11 @@ public final class Filter {
     }
   }
 
+  /** True if the expression uses the variable {@code json}, which a schema may decode. */
+  public boolean readsJson() {
+    return jsonFields == null || !jsonFields.isEmpty();
+  }
+
   /** The text that it was compiled from. */
   public String expression() {
     return expression;

@@ -18,6 +18,7 @@ import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.ExplainResponse;
+import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.GetActivityHistoryRequest;
 import dev.funes.proto.v1.GroupPartition;
 import dev.funes.proto.v1.HostReport;
@@ -197,11 +198,18 @@ public final class Diagnostics implements DiagnosticsApi {
     return when(
         List.of(cluster, probes),
         () ->
-            new ClusterChecks(
-                    cluster.join().getNodesList(),
-                    cluster.join().getRaftGroupsList(),
-                    probes.join())
-                .check());
+            withOwnChecks(
+                new ClusterChecks(cluster.join().getNodesList(), cluster.join().getRaftGroupsList(), probes.join()).check(),
+                DependantRules.check(broker, context)));
+  }
+
+  /** Lists findings about the whole cluster under the node that made them. */
+  private CheckNodesResponse withOwnChecks(CheckNodesResponse response, List<Finding> findings) {
+    CheckNodesResponse.Builder all = response.toBuilder();
+    all.getNodesBuilderList().stream()
+        .filter(each -> each.getAddress().getNodeId() == node.routing().replica().self().value())
+        .forEach(own -> own.addAllChecks(findings));
+    return all.build();
   }
 
   @Override

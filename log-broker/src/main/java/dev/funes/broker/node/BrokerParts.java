@@ -22,6 +22,7 @@ import dev.funes.broker.cluster.ClusterAdmin;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.coordinator.Coordinator;
 import dev.funes.broker.dedup.Deduplication;
+import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.group.GroupOperations;
 import dev.funes.broker.group.OffsetOperations;
 import dev.funes.broker.log.FetchContext;
@@ -180,7 +181,14 @@ public final class BrokerParts {
                 access.authorizer(),
                 threads.registry(),
                 threads.fetches()));
-    TopicAdmin topicAdmin = new TopicAdmin(routing);
+    TopicAdmin topicAdmin =
+        new TopicAdmin(
+            routing,
+            new ChangeGuard(
+                catalog::current,
+                queueDefinitions.lookup(),
+                queues::describe,
+                access.authorizer()));
     this.topics = access.protect(topicAdmin);
     this.classicGroups = new ClassicOperations(routing, clock, initialRebalanceDelayMillis);
     GroupOperations groupOperations =

@@ -9,8 +9,12 @@ import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.FetchBytes;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +76,16 @@ public final class NodeQueues implements AutoCloseable {
   /** The operations, without authorization except for these rules. */
   public QueueApi operations(QueueAccess rules) {
     return new QueueOperations(this, rules);
+  }
+
+  /** Describes queues, also internal ones, and leaves out those whose topic was deleted. */
+  public CompletableFuture<List<DescribeQueueResponse>> describe(List<Queue> queues) {
+    ClusterView view = routing.replica().view();
+    return descriptions.describe(
+        queues.stream()
+            .map(queue -> QueueLayout.of(queue, view))
+            .filter(Objects::nonNull)
+            .toList());
   }
 
   /** The topic that a queue reads, as far as this node knows; null if there is no such queue. */

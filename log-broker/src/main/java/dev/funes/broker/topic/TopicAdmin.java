@@ -5,6 +5,8 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicApi;
+import dev.funes.broker.dependants.ChangeGuard;
+import dev.funes.broker.dependants.Suitability;
 import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.Topics;
@@ -44,15 +46,15 @@ public final class TopicAdmin implements TopicApi {
   private final TopicTrims trims;
   private final TopicProposals proposals;
 
-  public TopicAdmin(Routing routing) {
+  public TopicAdmin(Routing routing, ChangeGuard guard) {
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
     this.descriptions = new TopicDescriptions(replica, routing.leaders());
     this.readiness = new PartitionReadiness(replica, barriers);
     this.propagation = new TopicPropagation(replica);
-    this.trims = new TopicTrims(routing);
-    this.proposals = new TopicProposals(routing);
+    this.trims = new TopicTrims(routing, guard);
+    this.proposals = new TopicProposals(routing, guard);
   }
 
   @Override
@@ -67,6 +69,7 @@ public final class TopicAdmin implements TopicApi {
               "partition_count", "partition_count must be 1 or more, was " + partitions));
     }
     Map<String, String> configs = ConfigRequests.of(request);
+    Suitability.requireForName(request.getName(), partitions, configs);
     CreateTopicRequest.Builder forward = request.toBuilder().setForwarded(true);
     if (replica.view().featureLevel() < FeatureLevel.KAFKA) {
       // The leader may run an older build, which reads only the settings.
@@ -90,7 +93,7 @@ public final class TopicAdmin implements TopicApi {
 
     requireName(request.getName());
     return change(
-            proposals.alter(request),
+            proposals.alter(context, request),
             context,
             TopicAdmin::altered,
             request.toBuilder().setForwarded(true).build(),
@@ -107,7 +110,7 @@ public final class TopicAdmin implements TopicApi {
       RequestContext context, AlterTopicConfigsRequest request) {
     requireName(request.getName());
     return change(
-            proposals.alterConfigs(request),
+            proposals.alterConfigs(context, request),
             context,
             TopicAdmin::altered,
             request.toBuilder().setForwarded(true).build(),
@@ -121,7 +124,7 @@ public final class TopicAdmin implements TopicApi {
       RequestContext context, AddPartitionsRequest request) {
     requireName(request.getName());
     return change(
-            proposals.addPartitions(request),
+            proposals.addPartitions(context, request),
             context,
             TopicAdmin::altered,
             request.toBuilder().setForwarded(true).build(),
@@ -137,7 +140,7 @@ public final class TopicAdmin implements TopicApi {
 
     requireName(request.getName());
     return change(
-            proposals.delete(request.getName(), request.getTopicId()),
+            proposals.delete(context, request),
             context,
             _ -> DeleteTopicResponse.getDefaultInstance(),
             request.toBuilder().setForwarded(true).build(),

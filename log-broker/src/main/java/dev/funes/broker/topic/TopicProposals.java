@@ -2,6 +2,8 @@ package dev.funes.broker.topic;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.Routing;
@@ -14,6 +16,7 @@ import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.AlterTopicRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.LocalRetention;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.Replica;
@@ -31,9 +34,11 @@ final class TopicProposals {
   private final Topics topics;
   private final Barriers barriers;
   private final FeatureGate features;
+  private final ChangeGuard guard;
   private CompletableFuture<?> lastAlteration = completedFuture(0);
 
-  TopicProposals(Routing routing) {
+  TopicProposals(Routing routing, ChangeGuard guard) {
+    this.guard = guard;
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
@@ -78,10 +83,18 @@ final class TopicProposals {
             });
   }
 
-  CompletableFuture<TopicOutcome> addPartitions(AddPartitionsRequest request) {
+  CompletableFuture<TopicOutcome> addPartitions(
+      RequestContext context, AddPartitionsRequest request) {
     return features
         .require(FeatureLevel.KAFKA, "adding partitions")
         .thenCompose(_ -> current(request.getName()))
+        .thenCompose(
+            topic ->
+                check(
+                        context,
+                        topic,
+                        replica.metadata().growTopic(topic, request.getPartitionCount(), true))
+                    .thenApply(_ -> topic))
         .thenCompose(
             topic ->
                 replica.addPartitions(
@@ -91,20 +104,37 @@ final class TopicProposals {
                             .growTopic(topic, request.getPartitionCount(), request.getDryRun())));
   }
 
-  CompletableFuture<TopicOutcome> alter(AlterTopicRequest request) {
+  CompletableFuture<TopicOutcome> alter(RequestContext context, AlterTopicRequest request) {
     return requireCompaction(request.hasCleanup())
         .thenCompose(_ -> requireSchemas(request.hasSchema()))
         .thenCompose(_ -> requireTiering(request.getLocalRetention()))
-        .thenCompose(_ -> inTurn(request.getName(), topic -> alter(topic, request)));
+        .thenCompose(_ -> inTurn(request.getName(), topic -> alter(context, topic, request)));
   }
 
-  CompletableFuture<TopicOutcome> alterConfigs(AlterTopicConfigsRequest request) {
+  CompletableFuture<TopicOutcome> alterConfigs(
+      RequestContext context, AlterTopicConfigsRequest request) {
     return features
         .require(FeatureLevel.KAFKA, "changing topic configs")
-        .thenCompose(_ -> inTurn(request.getName(), topic -> configure(topic, request)));
+        .thenCompose(_ -> inTurn(request.getName(), topic -> configure(context, topic, request)));
   }
 
-  CompletableFuture<TopicOutcome> delete(String name, long topicId) {
+  CompletableFuture<TopicOutcome> delete(RequestContext context, DeleteTopicRequest request) {
+    long topicId = request.getTopicId();
+    return barriers
+        .viewOrStale()
+        .thenCompose(
+            view -> {
+              Topic topic = view.topic(request.getName());
+              return request.getForce()
+                      || topic == null
+                      || (topicId != 0 && topicId != topic.topicId())
+                  ? completedFuture(null)
+                  : guard.delete(context, topic);
+            })
+        .thenCompose(_ -> delete(request.getName(), topicId));
+  }
+
+  private CompletableFuture<TopicOutcome> delete(String name, long topicId) {
     if (topicId == 0) {
       return replica.metadata().deleteTopic(name);
     }
@@ -120,10 +150,11 @@ final class TopicProposals {
             });
   }
 
-  private CompletableFuture<TopicOutcome> alter(Topic topic, AlterTopicRequest request) {
+  private CompletableFuture<TopicOutcome> alter(
+      RequestContext context, Topic topic, AlterTopicRequest request) {
     Map<String, String> given = ConfigRequests.of(request, topic);
     return isUpgraded()
-        ? configure(topic, new ConfigRequests.Changes(given, List.of()), false)
+        ? configure(context, topic, new ConfigRequests.Changes(given, List.of()), false)
         : replica
             .metadata()
             .alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
@@ -136,17 +167,31 @@ final class TopicProposals {
         : completedFuture(null);
   }
 
-  private CompletableFuture<TopicOutcome> configure(Topic topic, AlterTopicConfigsRequest request) {
+  private CompletableFuture<TopicOutcome> configure(
+      RequestContext context, Topic topic, AlterTopicConfigsRequest request) {
     ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
     return requireSchemas(SchemaMapping.isIn(changes.set()))
-        .thenCompose(_ -> configure(topic, changes, request.getDryRun()));
+        .thenCompose(_ -> configure(context, topic, changes, request.getDryRun()));
   }
 
   private CompletableFuture<TopicOutcome> configure(
-      Topic topic, ConfigRequests.Changes given, boolean dryRun) {
+      RequestContext context, Topic topic, ConfigRequests.Changes given, boolean dryRun) {
     ConfigRequests.Changes changes = complete(given, topic.configs());
     TierMapping.requireNoCompaction(replica, topic, changes);
-    return replica.metadata().configureTopic(topic, changes.set(), changes.remove(), dryRun);
+    var metadata = replica.metadata();
+    return check(
+            context, topic, metadata.configureTopic(topic, changes.set(), changes.remove(), true))
+        .thenCompose(_ -> metadata.configureTopic(topic, changes.set(), changes.remove(), dryRun));
+  }
+
+  /** Checks the result of a dry run. If that failed, the change itself reports why. */
+  private CompletableFuture<Void> check(
+      RequestContext context, Topic before, CompletableFuture<TopicOutcome> dryRun) {
+    return dryRun.thenCompose(
+        outcome ->
+            outcome instanceof TopicOutcome.Altered(Topic after)
+                ? guard.alter(context, before, after)
+                : completedFuture(null));
   }
 
   private ConfigRequests.Changes complete(

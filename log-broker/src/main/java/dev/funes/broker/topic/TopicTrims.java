@@ -5,6 +5,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.routing.Barriers;
 import dev.funes.broker.routing.GroupRouting;
 import dev.funes.broker.routing.OffsetLookup;
@@ -44,8 +45,10 @@ final class TopicTrims {
   private final Barriers barriers;
   private final GroupRouting routing;
   private final OffsetLookup lookup;
+  private final ChangeGuard guard;
 
-  TopicTrims(Routing routes) {
+  TopicTrims(Routing routes, ChangeGuard guard) {
+    this.guard = guard;
     this.replica = routes.replica();
     this.topics = routes.topics();
     this.barriers = routes.barriers();
@@ -61,7 +64,7 @@ final class TopicTrims {
         .thenCompose(
             topic ->
                 new Trim(topic, context.forwarded(), context.peers())
-                    .run(TrimRequests.partitions(topic, request), request.getDryRun()))
+                    .run(context, TrimRequests.partitions(topic, request), request.getDryRun()))
         .thenApply(trimmed -> TrimTopicResponse.newBuilder().addAllPartitions(trimmed).build());
   }
 
@@ -77,8 +80,11 @@ final class TopicTrims {
       this.peers = peers;
     }
 
-    CompletableFuture<List<TrimmedPartition>> run(List<PartitionTrim> requested, boolean dryRun) {
-      CompletableFuture<List<TrimmedPartition>> plan = byRaftGroup(requested, this::plan);
+    CompletableFuture<List<TrimmedPartition>> run(
+        RequestContext context, List<PartitionTrim> requested, boolean dryRun) {
+      CompletableFuture<List<TrimmedPartition>> plan =
+          byRaftGroup(requested, this::plan)
+              .thenCompose(planned -> guard.trim(context, topic, planned).thenApply(_ -> planned));
       return dryRun
           ? plan
           : plan.thenCompose(

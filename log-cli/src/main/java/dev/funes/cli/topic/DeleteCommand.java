@@ -36,6 +36,11 @@ final class DeleteCommand implements Callable<Integer> {
       description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
+  @Option(
+      names = "--force",
+      description = "Delete it even if queues, an exchange or subscribers need it.")
+  private boolean force;
+
   @Override
   public Integer call() throws IOException {
     if (!yes) {
@@ -43,7 +48,11 @@ final class DeleteCommand implements Callable<Integer> {
           spec, "a topic", name, "This deletes topic '%s' and all its records.".formatted(name));
     }
     try (Admin admin = connection.admin()) {
-      admin.deleteTopic(name);
+      if (force) {
+        admin.forceDeleteTopic(name);
+      } else {
+        admin.deleteTopic(name);
+      }
     } catch (FunesException e) {
       try (Admin admin = connection.admin()) {
         throw Topics.explain(admin, name, e);

@@ -74,6 +74,7 @@ final class QueueActions {
                       .setSettings(change.over(DEFAULTS).toBuilder().setOrderedByKey(fifo))
                       .putAllAttributes(change.stored)
                       .putAllAttributes(tags)
+                      .setClaimTopic(true)
                       .build();
               return Futures.retryIdempotent(
                   () ->

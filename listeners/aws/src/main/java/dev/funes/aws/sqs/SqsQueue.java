@@ -2,6 +2,7 @@ package dev.funes.aws.sqs;
 
 import dev.funes.aws.api.Arns;
 import dev.funes.aws.api.AwsText;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -14,7 +15,7 @@ import java.util.OptionalInt;
  * Any protocol may have written those, so an invalid one counts as absent.
  */
 record SqsQueue(Queue definition) {
-  static final String FIFO_SUFFIX = ".fifo";
+  static final String FIFO_SUFFIX = QueueAttributes.FIFO_SUFFIX;
   static final String STORED_PREFIX = "sqs.";
   static final String MODIFIED = "LastModifiedTimestamp";
   static final int MESSAGE_BYTES_MIN = 1 << 10;
@@ -81,7 +82,7 @@ record SqsQueue(Queue definition) {
   }
 
   boolean deduplicatesByGroup() {
-    return stored("DeduplicationScope").equals(Optional.of("messageGroup"));
+    return QueueAttributes.deduplicatesByGroup(definition);
   }
 
   /** The resource name of the dead-letter queue. */

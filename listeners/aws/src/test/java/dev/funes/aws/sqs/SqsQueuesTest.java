@@ -5,6 +5,9 @@ import static dev.funes.aws.sqs.Sqs.error;
 import static dev.funes.aws.sqs.Sqs.redriveTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.TopicSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,6 +23,29 @@ class SqsQueuesTest {
 
   private final Sqs sqs = node.sqs();
   private final SqsClient client = sqs.client();
+
+  @Test
+  void aQueueOnAnExistingTopicIsEmptyWhenItIsCreatedAgain() {
+    try (Admin admin = admin()) {
+      admin.createTopic("existing", 1, TopicSettings.DEFAULTS);
+    }
+    String url = sqs.named("existing");
+    sqs.send(url, "old");
+    client.deleteQueue(r -> r.queueUrl(url));
+
+    assertThat(sqs.counts(sqs.named("existing"))).containsExactly(0, 0, 0);
+  }
+
+  @Test
+  void aFifoQueueNeedsOnePartitionToFindDuplicatesAcrossGroups() {
+    try (Admin admin = admin()) {
+      admin.createTopic("wide.fifo", 2, TopicSettings.DEFAULTS);
+    }
+
+    assertThat(error(() -> sqs.named("wide.fifo", "FifoQueue", "true")))
+        .contains("topic wide.fifo must have one partition");
+    sqs.named("wide.fifo", "FifoQueue", "true", "DeduplicationScope", "messageGroup");
+  }
 
   @Test
   void creatingAgainComparesOnlyTheGivenAttributes() {
@@ -127,5 +153,9 @@ class SqsQueuesTest {
 
   private String rejection(String attribute, String value) {
     return error(() -> sqs.named("bad", attribute, value));
+  }
+
+  private static Admin admin() {
+    return Admin.open(ClientConfig.builder().servers(node.cluster().addresses()).build());
   }
 }

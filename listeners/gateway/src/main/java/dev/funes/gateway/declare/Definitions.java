@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.dependants.Suitability;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
@@ -95,6 +96,8 @@ public final class Definitions {
     CatalogChange change = CatalogChange.NONE.require(key, CatalogChange.ABSENT);
     if (topic == null) {
       change = change.createTopic(exchange.getTopic(), 1, TOPIC_SETTINGS);
+    } else {
+      Suitability.requireForExchange(topic, exchange);
     }
     long topicId = topic == null ? CatalogChange.CREATED_TOPIC : topic.topicId();
     return change(change.put(key, CatalogChange.ABSENT, exchange.toByteArray(), topicId, List.of()))

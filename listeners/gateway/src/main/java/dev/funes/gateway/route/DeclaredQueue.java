@@ -1,5 +1,6 @@
 package dev.funes.gateway.route;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.gateway.QueueArguments;
@@ -29,7 +30,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
 
   private static final String PREFIX = "gateway.";
   private static final String VIRTUAL_HOST = PREFIX + "virtual-host";
-  private static final String NAME = PREFIX + "name";
+  private static final String NAME = QueueAttributes.DECLARED_NAME;
   private static final String OWNER = PREFIX + "owner";
   private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
 
@@ -73,6 +74,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
         CreateQueueRequest.newBuilder()
             .setName(ResourceNames.queue(virtualHost, spec.name()))
             .setSettings(settings)
+            .setClaimTopic(true)
             .putAttributes(VIRTUAL_HOST, virtualHost)
             .putAttributes(NAME, spec.name());
     settings(spec).forEach((setting, value) -> request.putAttributes(attribute(setting), value));

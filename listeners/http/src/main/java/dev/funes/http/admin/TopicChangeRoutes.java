@@ -123,12 +123,13 @@ record TopicChangeRoutes(Broker broker) {
   }
 
   private Response delete(Request request) {
-    request.allowQuery("id");
+    request.allowQuery("id", "force");
     Inputs.requireNoBody(request);
     DeleteTopicRequest delete =
         DeleteTopicRequest.newBuilder()
             .setName(request.path("topic"))
             .setTopicId(request.queryLong("id", 1, Long.MAX_VALUE, 0))
+            .setForce(request.queryFlag("force"))
             .build();
     request.call(() -> broker.topics().delete(request.context(), delete));
     return Response.noContent();

@@ -69,6 +69,7 @@ paths:
       summary: Deletes a topic with its records and committed offsets
       parameters:
         - {name: id, in: query, schema: {type: integer, format: int64}, description: "Deletes the topic only if it has this id, and fails with UNKNOWN_TOPIC otherwise."}
+        - {name: force, in: query, schema: {type: boolean, default: false}, description: "Deletes the topic even if its queues, its exchange or its subscribers still need it."}
       responses:
         "204": {description: Done.}
         default: {$ref: "#/components/responses/Problem"}

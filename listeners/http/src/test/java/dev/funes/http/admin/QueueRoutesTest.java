@@ -48,6 +48,25 @@ class QueueRoutesTest {
   }
 
   @Test
+  void aTopicWhoseQueueHasMessagesIsDeletedOnlyByForce() {
+    api.post("/queues", "{'name':'unseen','topic':'shared'}");
+    api.post("/topics/shared/records", "{}");
+    try (Admin client = TestHttp.admin(CLUSTER)) {
+      client
+          .security()
+          .addRules(
+              List.of(AccessRule.allow("alice", Operation.DELETE, ResourceType.TOPIC, "shared")));
+    }
+
+    assertThat(api.problem("DELETE", "/topics/shared", "")).isEqualTo("400 INVALID_ARGUMENT force");
+    assertThat(api.send("DELETE", "/topics/shared", "").json().toString()).contains("queue unseen");
+    assertThat(alice.send("DELETE", "/topics/shared", "").json().toString())
+        .contains("a queue has messages")
+        .doesNotContain("unseen");
+    alice.delete("/topics/shared?force=true");
+  }
+
+  @Test
   void aQueueIsCreatedAlteredListedAndDeleted() {
     JsonNode created =
         api.post(

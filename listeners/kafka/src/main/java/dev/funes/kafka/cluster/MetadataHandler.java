@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.Topology;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.AuthorizedOperations;
 import dev.funes.kafka.api.KafkaErrors;
@@ -149,7 +150,7 @@ final class MetadataHandler {
     CreateTopicRequest request =
         CreateTopicRequest.newBuilder()
             .setName(name)
-            .setPartitionCount(autoCreation.partitions())
+            .setPartitionCount(ResourceNames.usesOnePartition(name) ? 1 : autoCreation.partitions())
             .build();
     return broker
         .topics()

@@ -6,6 +6,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupQueues {
   /** The attribute that names the group which owns a queue. */
-  private static final String OWNER = "kafka.share-group";
+  private static final String OWNER = QueueAttributes.SHARE_GROUP;
 
   private static final int ATTEMPTS_MAX = 3;
 

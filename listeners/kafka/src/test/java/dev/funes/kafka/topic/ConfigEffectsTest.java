@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
+import dev.funes.client.QueueSettings;
 import dev.funes.client.RecordPosition;
 import dev.funes.client.TopicSettings;
 import dev.funes.kafka.KafkaSocket;
@@ -18,6 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AdminClient;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -40,6 +45,30 @@ class ConfigEffectsTest {
 
   private final ClientConfig config =
       ClientConfig.builder().servers(cluster.addresses()).compression(Compression.NONE).build();
+
+  @Test
+  void aChangeThatWouldBreakAQueueIsRejected() {
+    try (var funes = dev.funes.client.Admin.open(config);
+        Producer producer = Producer.open(config);
+        var kafka =
+            AdminClient.create(
+                Map.<String, Object>of("bootstrap.servers", cluster.addresses("kafka")))) {
+      funes.queues().create("jobs", QueueSettings.DEFAULTS.withOrderedByKey(true));
+      producer.send(record("jobs", 1)).join();
+      var topic = new ConfigResource(ConfigResource.Type.TOPIC, "jobs");
+      var compact =
+          new AlterConfigOp(
+              new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.APPEND);
+
+      assertThatThrownBy(
+              kafka.createPartitions(Map.of("jobs", NewPartitions.increaseTo(2))).all()::get)
+          .hasMessageContainingAll("InvalidPartitionsException", "queue jobs");
+      assertThatThrownBy(kafka.incrementalAlterConfigs(Map.of(topic, List.of(compact))).all()::get)
+          .hasMessageContainingAll("InvalidConfigurationException", "queue jobs");
+      assertThatThrownBy(kafka.deleteTopics(List.of("jobs")).all()::get)
+          .hasMessageContainingAll("InvalidRequestException", "queue jobs");
+    }
+  }
 
   @Test
   void maxMessageBytesLimitsBatches() {

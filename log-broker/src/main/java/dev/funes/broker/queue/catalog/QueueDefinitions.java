@@ -10,6 +10,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.dependants.Suitability;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.Topics;
 import dev.funes.cluster.Catalog;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -110,13 +112,24 @@ public final class QueueDefinitions {
           CatalogChange change = requireTarget(queue, current, mayWrite);
           Topic topic = routing.replica().view().topic(queue.getTopic());
           if (topic != null) {
-            return attach(queue, request, topic, change);
+            if (request.getClaimTopic()) {
+              Suitability.requireForQueue(topic, queue);
+            }
+            // A claim overrides retention, so it takes the permission that owning the topic takes.
+            boolean claims =
+                request.getClaimTopic() && mayCreateTopic && topic.name().equals(queue.getName());
+            return attach(
+                queue,
+                request,
+                topic,
+                claims ? withClaim(change, topic.topicId(), queue.getName()) : change);
           }
           if (!mayCreateTopic) {
             throw new BrokerException(Errors.unknownTopic(queue.getTopic()));
           }
           requireStartOffsets(request, 0);
           int partitions = Math.max(1, request.getPartitionCount());
+          Suitability.requireForName(queue.getTopic(), partitions, Map.of());
           return store(
               queue,
               CatalogChange.CREATED_TOPIC,
@@ -142,12 +155,14 @@ public final class QueueDefinitions {
     if (request.getStartOffsetsCount() > 0) {
       return store(queue, topic.topicId(), change);
     }
+    boolean isRecreated =
+        catalog.current().get(Catalog.claim(topic.topicId(), queue.getName())) != null;
     // Starting at the log start offset keeps records that were already removed out of lost_total.
     List<OffsetQuery> queries =
         IntStream.range(0, topic.partitionCount())
             .mapToObj(
                 partition ->
-                    request.getStartAtEnd()
+                    request.getStartAtEnd() || isRecreated
                         ? OffsetQuery.latest(topic.name(), partition)
                         : OffsetQuery.earliest(topic.name(), partition))
             .toList();
@@ -165,6 +180,13 @@ public final class QueueDefinitions {
               }
               return store(started.build(), topic.topicId(), change);
             });
+  }
+
+  private CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
+    return routing.replica().view().featureLevel() < FeatureLevel.TOPIC_CLAIMS
+        ? change
+        : change.put(
+            Catalog.claim(topicId, queue), CatalogChange.ANY, new byte[0], topicId, List.of());
   }
 
   private static void requireStartOffsets(CreateQueueRequest request, int partitionCount) {
@@ -244,6 +266,9 @@ public final class QueueDefinitions {
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
+          if (entry.ownsTopic()) { // The topic may stay for another queue.
+            change = withClaim(change, entry.topicId(), entry.name());
+          }
           boolean withTopic = entry.ownsTopic() && mayDeleteTopic;
           return catalog
               .change(withTopic ? change.deleteTopicIfUnused(entry.topicId()) : change)
@@ -262,8 +287,7 @@ public final class QueueDefinitions {
   }
 
   /** Returns a change that requires the queue that receives the dead letters, if there is one. */
-  private static CatalogChange requireTarget(
-      Queue queue, Catalog current, Predicate<String> mayWrite) {
+  private CatalogChange requireTarget(Queue queue, Catalog current, Predicate<String> mayWrite) {
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE) {
       return CatalogChange.NONE;
@@ -286,6 +310,10 @@ public final class QueueDefinitions {
           field,
           "the dead-letter target, queue %s, also reads topic %s, so queue %s would receive its own dead letters"
               .formatted(target.name(), queue.getTopic(), queue.getName()));
+    }
+    Topic topic = routing.replica().view().topic(target.topicId());
+    if (topic != null) {
+      Suitability.requireForDeadLetters(topic, QueueCache.decode(target));
     }
     return CatalogChange.NONE.require(target.key(), target.version());
   }

@@ -1,0 +1,25 @@
+package dev.funes.broker;
+
+import dev.funes.proto.v1.Queue;
+
+/** The marks that listeners put on a queue and that decide what it needs of its topic. */
+public final class QueueAttributes {
+  /** The attribute with the name that an AMQP, MQTT or STOMP client declared. */
+  public static final String DECLARED_NAME = "gateway.name";
+
+  /** The attribute with the Kafka share group that the queue was created for. */
+  public static final String SHARE_GROUP = "kafka.share-group";
+
+  /** An ordered queue whose name ends with this is a FIFO queue in SQS. */
+  public static final String FIFO_SUFFIX = ".fifo";
+
+  private QueueAttributes() {}
+
+  public static boolean isDeclared(Queue queue) {
+    return queue.containsAttributes(DECLARED_NAME);
+  }
+
+  public static boolean deduplicatesByGroup(Queue queue) {
+    return queue.getAttributesOrDefault("sqs.DeduplicationScope", "").equals("messageGroup");
+  }
+}

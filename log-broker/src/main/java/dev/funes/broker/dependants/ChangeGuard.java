@@ -1,0 +1,142 @@
+package dev.funes.broker.dependants;
+
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.Errors;
+import dev.funes.broker.QueueLookup;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.DescribeQueueResponse;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueFigures;
+import dev.funes.proto.v1.TrimmedPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Rejects a change of a topic that violates one of its {@link Constraints}. Callers pass a read
+ * barrier first. Futures fail with a {@link BrokerException}. Thread-safe.
+ */
+public final class ChangeGuard {
+  /** Describes queues without authorization, and leaves out those that were deleted. */
+  public interface Describer {
+    CompletableFuture<List<DescribeQueueResponse>> describe(List<Queue> queues);
+  }
+
+  private final Supplier<Catalog> catalog;
+  private final QueueLookup queues;
+  private final Describer describer;
+  private final Authorizer authorizer;
+
+  public ChangeGuard(
+      Supplier<Catalog> catalog, QueueLookup queues, Describer describer, Authorizer authorizer) {
+    this.catalog = catalog;
+    this.queues = queues;
+    this.describer = describer;
+    this.authorizer = authorizer;
+  }
+
+  public CompletableFuture<Void> alter(RequestContext context, Topic before, Topic after) {
+    return check(
+        context,
+        before,
+        each ->
+            each.aspect().changes(before, after)
+                && (each.kind() != Constraint.Kind.DEFAULT_ONLY || each.isViolatedBy(after)),
+        queue -> unsettled(queue) > 0);
+  }
+
+  public CompletableFuture<Void> delete(RequestContext context, Topic topic) {
+    return check(
+        context,
+        topic,
+        each -> each.aspect() == Aspect.DELETION,
+        queue -> unsettled(queue) + queue.getSummary().getFigures().getDead() > 0);
+  }
+
+  public CompletableFuture<Void> trim(
+      RequestContext context, Topic topic, List<TrimmedPartition> plan) {
+    Map<Integer, Long> starts =
+        plan.stream()
+            .filter(each -> each.getLogStartOffset() > each.getPreviousStartOffset())
+            .collect(
+                Collectors.toMap(
+                    TrimmedPartition::getPartition, TrimmedPartition::getLogStartOffset));
+    return check(
+        context,
+        topic,
+        each -> each.aspect() == Aspect.TRIM,
+        queue ->
+            queue.getPartitionsList().stream()
+                .anyMatch(
+                    each -> each.getStartOffset() < starts.getOrDefault(each.getPartition(), 0L)));
+  }
+
+  private CompletableFuture<Void> check(
+      RequestContext context,
+      Topic topic,
+      Predicate<Constraint> applies,
+      Predicate<DescribeQueueResponse> isAffected) {
+    Map<Long, Constraint> byQueue = new HashMap<>();
+    List<Queue> toDescribe = new ArrayList<>();
+    for (Constraint each :
+        new Constraints(catalog.get(), queues).of(topic).stream().filter(applies).toList()) {
+      Queue queue = each.queue();
+      if (queue == null || each.kind() != Constraint.Kind.FIXED_UNTIL_EMPTY) {
+        return CompletableFuture.failedFuture(rejection(context, topic, each));
+      }
+      if (byQueue.putIfAbsent(queue.getQueueId(), each) == null) {
+        toDescribe.add(queue);
+      }
+    }
+    if (toDescribe.isEmpty()) {
+      return CompletableFuture.allOf();
+    }
+    return describer
+        .describe(toDescribe)
+        .thenAccept(
+            described -> {
+              for (DescribeQueueResponse each : described) {
+                if (each.getSummary().getIncomplete()) {
+                  throw new BrokerException(
+                      Errors.unavailable(
+                          "cannot check the queues of topic %s, because a partition did not respond"
+                              .formatted(topic.name())));
+                }
+                if (isAffected.test(each)) {
+                  long id = each.getSummary().getQueue().getQueueId();
+                  throw rejection(context, topic, Objects.requireNonNull(byQueue.get(id)));
+                }
+              }
+            });
+  }
+
+  private BrokerException rejection(RequestContext context, Topic topic, Constraint constraint) {
+    Aspect aspect = constraint.aspect();
+    String message =
+        "cannot %s topic %s: %s"
+            .formatted(aspect.verb, topic.name(), constraint.explain(authorizer, context));
+    if (aspect == Aspect.DELETION) {
+      message += "; 'funes topic delete --force' deletes it anyway";
+    } else if (aspect != Aspect.TRIM && constraint.kind() == Constraint.Kind.FIXED_UNTIL_EMPTY) {
+      message += "; stop the producers and empty the queue first";
+    }
+    return new BrokerException(Errors.invalid(aspect.field, message));
+  }
+
+  private static long unsettled(DescribeQueueResponse queue) {
+    QueueFigures figures = queue.getSummary().getFigures();
+    return figures.getReady()
+        + figures.getLeased()
+        + figures.getDelayed()
+        + figures.getBehindTransaction();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.funes.broker.diagnostics;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.dependants.Aspect;
+import dev.funes.broker.dependants.Constraint;
+import dev.funes.broker.dependants.Constraints;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.Finding;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.Severity;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reports the topics that do not suit their dependants, as far as the caller may see them. */
+final class DependantRules {
+  private static final String CODE = "topic-dependants";
+  private static final int REPORTED_MAX = 20;
+
+  private final Broker broker;
+  private final RequestContext context;
+  private final Findings findings = new Findings();
+
+  private DependantRules(Broker broker, RequestContext context) {
+    this.broker = broker;
+    this.context = context;
+  }
+
+  /** Returns the most severe findings first. */
+  static List<Finding> check(Broker broker, RequestContext context) {
+    DependantRules rules = new DependantRules(broker, context);
+    Catalog catalog = broker.catalog().current();
+    Constraints constraints = new Constraints(catalog, broker.queueLookup());
+    for (Topic topic : broker.view().topics()) {
+      if (rules.sees(Resource.topic(topic.name()))) {
+        rules.violations(topic, constraints.violatedBy(topic));
+        rules.retention(topic, catalog);
+      }
+    }
+    return rules.findings.list().stream()
+        .sorted(Comparator.comparing(Finding::getSeverity).reversed())
+        .limit(REPORTED_MAX)
+        .toList();
+  }
+
+  private void violations(Topic topic, List<Constraint> violated) {
+    Set<Aspect> reported = EnumSet.noneOf(Aspect.class);
+    for (Constraint each : violated) {
+      Aspect aspect = each.aspect();
+      if (reported.add(aspect)) {
+        findings
+            .add(
+                aspect == Aspect.PARTITIONS ? Severity.SEVERITY_WARNING : Severity.SEVERITY_PROBLEM,
+                CODE,
+                "Topic %s should %s: %s."
+                    .formatted(
+                        topic.name(),
+                        aspect.requirement(),
+                        each.explain(broker.authorizer(), context)))
+            .advice(advice(topic.name(), aspect));
+      }
+    }
+  }
+
+  /** Finds a queue whose clients expect it to keep messages for longer than its topic does. */
+  private void retention(Topic topic, Catalog catalog) {
+    Queue queue = broker.queueLookup().byName(topic.name());
+    if (queue == null
+        || queue.getTopicId() != topic.topicId()
+        || catalog.holdsRetention(queue.getQueueId())
+        || !sees(Resource.group(queue.getName()))) {
+      return;
+    }
+    long retention = topic.partitionSettings().retentionMillis();
+    long ttl = queue.getSettings().getTtlMillis();
+    if (retention >= 0 && (ttl < 0 ? QueueAttributes.isDeclared(queue) : ttl > retention)) {
+      findings
+          .warning(
+              CODE,
+              "The retention of topic %s can remove messages that queue %s has not delivered."
+                  .formatted(topic.name(), queue.getName()))
+          .advice(
+              "Raise it with 'funes topic alter %s --retention', or give the queue a shorter --ttl."
+                  .formatted(topic.name()));
+    }
+  }
+
+  private boolean sees(Resource resource) {
+    return broker.authorizer().allows(context, Operation.DESCRIBE, resource);
+  }
+
+  private static String advice(String topic, Aspect aspect) {
+    String alter = "Run 'funes topic alter " + topic;
+    return switch (aspect) {
+      case COMPACTION -> alter + " --no-compact', with the --retention that it should have.";
+      case SCHEMA -> alter + " --no-schema'.";
+      case SIZE_LIMIT -> alter + " --delete-config max.message.bytes'.";
+      case PARTITIONS ->
+          ResourceNames.isSubscribed(topic)
+              ? "Kafka, HTTP and native producers must write to partition 0; other protocols already do. To start again without its messages and bindings, run 'funes topic delete %s --force'."
+                  .formatted(topic)
+              : "If message groups share deduplication ids, deliver the remaining messages, delete the topic, and create the FIFO queue or exchange again.";
+      case TRIM, DELETION -> throw new IllegalArgumentException(aspect + " is not a state");
+    };
+  }
+}
