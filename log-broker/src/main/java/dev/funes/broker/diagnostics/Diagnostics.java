@@ -199,7 +199,11 @@ public final class Diagnostics implements DiagnosticsApi {
         List.of(cluster, probes),
         () ->
             withOwnChecks(
-                new ClusterChecks(cluster.join().getNodesList(), cluster.join().getRaftGroupsList(), probes.join()).check(),
+                new ClusterChecks(
+                        cluster.join().getNodesList(),
+                        cluster.join().getRaftGroupsList(),
+                        probes.join())
+                    .check(),
                 DependantRules.check(broker, context)));
   }
 
