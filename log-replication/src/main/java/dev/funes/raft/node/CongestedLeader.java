@@ -82,7 +82,8 @@ final class CongestedLeader {
 
   private List<CompletableFuture<Boolean>> probe(List<RaftGroupStatus> led) {
     return led.stream()
-        .flatMap(each -> successors(each).stream())
+        .flatMap(each -> each.followers().stream())
+        .filter(each -> !each.listener())
         .map(Follower::node)
         .distinct()
         .map(links::isSlow)
@@ -99,14 +100,17 @@ final class CongestedLeader {
     return true;
   }
 
-  /** Returns the followers that could lead, or none if they are no majority without this node. */
+  /**
+   * Returns the followers that could lead. One is enough, because a new leader needs many round
+   * trips to connect to each. With two voters, every commit would pass the link anyway.
+   */
   private static List<Follower> successors(RaftGroupStatus status) {
     long voters = 1 + status.followers().stream().filter(each -> !each.listener()).count();
     List<Follower> able =
         status.followers().stream()
             .filter(each -> status.keepsUp(each.node(), SILENT_MILLIS_MAX))
             .toList();
-    return able.size() > voters / 2 ? able : List.of();
+    return voters > 2 ? able : List.of();
   }
 
   private static void transfer(Group group) {

@@ -53,7 +53,15 @@ class CongestedLeaderTest {
   }
 
   @Test
-  void keepsLeadershipIfTheOthersHaveNoMajority() {
+  void doesNotWaitUntilEveryFollowerHasResponded() {
+    secondSilentMillis = 10_000;
+    check(5);
+    assertThat(transfers).containsExactly(THIRD);
+  }
+
+  @Test
+  void keepsLeadershipIfAStoppedFollowerRejectsTheProbeAtOnce() {
+    slow = Set.of(THIRD);
     secondSilentMillis = 10_000;
     check(20);
     assertThat(transfers).isEmpty();
