@@ -7,6 +7,7 @@ import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -17,6 +18,10 @@ import org.rocksdb.WriteBufferManager;
 /** Opens RocksDB for what the keyed state is: small values, few at a time, no log of its own. */
 final class StateDatabase {
   private static final long CACHE_BYTES = 32L << 20;
+  
+  /** A block that exceeds its shard is never cached, and the default shard has only 512 KiB. */
+  private static final int CACHE_SHARD_BITS = 2;
+
   private static final long WRITE_BUFFERS_BYTES = 24L << 20;
   private static final long WRITE_BUFFER_BYTES = 4L << 20;
   private static final long INFO_LOG_BYTES_MAX = 1L << 20;
@@ -33,7 +38,7 @@ final class StateDatabase {
 
   static {
     RocksDB.loadLibrary();
-    CACHE = new LRUCache(CACHE_BYTES);
+    CACHE = new LRUCache(CACHE_BYTES, CACHE_SHARD_BITS);
     WRITE_BUFFERS = new WriteBufferManager(WRITE_BUFFERS_BYTES, CACHE);
   }
 
@@ -58,17 +63,28 @@ final class StateDatabase {
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
             .setKeepLogFileNum(1)
-            .setTableFormatConfig(
-                new BlockBasedTableConfig()
-                    .setBlockCache(CACHE)
-                    .setFilterPolicy(new BloomFilter(FILTER_BITS_A_KEY))
-                    .setCacheIndexAndFilterBlocks(true));
+            .setTableCacheNumshardbits(0) // By default, each of 64 shards would hold two files.
+            .setTableFormatConfig(tableFormat());
     try {
       return new Opened(RocksDB.open(options, directory.toString()), options);
     } catch (RocksDBException e) {
       options.close();
       throw failure(directory, "could not be opened", e);
     }
+  }
+
+  /**
+   * Filters and indexes are split into blocks of 4 KiB, so the cost of a cache miss does not depend
+   * on the size of the file. Those blocks always use the cache. An open file keeps only their top
+   * level in memory, or its whole filter and index if an earlier release wrote them unsplit.
+   */
+  private static BlockBasedTableConfig tableFormat() {
+    return new BlockBasedTableConfig()
+        .setBlockCache(CACHE)
+        .setFilterPolicy(new BloomFilter(FILTER_BITS_A_KEY))
+        .setIndexType(IndexType.kTwoLevelIndexSearch)
+        .setPartitionFilters(true)
+        .setCacheIndexAndFilterBlocks(false);
   }
 
   /** Lets a database that was opened as a copy compact its tables from now on. */
