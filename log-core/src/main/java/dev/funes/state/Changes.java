@@ -138,6 +138,10 @@ public final class Changes implements AutoCloseable {
     batch.close();
   }
 
+  GroupChanges groups() {
+    return groups;
+  }
+
   WriteBatch batch() {
     return batch;
   }

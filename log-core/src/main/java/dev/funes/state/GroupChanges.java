@@ -23,10 +23,21 @@ final class GroupChanges {
   private final Map<String, HistoryBounds> bounds = new HashMap<>();
   private final Set<String> deleted = new HashSet<>();
   private final Set<String> collected = new HashSet<>(); // groups of which the batch has any put
+  private final Set<String> changedGroups = new HashSet<>();
+  private int offsetWrites;
 
   GroupChanges(WriteBatch batch, GroupReads written) {
     this.batch = batch;
     this.written = written;
+  }
+
+  /** The groups of which these changes put anything, or delete an offset or everything. */
+  Set<String> changedGroups() {
+    return changedGroups;
+  }
+
+  int offsetWrites() {
+    return offsetWrites;
   }
 
   @Nullable CommittedOffset offset(String group, long topicId, int partition) {
@@ -41,11 +52,13 @@ final class GroupChanges {
       throws RocksDBException {
     collect(group, Keys.offset(group, topicId, partition), Values.encode(offset));
     offsets.put(new OffsetKey(group, topicId, partition), Optional.of(offset));
+    offsetWrites++;
   }
 
   void deleteOffset(String group, long topicId, int partition) throws RocksDBException {
     batch.delete(Keys.offset(group, topicId, partition));
     offsets.put(new OffsetKey(group, topicId, partition), Optional.empty());
+    changedGroups.add(group);
   }
 
   void putRecord(String group, byte[] record) throws RocksDBException {
@@ -105,6 +118,7 @@ final class GroupChanges {
     offsets.keySet().removeIf(key -> key.group.equals(group));
     bounds.put(group, HistoryBounds.NOTHING);
     deleted.add(group);
+    changedGroups.add(group);
   }
 
   /**
@@ -125,6 +139,7 @@ final class GroupChanges {
   private void collect(String group, byte[] key, byte[] value) throws RocksDBException {
     batch.put(key, value);
     collected.add(group);
+    changedGroups.add(group);
   }
 
   private HistoryBounds bounds(String group) {

@@ -2,9 +2,13 @@ package dev.funes.state;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the database has of consumer groups. Any thread. */
@@ -16,21 +20,46 @@ final class GroupReads {
   }
 
   List<String> groups() {
-    TreeSet<String> found = new TreeSet<>();
+    return groupsAfter(null, Integer.MAX_VALUE).stream().sorted().toList();
+  }
+
+  List<String> groupsAfter(@Nullable String after, int countMax) {
+    TreeSet<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
     for (byte kind : new byte[] {Keys.OFFSETS, Keys.RECORDS, Keys.BOUNDS, Keys.BOOKMARKS}) {
       database.within(
-          new byte[] {kind},
+          after == null ? new byte[] {kind} : Keys.after(Keys.group(kind, after)),
           new byte[] {(byte) (kind + 1)},
           entries -> {
             entries.seekToFirst();
-            while (entries.isValid()) {
+            for (int count = 0; count < countMax && entries.isValid(); count++) {
               String group = Keys.groupOf(entries.key());
-              found.add(group);
+              found.add(Keys.group(Keys.RECORDS, group));
               entries.seek(Keys.after(Keys.group(kind, group))); // past all of the group
             }
           });
     }
-    return List.copyOf(found);
+    return found.stream().limit(countMax).map(Keys::groupOf).toList();
+  }
+
+  List<String> groupsWithRecord(Predicate<byte[]> matches) {
+    List<String> found = new ArrayList<>();
+    database.scan(
+        new byte[] {Keys.RECORDS},
+        (key, value) -> {
+          if (matches.test(value)) {
+            found.add(Keys.groupOf(key));
+          }
+        });
+    return found;
+  }
+
+  Map<Long, Integer> offsetCounts(String group) {
+    Map<Long, Integer> counts = new HashMap<>();
+    byte[] prefix = Keys.group(Keys.OFFSETS, group);
+    for (byte[] key : keys(prefix, Keys.after(prefix))) {
+      counts.merge(Keys.partitionOfOffset(key).getLong(), 1, Integer::sum);
+    }
+    return counts;
   }
 
   /** The keys from one on, and before another. */

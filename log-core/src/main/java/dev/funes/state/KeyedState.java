@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDBException;
@@ -45,7 +47,9 @@ public final class KeyedState implements AutoCloseable {
   private final Rows rows;
   private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
   private final ProducerCache producers = new ProducerCache();
+  private final ChangedGroups changedGroups = new ChangedGroups();
   private volatile long appliedIndex;
+  private long offsetWrites;
 
   private KeyedState(GuardedDatabase database) {
     this.database = database;
@@ -177,6 +181,8 @@ public final class KeyedState implements AutoCloseable {
             opened.write(withoutLog, changes.batch());
           }
           producers.wrote(changes);
+          changedGroups.add(changes.groups().changedGroups());
+          offsetWrites += changes.groups().offsetWrites();
           this.appliedIndex = appliedIndex;
           return true;
         });
@@ -204,6 +210,29 @@ public final class KeyedState implements AutoCloseable {
   /** Every consumer group with a record, an offset, history or a bookmark, by name. */
   public List<String> groups() {
     return groups.groups();
+  }
+
+  List<String> groupsAfter(@Nullable String after, int countMax) {
+    return groups.groupsAfter(after, countMax);
+  }
+
+  /** The consumer groups whose record matches. It reads no offsets. */
+  public List<String> groupsWithRecord(Predicate<byte[]> matches) {
+    return groups.groupsWithRecord(matches);
+  }
+
+  public ChangedGroups changedGroups() {
+    return changedGroups;
+  }
+
+  /** The offsets written since the state was opened. Apply thread only. */
+  public long offsetWrites() {
+    return offsetWrites;
+  }
+
+  /** The number of a consumer group's committed offsets, by topic id. */
+  public Map<Long, Integer> offsetCounts(String group) {
+    return groups.offsetCounts(group);
   }
 
   /** What a consumer group committed for a partition; null when nothing. */

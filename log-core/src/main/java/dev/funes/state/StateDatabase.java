@@ -7,7 +7,6 @@ import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
-import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -18,7 +17,7 @@ import org.rocksdb.WriteBufferManager;
 /** Opens RocksDB for what the keyed state is: small values, few at a time, no log of its own. */
 final class StateDatabase {
   private static final long CACHE_BYTES = 32L << 20;
-  
+
   /** A block that exceeds its shard is never cached, and the default shard has only 512 KiB. */
   private static final int CACHE_SHARD_BITS = 2;
 
@@ -74,16 +73,14 @@ final class StateDatabase {
   }
 
   /**
-   * Filters and indexes are split into blocks of 4 KiB, so the cost of a cache miss does not depend
-   * on the size of the file. Those blocks always use the cache. An open file keeps only their top
-   * level in memory, or its whole filter and index if an earlier release wrote them unsplit.
+   * An open file keeps its filter and index in memory, about two bytes per key. In the cache, a
+   * large one would be evicted at once and read again by every lookup. Filters are not partitioned,
+   * because a restore then misses some corruption.
    */
   private static BlockBasedTableConfig tableFormat() {
     return new BlockBasedTableConfig()
         .setBlockCache(CACHE)
         .setFilterPolicy(new BloomFilter(FILTER_BITS_A_KEY))
-        .setIndexType(IndexType.kTwoLevelIndexSearch)
-        .setPartitionFilters(true)
         .setCacheIndexAndFilterBlocks(false);
   }
 

@@ -55,6 +55,52 @@ class GroupStateTest {
   }
 
   @Test
+  void aCursorVisitsEveryGroupOnceWithAnyPageSize() throws IOException {
+    write(
+        changes -> {
+          changes.putOffset("z", 1, 0, at(1));
+          changes.putOffset("z", 1, 1, at(1));
+          changes.putGroupRecord("z", new byte[1]);
+          changes.putGroupRecord("aa", new byte[1]);
+          changes.putOffset("é", 1, 0, at(1));
+          commit(changes, "b", 1);
+        });
+    GroupCursor cursor = new GroupCursor();
+    for (int size = 1; size <= 5; size++) {
+      List<String> seen = new ArrayList<>();
+      cursor.start();
+      while (cursor.isRunning()) {
+        List<String> page = cursor.next(state, size);
+        assertThat(page).hasSizeLessThanOrEqualTo(size);
+        seen.addAll(page);
+      }
+      assertThat(seen).containsExactly("b", "z", "aa", "é");
+    }
+  }
+
+  @Test
+  void changedGroupsAreReportedOnceUnlessThereAreTooMany() throws IOException {
+    assertThat(state.changedGroups().drain()).isNull();
+    write(
+        changes -> {
+          changes.putOffset("a", 1, 0, at(1));
+          changes.deleteOffset("b", 1, 0);
+          changes.putGroupRecord("c", new byte[1]);
+          changes.deleteGroup("d");
+        });
+    assertThat(state.changedGroups().drain()).containsOnly("a", "b", "c", "d");
+    assertThat(state.changedGroups().drain()).isEmpty();
+
+    write(
+        changes -> {
+          for (int i = 0; i <= ChangedGroups.NAMES_MAX; i++) {
+            changes.putGroupRecord("g" + i, new byte[1]);
+          }
+        });
+    assertThat(state.changedGroups().drain()).isNull();
+  }
+
+  @Test
   void keepsTheRecordAsItWasPut() throws IOException {
     assertThat(state.groupRecord("a")).isNull();
 

@@ -1,5 +1,8 @@
 package dev.funes.group;
 
+import dev.funes.state.KeyedState;
+import java.util.List;
+
 /**
  * The replicated record of a consumer group, of either kind. A group has at most one record, and
  * both kinds share one sequence of versions.
@@ -20,6 +23,11 @@ public sealed interface StoredGroup permits GroupRecord, ClassicRecord {
    * same version; apply rejects changes to it while it has members.
    */
   GroupRecord asNative();
+
+  /** The names of the groups of either kind that have members. */
+  static List<String> withMembers(KeyedState state) {
+    return state.groupsWithRecord(bytes -> decode(bytes).memberCount() > 0);
+  }
 
   /**
    * Reads what {@link #encode} wrote.

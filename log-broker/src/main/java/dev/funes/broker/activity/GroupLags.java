@@ -24,6 +24,7 @@ final class GroupLags {
   private final Replica replica;
   private final UnreadTimestamps timestamps;
   private final Map<RaftGroupId, CoordinatedGroups> led = new HashMap<>();
+  private final LagBudget budget = new LagBudget(LagBudget.WEIGHT_MAX);
   private int round;
 
   GroupLags(Routing routing, PeerClient peers) {
@@ -38,6 +39,7 @@ final class GroupLags {
     List<DataGroup> leading = replica.dataGroups().stream().filter(DataGroup::leads).toList();
     led.keySet().retainAll(leading.stream().map(DataGroup::id).toList());
     leading.forEach(group -> read(group, READ_NANOS_MAX / leading.size()));
+    budget.enforce(led.values(), round);
     timestamps.lookUp(
         view,
         led.values().stream()

@@ -17,37 +17,50 @@ import java.util.stream.Collectors;
 
 /** What was last read of one consumer group. Only the sampling thread calls it. */
 final class GroupProgress {
-  /** A group that is deleted and created again can repeat the id of its newest history entry. */
-  private static final int REREAD_ROUNDS = 15;
+  /** The heap that a group, and each of its topics, takes in units of one offset. */
+  private static final int OVERHEAD_WEIGHT = 3;
 
   private final String name;
   private final Map<Long, TopicProgress> topics = new HashMap<>();
   private GroupState state = GroupState.GROUP_STATE_EMPTY;
   private int memberCount;
   private int recordHash;
+  private long emptySinceMillis;
   private long historyId = -1;
-  private int readRound;
+  private long usedMillis;
+  private int weight;
 
   GroupProgress(String name) {
     this.name = name;
   }
 
-  /** Reads the offsets only if the group's history has grown. */
-  void read(KeyedState keyed, int round) {
-    boolean due = historyId < 0 || round - readRound >= REREAD_ROUNDS;
+  boolean hasMembers() {
+    return memberCount > 0;
+  }
+
+  /** The time of the last commit, or when the last member left if that is later. */
+  long usedMillis() {
+    return usedMillis;
+  }
+
+  int weight() {
+    return weight;
+  }
+
+  /** Returns false if the group no longer exists. */
+  boolean read(KeyedState keyed, int round) {
     byte[] stored = keyed.groupRecord(name);
-    if (due || Arrays.hashCode(stored) != recordHash) {
+    if (historyId < 0 || Arrays.hashCode(stored) != recordHash) {
       StoredGroup record = stored == null ? null : StoredGroup.decode(stored);
       state = GroupMessages.state(record);
       memberCount = record == null ? 0 : record.memberCount();
+      emptySinceMillis = record == null ? 0 : record.emptySinceMillis();
       recordHash = Arrays.hashCode(stored);
     }
     long newestId = keyed.historyBounds(name).newestId();
-    if (!due && newestId == historyId) {
-      return;
-    }
+    List<GroupOffset> all = keyed.offsets(name);
     Map<Long, List<GroupOffset>> offsets =
-        keyed.offsets(name).stream().collect(Collectors.groupingBy(GroupOffset::topicId));
+        all.stream().collect(Collectors.groupingBy(GroupOffset::topicId));
     boolean consumed = keyed.resets(name, 0, 1).stream().allMatch(reset -> reset.id() <= historyId);
     topics.keySet().retainAll(offsets.keySet());
     offsets.forEach(
@@ -56,7 +69,12 @@ final class GroupProgress {
                 .computeIfAbsent(id, _ -> new TopicProgress(id, round))
                 .update(list, consumed, round));
     historyId = newestId;
-    readRound = round;
+    usedMillis =
+        all.stream()
+            .mapToLong(each -> each.offset().commitTimeMillis())
+            .reduce(emptySinceMillis, Math::max);
+    weight = all.size() + OVERHEAD_WEIGHT * (1 + topics.size());
+    return stored != null || !all.isEmpty() || keyed.hasGroup(name);
   }
 
   /** Drops the deleted topics and returns the others. */

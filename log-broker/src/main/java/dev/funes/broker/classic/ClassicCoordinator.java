@@ -130,7 +130,7 @@ final class ClassicCoordinator implements AutoCloseable {
       return null;
     }
     Leadership begun = new Leadership(number, new HashMap<>());
-    for (String name : data.state().groups()) {
+    for (String name : StoredGroup.withMembers(data.state())) {
       if (replica.consumerGroups().storedGroup(name) instanceof ClassicRecord record
           && record.memberCount() > 0) {
         begun.groups.put(name, load(name, record));

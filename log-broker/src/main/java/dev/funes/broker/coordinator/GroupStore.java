@@ -24,7 +24,7 @@ interface GroupStore {
 
   ClusterView view();
 
-  /** Consumer groups of a raft group that have a record, by name. */
+  /** The consumer groups of a Raft group; those without members may be omitted. */
   List<String> groups(RaftGroupId raftGroup);
 
   /** Null when there is none. */

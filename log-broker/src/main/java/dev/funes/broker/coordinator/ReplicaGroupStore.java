@@ -5,6 +5,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.group.GroupRecord;
+import dev.funes.group.StoredGroup;
 import dev.funes.replication.command.OffsetUpdate;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
@@ -57,7 +58,7 @@ final class ReplicaGroupStore implements GroupStore {
   @Override
   public List<String> groups(RaftGroupId raftGroup) {
     DataGroup data = replica.dataGroup(raftGroup);
-    return data == null ? List.of() : data.state().groups();
+    return data == null ? List.of() : StoredGroup.withMembers(data.state());
   }
 
   @Override

@@ -57,7 +57,7 @@ final class GroupAdmin {
                     routing.route(
                         group,
                         context.forwarded(),
-                        () -> summaries(group),
+                        () -> states.summaries(group),
                         leader -> summaries(group, leader, context.peers())))
             .toList();
     return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
@@ -80,7 +80,7 @@ final class GroupAdmin {
           throw new BrokerException(Errors.notLeader(replica.placement(), null));
         }
         if (leader.equals(replica.self())) {
-          parts.add(summaries(raftGroup));
+          parts.add(states.summaries(raftGroup));
         }
       }
     }
@@ -95,16 +95,6 @@ final class GroupAdmin {
     return peers
         .read(leader, request, ListGroupsResponse.class)
         .thenApply(ListGroupsResponse::getGroupsList);
-  }
-
-  private CompletableFuture<List<GroupSummary>> summaries(RaftGroupId raftGroup) {
-    return states
-        .current(raftGroup)
-        .thenApply(
-            state ->
-                state.groups().stream()
-                    .map(group -> GroupMessages.summary(state, replica.view(), group))
-                    .toList());
   }
 
   CompletableFuture<DeleteGroupResponse> delete(

@@ -1,7 +1,6 @@
 package dev.funes.broker.group;
 
 import dev.funes.broker.coordinator.GroupSnapshot;
-import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
@@ -47,18 +46,15 @@ public final class GroupMessages {
     return revoking ? GroupState.GROUP_STATE_REBALANCING : GroupState.GROUP_STATE_STABLE;
   }
 
-  static GroupSummary summary(KeyedState state, ClusterView view, String group) {
+  static GroupSummary summary(KeyedState state, String group, int offsets) {
     byte[] stored = state.groupRecord(group);
     StoredGroup record = stored == null ? null : StoredGroup.decode(stored);
-    long offsets =
-        state.offsets(group).stream()
-            .filter(offset -> view.topic(offset.topicId()) != null)
-            .count();
+
     GroupSummary.Builder summary =
         GroupSummary.newBuilder()
             .setGroup(group)
             .setMemberCount(record == null ? 0 : record.memberCount())
-            .setOffsetCount((int) offsets)
+            .setOffsetCount(offsets)
             .setState(state(record));
     if (record instanceof ClassicRecord classic) {
       summary.setClassic(ClassicMessages.details(classic));

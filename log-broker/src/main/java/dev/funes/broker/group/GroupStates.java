@@ -3,16 +3,20 @@ package dev.funes.broker.group;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Errors;
 import dev.funes.broker.routing.Barriers;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.GroupSummary;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -33,27 +37,38 @@ final class GroupStates {
   CompletableFuture<KeyedState> current(String group) {
     return barriers
         .read(replica.placement().raftGroupOfConsumerGroup(group))
-        .thenCompose(_ -> withTopics(applied(group), List.of(group)));
+        .thenCompose(_ -> withTopics(applied(group), group));
   }
 
-  /** The state of a raft group with everything that was committed before. */
-  CompletableFuture<KeyedState> current(RaftGroupId raftGroup) {
-    return barriers
-        .read(raftGroup)
-        .thenApply(_ -> applied(raftGroup))
-        .thenCompose(state -> withTopics(state, state.groups()));
+  /** The consumer groups of a Raft group, with everything that was committed before. */
+  CompletableFuture<List<GroupSummary>> summaries(RaftGroupId raftGroup) {
+    return barriers.read(raftGroup).thenCompose(_ -> summaries(applied(raftGroup), false));
+  }
+
+  /** Starts again if it meets an unknown topic, for the reason given at {@link #withTopics}. */
+  private CompletableFuture<List<GroupSummary>> summaries(KeyedState state, boolean synced) {
+    ClusterView view = replica.view();
+    List<GroupSummary> summaries = new ArrayList<>();
+    for (String group : state.groups()) {
+      int offsets = 0;
+      for (Map.Entry<Long, Integer> topic : state.offsetCounts(group).entrySet()) {
+        if (!synced && topic.getKey() > view.lastTopicId()) {
+          return barriers.view().thenCompose(_ -> summaries(state, true));
+        }
+        offsets += view.topic(topic.getKey()) == null ? 0 : topic.getValue();
+      }
+      summaries.add(GroupMessages.summary(state, group, offsets));
+    }
+    return CompletableFuture.completedFuture(summaries);
   }
 
   /**
    * Offsets of topics that this node has not heard of yet would pass for offsets of deleted ones: a
    * node may lead a raft group while it still catches up with the metadata.
    */
-  private CompletableFuture<KeyedState> withTopics(KeyedState state, List<String> groups) {
+  private CompletableFuture<KeyedState> withTopics(KeyedState state, String group) {
     long lastKnown = replica.view().lastTopicId();
-    boolean behind =
-        groups.stream()
-            .flatMap(group -> state.offsets(group).stream())
-            .anyMatch(offset -> offset.topicId() > lastKnown);
+    boolean behind = state.offsetCounts(group).keySet().stream().anyMatch(id -> id > lastKnown);
     return behind
         ? barriers.view().thenApply(_ -> state)
         : CompletableFuture.completedFuture(state);

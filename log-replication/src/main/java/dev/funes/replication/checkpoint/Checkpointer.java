@@ -39,6 +39,9 @@ public final class Checkpointer {
   /** To free so much of the disk is worth a checkpoint at once. */
   static final int DROPPED_BYTES = 16 << 20;
 
+  /** An offset takes few bytes of the Raft log, but its replay costs a lookup and a write. */
+  private static final int REPLAYED_OFFSETS_MAX = 250_000;
+
   private final String name;
   private final CheckpointStore store;
   private final Partitions partitions;
@@ -63,6 +66,7 @@ public final class Checkpointer {
   private @Nullable Job lastJob;
   private long capturedMillis;
   private long capturedBytes;
+  private long capturedOffsetWrites;
 
   /**
    * @param directory of the raft group
@@ -130,6 +134,7 @@ public final class Checkpointer {
     }
     boolean due =
         appliedBytes - capturedBytes >= limits.checkpointBytes()
+            || keyed.offsetWrites() - capturedOffsetWrites >= REPLAYED_OFFSETS_MAX
             || partitions.droppedBytes() >= DROPPED_BYTES
             || clock.millis() - capturedMillis >= checkpointMillis();
     if (due) {
@@ -225,6 +230,7 @@ public final class Checkpointer {
     keyed.checkpoint(store.prepare(applied.index()).resolve(STATE));
     captured = applied;
     capturedBytes = appliedBytes;
+    capturedOffsetWrites = keyed.offsetWrites();
     capturedMillis = clock.millis();
     boolean dropped = partitions.hasDropped();
     return new Job(

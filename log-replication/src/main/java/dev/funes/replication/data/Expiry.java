@@ -14,6 +14,7 @@ import dev.funes.replication.command.GroupCommand.DeleteOffsets;
 import dev.funes.replication.command.GroupCommand.LegacyDeleteOffsets;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.disk.Partitions;
+import dev.funes.state.GroupCursor;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import java.time.InstantSource;
@@ -35,6 +36,9 @@ final class Expiry {
   private static final int PRODUCER_ROUNDS_PER_LIFE = 20;
   private static final long OFFSETS_EVERY_MILLIS = 10 * 60_000;
 
+  /** The pace of a pass over the consumer groups, whose cost per second is therefore constant. */
+  private static final long MILLIS_PER_GROUP = 10;
+
   private final DataGroup group;
   private final Supplier<ClusterView> views;
   private final InstantSource clock;
@@ -44,6 +48,8 @@ final class Expiry {
   private final Supplier<Catalog> catalogs;
   private final RetentionFloor floor;
   private final RowExpiry rows;
+  private final int groupsPerRound;
+  private final GroupCursor orphanCursor = new GroupCursor();
   private long producersLookedAtMillis;
   private long topicsLookedAt = -1;
   private long offsetsLookedAtMillis;
@@ -64,7 +70,10 @@ final class Expiry {
     this.clock = clock;
     this.limits = limits;
     this.slots = new SlotExpiry(limits.producerExpiryMillis());
-    this.groups = new GroupExpiry(group::state, this::propose, clock, limits.groups());
+    this.groupsPerRound =
+        Math.clamp(limits.retentionMillis() / MILLIS_PER_GROUP, 1, Integer.MAX_VALUE);
+    this.groups =
+        new GroupExpiry(group::state, this::propose, clock, limits.groups(), groupsPerRound);
   }
 
   void run() {
@@ -138,14 +147,16 @@ final class Expiry {
       return;
     }
     ClusterView view = views.get();
-    if (view.version() == topicsLookedAt
-        && clock.millis() - offsetsLookedAtMillis < OFFSETS_EVERY_MILLIS) {
-      return;
+    boolean due =
+        view.version() != topicsLookedAt
+            || clock.millis() - offsetsLookedAtMillis >= OFFSETS_EVERY_MILLIS;
+    if (due && !orphanCursor.isRunning()) {
+      topicsLookedAt = view.version();
+      offsetsLookedAtMillis = clock.millis();
+      orphanCursor.start();
     }
-    topicsLookedAt = view.version();
-    offsetsLookedAtMillis = clock.millis();
     KeyedState state = group.state();
-    for (String consumerGroup : state.groups()) {
+    for (String consumerGroup : orphanCursor.next(state, groupsPerRound)) {
       List<PartitionId> orphans =
           state.offsets(consumerGroup).stream()
               .filter(offset -> DataGroup.isDeleted(view, offset.topicId()))

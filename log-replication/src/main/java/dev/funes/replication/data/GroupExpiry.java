@@ -6,6 +6,7 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.GroupCommand.ExpireGroup;
 import dev.funes.replication.command.GroupCommand.ExpireGroupSlots;
 import dev.funes.replication.command.GroupCommand.TrimHistory;
+import dev.funes.state.GroupCursor;
 import dev.funes.state.KeyedState;
 import dev.funes.transaction.GroupSlotRows;
 import java.time.InstantSource;
@@ -34,30 +35,34 @@ final class GroupExpiry {
   private final Consumer<Command> proposals;
   private final InstantSource clock;
   private final GroupLimits limits;
+  private final int groupsPerRound;
+  private final GroupCursor cursor = new GroupCursor();
   private long lookedAtMillis;
 
   GroupExpiry(
       Supplier<KeyedState> states,
       Consumer<Command> proposals,
       InstantSource clock,
-      GroupLimits limits) {
+      GroupLimits limits,
+      int groupsPerRound) {
     this.states = states;
     this.proposals = proposals;
     this.clock = clock;
     this.limits = limits;
+    this.groupsPerRound = groupsPerRound;
   }
 
   void run() {
     long shortestLife = Math.min(limits.historyMillis(), limits.offsetsMillis());
     long everyMillis = Math.min(EVERY_MILLIS_MAX, shortestLife / ROUNDS_PER_LIFE);
     long nowMillis = clock.millis();
-    if (nowMillis - lookedAtMillis < everyMillis) {
-      return;
-    }
-    lookedAtMillis = nowMillis;
     KeyedState state = states.get();
-    expireSlots(state, nowMillis - CLOSED_SLOT_MILLIS);
-    for (String group : state.groups()) {
+    if (!cursor.isRunning() && nowMillis - lookedAtMillis >= everyMillis) {
+      lookedAtMillis = nowMillis;
+      expireSlots(state, nowMillis - CLOSED_SLOT_MILLIS);
+      cursor.start();
+    }
+    for (String group : cursor.next(state, groupsPerRound)) {
       if (!expire(group, state, nowMillis - limits.offsetsMillis())) {
         trim(group, state, nowMillis - limits.historyMillis());
       }

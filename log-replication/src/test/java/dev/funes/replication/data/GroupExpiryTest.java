@@ -43,6 +43,7 @@ class GroupExpiryTest {
   private static final long HISTORY_MILLIS = 100_000;
   private static final long OFFSETS_MILLIS = 400_000;
   private static final int HISTORY_MAX = 10;
+  private static final int GROUPS_PER_ROUND = 10;
 
   @TempDir Path directory;
 
@@ -60,12 +61,25 @@ class GroupExpiryTest {
             this::keyed,
             proposed::add,
             () -> Instant.ofEpochMilli(nowMillis),
-            new GroupLimits(5, 5, HISTORY_MAX, HISTORY_MILLIS, OFFSETS_MILLIS));
+            new GroupLimits(5, 5, HISTORY_MAX, HISTORY_MILLIS, OFFSETS_MILLIS),
+            GROUPS_PER_ROUND);
   }
 
   @AfterEach
   void stop() throws IOException {
     replica.state.close();
+  }
+
+  @Test
+  void aRoundChecksALimitedNumberOfGroupsAndTheNextContinues() throws IOException {
+    for (int i = 0; i < 2 * GROUPS_PER_ROUND + 3; i++) {
+      commit("g" + i, 1);
+    }
+
+    assertThat(round(2 * OFFSETS_MILLIS)).hasSize(GROUPS_PER_ROUND);
+    assertThat(round(1)).hasSize(GROUPS_PER_ROUND);
+    assertThat(round(1)).hasSize(3);
+    assertThat(keyed().groups()).isEmpty();
   }
 
   @Test
