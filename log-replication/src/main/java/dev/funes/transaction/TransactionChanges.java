@@ -3,6 +3,7 @@ package dev.funes.transaction;
 import static dev.funes.state.Table.TRANSACTIONS;
 
 import dev.funes.state.RowChanges;
+import dev.funes.state.Rows;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,14 @@ public final class TransactionChanges {
   }
 
   private Counters counters() {
-    byte[] value = rows.get().get(TRANSACTIONS, COUNTERS);
+    return decode(rows.get().get(TRANSACTIONS, COUNTERS));
+  }
+
+  static int writtenIdCount(Rows written) {
+    return decode(written.get(TRANSACTIONS, COUNTERS)).ids;
+  }
+
+  private static Counters decode(byte @Nullable [] value) {
     if (value == null) {
       return new Counters(0, 0);
     }

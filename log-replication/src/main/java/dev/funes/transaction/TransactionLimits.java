@@ -17,5 +17,8 @@ public final class TransactionLimits {
   /** How long an id without an open transaction is kept after its last change. */
   public static final long IDLE_MILLIS_MAX = 7 * 24 * 60 * 60_000L;
 
+  /** How long such an id is kept at least, when its Raft group is close to {@link #IDS_MAX}. */
+  public static final long IDLE_MILLIS_MIN = 15 * 60_000L;
+
   private TransactionLimits() {}
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the transactional ids that a Raft group has applied. Any thread. */
@@ -77,6 +78,26 @@ public final class TransactionRows {
           return true;
         });
     return found;
+  }
+
+  public int idCount() {
+    return TransactionChanges.writtenIdCount(rows);
+  }
+
+  /** Returns when each id without an active transaction last changed, oldest first. */
+  public long[] idleSinceMillis() {
+    LongStream.Builder times = LongStream.builder();
+    scan(
+        false,
+        "",
+        "",
+        (_, record) -> {
+          if (!record.latest().isActive()) {
+            times.add(record.updatedMillis());
+          }
+          return true;
+        });
+    return times.build().sorted().toArray();
   }
 
   /** Returns the ids without an active transaction that last changed before this time. */

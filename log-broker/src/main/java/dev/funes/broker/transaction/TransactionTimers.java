@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Decides when open transactions time out and idle ids expire. The driver's thread only. */
 final class TransactionTimers {
   static final long EXPIRE_EVERY_MILLIS = 10 * 60_000;
+  private static final long EVICT_EVERY_MILLIS = 10_000;
+  private static final int EVICT_FROM_IDS = TransactionLimits.IDS_MAX / 100 * 95;
+  private static final int EVICT_TO_IDS = TransactionLimits.IDS_MAX / 100 * 90;
 
   private final InstantSource clock;
   private final LongSupplier nanoClock;
@@ -51,14 +54,29 @@ final class TransactionTimers {
     seenInRound = new HashMap<>();
   }
 
-  /** Returns null unless an id has expired. A stored id implies the command's feature level. */
+  /**
+   * Returns null unless an id has expired. Close to the limit on ids, those that have been idle
+   * longest expire early. A stored id implies the command's feature level.
+   */
   @Nullable ExpireTransactions expiry(RaftGroupId raftGroup, TransactionRows rows) {
     long nowMillis = clock.millis();
-    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(raftGroup, 0L)) < EXPIRE_EVERY_MILLIS) {
+    int count = rows.idCount();
+    boolean evicts = count >= EVICT_FROM_IDS;
+    long everyMillis = evicts ? EVICT_EVERY_MILLIS : EXPIRE_EVERY_MILLIS;
+    if (Math.abs(nowMillis - expiredAtMillis.getOrDefault(raftGroup, 0L)) < everyMillis) {
       return null;
     }
     expiredAtMillis.put(raftGroup, nowMillis);
+    long[] idle = rows.idleSinceMillis();
+    if (idle.length == 0) {
+      return null;
+    }
     long beforeMillis = nowMillis - TransactionLimits.IDLE_MILLIS_MAX;
-    return rows.idle(beforeMillis).isEmpty() ? null : new ExpireTransactions(beforeMillis);
+    if (evicts) {
+      long lastEvicted = idle[Math.min(idle.length, count - EVICT_TO_IDS) - 1];
+      beforeMillis =
+          Math.clamp(lastEvicted + 1, beforeMillis, nowMillis - TransactionLimits.IDLE_MILLIS_MIN);
+    }
+    return idle[0] < beforeMillis ? new ExpireTransactions(beforeMillis) : null;
   }
 }

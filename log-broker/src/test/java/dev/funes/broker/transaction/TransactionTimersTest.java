@@ -12,6 +12,7 @@ import dev.funes.state.KeyedState;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.Transaction.Result;
 import dev.funes.transaction.TransactionChanges;
+import dev.funes.transaction.TransactionLimits;
 import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.TransactionRows;
 import java.io.IOException;
@@ -82,6 +83,31 @@ class TransactionTimersTest {
       wallMillis++;
       assertThat(timers.expiry(RAFT_GROUP, rows))
           .isEqualTo(new ExpireTransactions(START + EXPIRE_EVERY_MILLIS));
+    }
+  }
+
+  @Test
+  void nearTheLimitTheLongestIdleIdsExpireEarly(@TempDir Path directory) throws IOException {
+    try (KeyedState state = KeyedState.open(directory)) {
+      TransactionRows rows = new TransactionRows(state.rows());
+      Changes changes = state.changes();
+      TransactionChanges ids = new TransactionChanges(changes::rows);
+      ids.create("open", IDLE.adding(1, 0, 0));
+      for (int i = 1; i < TransactionLimits.IDS_MAX; i++) {
+        ids.create("id" + i, TransactionRecord.first(IDLE.producer(), null, TIMEOUT, START + i));
+      }
+      state.write(changes, 0);
+
+      wallMillis = START + TimeUnit.MINUTES.toMillis(15);
+      assertThat(timers.expiry(RAFT_GROUP, rows)).as("all were used recently").isNull();
+
+      wallMillis += TimeUnit.MINUTES.toMillis(1);
+      ExpireTransactions expiry = timers.expiry(RAFT_GROUP, rows);
+      assertThat(expiry).isNotNull();
+      assertThat(rows.idle(expiry.beforeMillis()))
+          .hasSize(5_000)
+          .contains("id1", "id5000")
+          .doesNotContain("open");
     }
   }
 
