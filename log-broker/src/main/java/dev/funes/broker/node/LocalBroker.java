@@ -16,6 +16,7 @@ import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.GroupApi;
+import dev.funes.broker.GroupRetention;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
@@ -77,7 +78,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
     parts.backups.startTasks(parts.threads.timer());
     ListenerContext context =
         new ListenerContext(
-            this, parts.threads.requests(), parts.threads.timer(), parts.clock, components);
+                this, parts.threads.requests(), parts.threads.timer(), parts.clock, components)
+            .with(new GroupRetention(parts.replica.consumerGroups().limits().offsetsMillis()));
     for (NodeService service : NodeService.installed()) {
       services.add(service.start(context, parts.replica.self()));
       context = context.with(services.getLast());

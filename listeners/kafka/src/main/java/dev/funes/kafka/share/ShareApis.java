@@ -30,6 +30,7 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
     ShareSessions sessions = new ShareSessions();
     SessionAccess access = new SessionAccess(broker, clock, groups, queues);
     OffsetChanges changes = new OffsetChanges(broker, groups, queues, members);
+    new ShareExpiry(node, groups, queues, members).start();
     var _ =
         node.timer()
             .scheduleWithFixedDelay(

@@ -4,6 +4,7 @@ import dev.funes.proto.v1.QueueSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the catalog stores for a group id.
@@ -11,9 +12,19 @@ import java.util.TreeMap;
  * @param exists false until the group is first used, and after it is deleted. Its configs can be
  *     set before, and outlive it
  * @param configs the explicit values, by key
+ * @param idle null unless the coordinator has found the group unused
  */
-record ShareGroup(String id, boolean exists, Map<String, String> configs) {
+record ShareGroup(String id, boolean exists, Map<String, String> configs, @Nullable Idle idle) {
   private static final String EXISTS = "exists";
+  private static final String IDLE_SINCE = "idle-since";
+  private static final String IDLE_DELIVERIES = "idle-deliveries";
+
+  /** When the group was first found unused, and how many deliveries its queues had made by then. */
+  record Idle(long sinceMillis, long deliveries) {}
+
+  ShareGroup(String id, boolean exists, Map<String, String> configs) {
+    this(id, exists, configs, null);
+  }
 
   ShareGroup {
     configs = Map.copyOf(configs);
@@ -27,13 +38,22 @@ record ShareGroup(String id, boolean exists, Map<String, String> configs) {
   static ShareGroup decode(String id, String text) {
     Map<String, String> lines = new HashMap<>();
     text.lines().map(line -> line.split("=", 2)).forEach(pair -> lines.put(pair[0], pair[1]));
-    return new ShareGroup(id, Boolean.parseBoolean(lines.remove(EXISTS)), lines);
+    String since = lines.remove(IDLE_SINCE);
+    Idle idle =
+        since == null
+            ? null
+            : new Idle(Long.parseLong(since), Long.parseLong(lines.remove(IDLE_DELIVERIES)));
+    return new ShareGroup(id, Boolean.parseBoolean(lines.remove(EXISTS)), lines, idle);
   }
 
   /** One {@code key=value} on each line. No valid value has a line break. */
   String encode() {
     StringBuilder text = new StringBuilder(EXISTS + "=" + exists + "\n");
     new TreeMap<>(configs).forEach((key, value) -> text.append(key + "=" + value + "\n"));
+    if (idle != null) {
+      text.append(IDLE_SINCE + "=" + idle.sinceMillis + "\n");
+      text.append(IDLE_DELIVERIES + "=" + idle.deliveries + "\n");
+    }
     return text.toString();
   }
 
@@ -49,6 +69,11 @@ record ShareGroup(String id, boolean exists, Map<String, String> configs) {
         .build();
   }
 
+  ShareGroup withIdle(@Nullable Idle now) {
+    return new ShareGroup(id, exists, configs, now);
+  }
+
+  /** The result is not idle. */
   ShareGroup withExists(boolean now) {
     return new ShareGroup(id, now, configs);
   }

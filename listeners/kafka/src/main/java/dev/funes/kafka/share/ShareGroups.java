@@ -75,11 +75,9 @@ final class ShareGroups {
             });
   }
 
-  /** Creates the group unless it exists. Fails if a consumer group has its name. */
+  /** Creates the group, or restarts its retention time. Fails if a consumer group has its name. */
   CompletableFuture<Void> create(RequestContext context, String id) {
-    if (cached(id).exists()) {
-      return CompletableFuture.completedFuture(null);
-    }
+    ShareGroup known = cached(id); if (known.exists()) { return known.idle() == null ? CompletableFuture.completedFuture(null) : update(id, group -> group.withExists(true)); }
     return broker
         .groups()
         .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
@@ -120,7 +118,8 @@ final class ShareGroups {
             });
   }
 
-  private static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
+  /** Returns a change that fails unless the group is still as in this catalog. */
+static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
     CatalogKey key = CatalogKind.SHARE_GROUP.key(id);
     long version = catalog.versionOf(key);
     ShareGroup changed = change.apply(decode(id, catalog.get(key)));
@@ -135,7 +134,7 @@ final class ShareGroups {
     return CatalogChange.NONE.put(key, version, changed.encode().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static ShareGroup decode(String id, @Nullable CatalogEntry entry) {
+  static ShareGroup decode(String id, @Nullable CatalogEntry entry) {
     return entry == null
         ? ShareGroup.absent(id)
         : ShareGroup.decode(id, new String(entry.value(), StandardCharsets.UTF_8));

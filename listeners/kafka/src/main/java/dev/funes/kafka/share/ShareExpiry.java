@@ -1,0 +1,164 @@
+package dev.funes.kafka.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.GroupRetention;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogResult;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.kafka.share.ShareGroup.Idle;
+import dev.funes.proto.v1.DescribeQueueRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSummary;
+import dev.funes.security.Principal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the unused share groups that this node coordinates, with the queues that they created.
+ * The catalog stores since when a group is unused, so that restarts do not prolong its life. The
+ * node's timer starts one pass at a time.
+ */
+final class ShareExpiry {
+  private static final Logger LOG = LoggerFactory.getLogger(ShareExpiry.class);
+  private static final Principal PRINCIPAL =
+      new Principal("share-expiry", Principal.Kind.NODE, Principal.NEVER, 0);
+  private static final long PASS_MILLIS_MIN = 100;
+  private static final long PASS_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
+  private static final int PASSES_PER_RETENTION = 20;
+
+  private final ListenerContext node;
+  private final Broker broker;
+  private final ShareGroups groups;
+  private final GroupQueues queues;
+  private final Members members;
+  private final long retentionMillis;
+  private final long passMillis;
+  private CompletableFuture<?> running = completedFuture(null);
+
+  ShareExpiry(ListenerContext node, ShareGroups groups, GroupQueues queues, Members members) {
+    this.node = node;
+    this.broker = node.broker();
+    this.groups = groups;
+    this.queues = queues;
+    this.members = members;
+    this.retentionMillis = node.component(GroupRetention.class).millis();
+    this.passMillis =
+        Math.clamp(retentionMillis / PASSES_PER_RETENTION, PASS_MILLIS_MIN, PASS_MILLIS_MAX);
+  }
+
+  void start() {
+    var _ =
+        node.timer()
+            .scheduleWithFixedDelay(this::pass, passMillis, passMillis, TimeUnit.MILLISECONDS);
+  }
+
+  private void pass() {
+    if (!running.isDone() || broker.view().featureLevel() < FeatureLevel.IDLE_EVICTION) {
+      return;
+    }
+    RequestContext own = RequestContext.ofClient(PRINCIPAL, broker.connect("kafka", ""));
+    CompletableFuture<Void> done = completedFuture(null);
+    for (String id : groups.ids()) {
+      done =
+          done.thenComposeAsync(_ -> broker.topology().describe(own), node.executor())
+              .thenCompose(
+                  topology ->
+                      topology.self().equals(topology.coordinatorOf(id)) && members.of(id).isEmpty()
+                          ? check(own, id)
+                          : completedFuture(null))
+              .exceptionally(
+                  failure -> {
+                    LOG.debug("could not check share group {}; the next pass retries", id, failure);
+                    return null;
+                  });
+    }
+    running = done.whenComplete((_, _) -> own.connection().close());
+  }
+
+  private CompletableFuture<Void> check(RequestContext own, String id) {
+    Catalog catalog = broker.catalog().current();
+    List<QueueSummary> owned = new ArrayList<>();
+    CompletableFuture<Void> described = completedFuture(null);
+    for (Queue queue : queues.all(id)) {
+      if (GroupQueues.owns(id, queue)) {
+        var request = DescribeQueueRequest.newBuilder().setName(queue.getName()).build();
+        described =
+            described
+                .thenCompose(_ -> broker.queues().describe(own, request))
+                .thenAccept(response -> owned.add(response.getSummary()));
+      }
+    }
+    return described.thenCompose(_ -> decide(catalog, id, owned));
+  }
+
+  private CompletableFuture<Void> decide(Catalog catalog, String id, List<QueueSummary> owned) {
+    ShareGroup group = ShareGroups.decode(id, catalog.get(CatalogKind.SHARE_GROUP, id));
+    if (!group.exists()
+        || owned.stream().anyMatch(each -> each.getIncomplete() || each.getConsumersIncomplete())) {
+      return completedFuture(null);
+    }
+    Idle idle = group.idle();
+    if (owned.stream().anyMatch(each -> isNeeded(catalog, each))) {
+      return idle == null ? completedFuture(null) : mark(catalog, id, null);
+    }
+    // Clients of other protocols may have read the queues between two passes.
+    long deliveries = owned.stream().mapToLong(each -> each.getFigures().getDeliveredTotal()).sum();
+    long nowMillis = node.clock().millis();
+    if (idle == null || idle.deliveries() != deliveries) {
+      return mark(catalog, id, new Idle(nowMillis, deliveries));
+    }
+    boolean expired =
+        nowMillis - idle.sinceMillis() >= retentionMillis
+            && owned.stream().allMatch(each -> each.getUnusedMillis() >= passMillis);
+    return expired ? delete(catalog, id, owned) : completedFuture(null);
+  }
+
+  private boolean isNeeded(Catalog catalog, QueueSummary queue) {
+    CatalogEntry entry = catalog.get(queue.getQueue().getQueueId());
+    return queue.getConsumerCount() > 0
+        || queue.getFigures().getDead() > 0
+        || entry == null
+        || !catalog.children(entry).isEmpty()
+        || broker.queueLookup().isDeadLetterTarget(queue.getQueue().getName());
+  }
+
+  private CompletableFuture<Void> mark(Catalog catalog, String id, @Nullable Idle idle) {
+    return broker
+        .catalog()
+        .change(ShareGroups.step(catalog, id, group -> group.withIdle(idle)))
+        .thenRun(() -> {});
+  }
+
+  /** One change, which fails as a whole if a member has joined and removed the idle mark. */
+  private CompletableFuture<Void> delete(Catalog catalog, String id, List<QueueSummary> owned) {
+    CatalogChange change = ShareGroups.step(catalog, id, group -> group.withExists(false));
+    for (QueueSummary queue : owned) {
+      var key = CatalogKind.QUEUE.key(queue.getQueue().getName());
+      change = change.delete(key, catalog.versionOf(key));
+    }
+    return broker
+        .catalog()
+        .change(change)
+        .thenAccept(
+            result -> {
+              if (result instanceof CatalogResult.Changed) {
+                LOG.info(
+                    "deleted share group {} and its {} queues: unused for offsets-retention-millis",
+                    id,
+                    owned.size());
+              }
+            });
+  }
+}

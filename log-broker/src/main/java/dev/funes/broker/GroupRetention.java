@@ -1,0 +1,8 @@
+package dev.funes.broker;
+
+/**
+ * A component of every {@link ListenerContext}.
+ *
+ * @param millis how long an unused group is kept: {@code offsets-retention-millis}
+ */
+public record GroupRetention(long millis) {}
