@@ -388,6 +388,21 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "a uses more than 90% of its open file limit."}
 
+  - name: FunesCapacityNearLimit
+    interval: 1m
+    input_series:
+      - {series: 'funes_capacity_used{job="funes", instance="a", limit="queues"}', values: 16000x30}
+      - {series: 'funes_capacity_limit{job="funes", instance="a", limit="queues"}', values: 20000x30}
+      - {series: 'funes_capacity_used{job="funes", instance="a", limit="users"}', values: 7999x30}
+      - {series: 'funes_capacity_limit{job="funes", instance="a", limit="users"}', values: 10000x30}
+    alert_rule_test:
+      - {alertname: FunesCapacityNearLimit, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesCapacityNearLimit
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, limit: queues, severity: warning}
+            exp_annotations: {summary: "funes uses at least 80% of its limit on queues."}
+
   - name: FunesLongGarbageCollection
     interval: 1m
     input_series:

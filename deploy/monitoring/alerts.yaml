@@ -193,6 +193,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses more than 90% of its open file limit."
+      - alert: FunesCapacityNearLimit
+        expr: max by (job, limit) (funes_capacity_used / funes_capacity_limit) >= 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} uses at least 80% of its limit on {{ $labels.limit }}."
       - alert: FunesLongGarbageCollection
         expr: sum by (job, instance) (rate(funes_jvm_gc_pause_seconds_sum[5m])) > 0.1
         for: 10m

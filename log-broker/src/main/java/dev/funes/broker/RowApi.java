@@ -32,4 +32,10 @@ public interface RowApi {
 
   /** Sets how this node ends one of its holders. */
   void onRecall(Function<String, CompletableFuture<Void>> end);
+
+  /** The size of the largest shard that has a replica on this node. */
+  long largestShardBytes(RowTable table);
+
+  /** The size of the largest account in a shard that has a replica on this node. */
+  long largestAccountBytes(RowTable table);
 }

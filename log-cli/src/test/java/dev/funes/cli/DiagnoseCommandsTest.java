@@ -141,6 +141,7 @@ class DiagnoseCommandsTest {
                 .containsExactly(
                     "fsync",
                     "clock",
+                    "capacity",
                     "open-files",
                     "mappings",
                     "disk",

@@ -1,5 +1,6 @@
 package dev.funes.broker.activity;
 
+import dev.funes.broker.Capacity;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
@@ -8,6 +9,7 @@ import dev.funes.proto.v1.GroupsSample;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.StateClosedException;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +29,8 @@ final class GroupLags {
   private final LagBudget budget = new LagBudget(LagBudget.WEIGHT_MAX);
   private int round;
 
-  GroupLags(Routing routing, PeerClient peers) {
+  GroupLags(Routing routing, PeerClient peers, MeterRegistry registry) {
+    Capacity.LAG_OFFSETS.register(registry, LagBudget.WEIGHT_MAX, budget::used);
     this.replica = routing.replica();
     this.timestamps =
         new UnreadTimestamps(queries -> routing.offsets().list(queries, false, peers));

@@ -52,7 +52,7 @@ final class Sampler {
     this.replica = node.routing().replica();
     this.traffic = traffic;
     this.own = own;
-    this.lags = new GroupLags(node.routing(), node.peers());
+    this.lags = new GroupLags(node.routing(), node.peers(), node.registry());
     this.gauges = new ActivityGauges(node.registry());
   }
 

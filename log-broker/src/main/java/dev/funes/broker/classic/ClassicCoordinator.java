@@ -33,7 +33,7 @@ final class ClassicCoordinator implements AutoCloseable {
   private static final int TICK_MILLIS = 100;
 
   /** The groups in memory for one Raft group, which are those with members. */
-  private static final int GROUPS_MAX = 10_000;
+  static final int GROUPS_MAX = 10_000;
 
   /** One period in which this node leads a Raft group. */
   private record Leadership(int number, Map<String, StoringGroup> groups) {}
@@ -42,6 +42,7 @@ final class ClassicCoordinator implements AutoCloseable {
   private final ClassicLimits limits;
   private final GroupClock clock;
   private final CoordinatorThread thread = new CoordinatorThread("funes-classic-coordinator");
+  private volatile int mostGroups;
 
   // Only the coordinator's thread uses these.
   private final Map<RaftGroupId, Leadership> leaderships = new HashMap<>();
@@ -96,6 +97,11 @@ final class ClassicCoordinator implements AutoCloseable {
     }
   }
 
+  /** The groups in memory for the Raft group that has the most. */
+  int mostGroups() {
+    return mostGroups;
+  }
+
   private void tick() {
     clock.elapsedMillis(); // The clock takes a long gap between readings for a stall.
     List.copyOf(leaderships.keySet()).forEach(this::leadership);
@@ -110,6 +116,7 @@ final class ClassicCoordinator implements AutoCloseable {
         leadership.groups.values().removeIf(StoringGroup::isIdle);
       }
     }
+    mostGroups = leaderships.values().stream().mapToInt(each -> each.groups.size()).max().orElse(0);
   }
 
   /** Loads or closes the groups if leadership has changed. Null if this node does not lead. */

@@ -1,6 +1,7 @@
 package dev.funes.broker.classic;
 
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Capacity;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
@@ -12,6 +13,7 @@ import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -116,6 +118,11 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
                         .withField("member_id"));
               }
             });
+  }
+
+  public void registerCapacity(MeterRegistry registry) {
+    Capacity.CLASSIC_GROUPS.register(
+        registry, ClassicCoordinator.GROUPS_MAX, coordinator::mostGroups);
   }
 
   @Override

@@ -63,6 +63,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     if (report != null) {
       report.getFsyncsList().forEach(probe -> HostRules.fsync(probe, findings));
       clock(probed, findings);
+      findings.addAll(report.getCapacityList());
       HostRules.openFiles(report, findings);
       HostRules.mappings(report, findings);
       HostRules.objectStore(report, findings);

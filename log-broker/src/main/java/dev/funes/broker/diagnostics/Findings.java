@@ -61,6 +61,10 @@ final class Findings {
     return new Draft(finding);
   }
 
+  void addAll(List<Finding> others) {
+    others.forEach(each -> findings.add(each.toBuilder()));
+  }
+
   boolean isEmpty() {
     return findings.isEmpty();
   }

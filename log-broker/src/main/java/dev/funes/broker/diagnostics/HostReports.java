@@ -89,6 +89,7 @@ final class HostReports {
       return CompletableFuture.completedFuture(report.build());
     }
     report.setPartitionCount(replica.partitionCount());
+    report.addAllCapacity(CapacityRules.check(node.registry()));
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       report.setOpenFiles(unix.getOpenFileDescriptorCount());
     }

@@ -241,6 +241,7 @@ public final class BrokerParts {
     reports.start(threads.timer());
     metrics.start(threads.timer());
     deduplication.start(threads.timer());
+    BrokerCapacities.register(this, monitored.registry());
     activity.start();
     transactions.start();
     queueEngine.start();

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue;
 
+import dev.funes.broker.Capacity;
 import dev.funes.broker.Errors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
@@ -11,6 +12,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -65,6 +67,11 @@ public final class NodeQueues implements AutoCloseable {
     this.settlements = new Settlements(leaders, retry);
     this.descriptions = new QueueDescriptions(leaders, retry);
     this.changes = new QueueChanges(leaders, retry, routing.offsets());
+  }
+
+  public void registerCapacity(MeterRegistry registry) {
+    Capacity.QUEUE_CONSUMERS.register(
+        registry, Sessions.NODE_SESSIONS_MAX, () -> sessions.all().size());
   }
 
   public void start(ScheduledExecutorService timer) {

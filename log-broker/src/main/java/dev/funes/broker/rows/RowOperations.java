@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** Routes operations on rows to the leaders of their shards. Thread-safe. */
 public final class RowOperations implements RowApi, RowPeerApi {
@@ -81,6 +82,24 @@ public final class RowOperations implements RowApi, RowPeerApi {
   public List<TableRow> peek(RowTable table, int shard, AccessRowsRequest.Scan scan) {
     DataGroup data = routing.replica().dataGroup(groups().get(shard));
     return data == null ? List.of() : new RowStep(data.rows(), table).scan(scan).getRowsList();
+  }
+
+  @Override
+  public long largestShardBytes(RowTable table) {
+    return largest(table, RowStep::shardBytes);
+  }
+
+  @Override
+  public long largestAccountBytes(RowTable table) {
+    return largest(table, RowStep::largestAccountBytes);
+  }
+
+  private long largest(RowTable table, ToLongFunction<RowStep> size) {
+    return routing.replica().dataGroups().stream()
+        .map(data -> new RowStep(data.rows(), table))
+        .mapToLong(size)
+        .max()
+        .orElse(0);
   }
 
   @Override

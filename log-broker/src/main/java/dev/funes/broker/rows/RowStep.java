@@ -39,6 +39,23 @@ final class RowStep {
     this.shardBytes = size == null ? 0 : ByteBuffer.wrap(size).getLong();
   }
 
+  long shardBytes() {
+    return shardBytes;
+  }
+
+  long largestAccountBytes() {
+    long[] largest = {0};
+    rows.scanRange(
+        owner,
+        new byte[] {0},
+        new byte[] {1},
+        (_, value) -> {
+          largest[0] = Math.max(largest[0], ByteBuffer.wrap(value).getLong());
+          return true;
+        });
+    return largest[0];
+  }
+
   AccessRowsResponse run(AccessRowsRequest request) {
     if (request.hasScan()) {
       return scan(request.getScan());

@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Plans new versions and compatibility modes. The methods throw {@link BrokerException}. */
 final class Registrations {
 
-  private static final int VERSIONS_MAX = 1_000;
+  static final int VERSIONS_MAX = 1_000;
   private static final int PROBLEMS_SHOWN_MAX = 5;
 
   /** A gRPC status carries the message twice, in trailers that clients limit to 8 KiB. */

@@ -55,6 +55,14 @@ record Registry(Catalog catalog) {
     return names("subject/", prefix);
   }
 
+  /** The versions of the subject that has the most, including soft-deleted ones. */
+  int mostVersions() {
+    return subjectNames("").stream()
+        .mapToInt(name -> subject(name).list(true).size())
+        .max()
+        .orElse(0);
+  }
+
   Compatibility defaultCompatibility() {
     Compatibility set = root().getCompatibility();
     return set == Compatibility.COMPATIBILITY_UNSPECIFIED

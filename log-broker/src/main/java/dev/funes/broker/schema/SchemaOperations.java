@@ -2,6 +2,7 @@ package dev.funes.broker.schema;
 
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Capacity;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
@@ -36,10 +37,12 @@ import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Implements {@link SchemaApi}. It hides what a principal may not see, and leaves the permissions
@@ -75,6 +78,11 @@ public final class SchemaOperations implements SchemaApi {
     this.executor = executor;
     this.lookups = lookups;
     this.changes = new RegistryChanges(catalog, executor);
+  }
+
+  public static void registerCapacity(MeterRegistry meters, Supplier<Catalog> catalogs) {
+    Capacity.SUBJECT_VERSIONS.register(
+        meters, Registrations.VERSIONS_MAX, () -> new Registry(catalogs.get()).mostVersions());
   }
 
   @Override

@@ -61,9 +61,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link SecurityApi}. The leader of the metadata Raft group makes all changes. */
 public final class SecurityAdmin implements SecurityApi {
-  private static final int USERS_MAX = 10_000;
-  private static final int ACLS_MAX = 20_000;
-  private static final int QUOTAS_MAX = 10_000;
+  public static final int USERS_MAX = 10_000;
+  public static final int ACLS_MAX = 20_000;
+  public static final int QUOTAS_MAX = 10_000;
 
   /** Keeps a command well below the size limit of a Raft entry. */
   static final int ACLS_PER_REQUEST_MAX = 1_000;

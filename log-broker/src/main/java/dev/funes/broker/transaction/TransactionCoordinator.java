@@ -1,5 +1,6 @@
 package dev.funes.broker.transaction;
 
+import dev.funes.broker.Capacity;
 import dev.funes.broker.Enlister;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TransactionApi;
@@ -13,6 +14,8 @@ import dev.funes.proto.v1.EnlistResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.replication.node.Replica;
+import dev.funes.transaction.TransactionLimits;
+import dev.funes.transaction.TransactionRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +58,14 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     this.operations =
         new TransactionOperations(routing, calls, transitions, listing, limits.batchBytesMax());
     this.driver = new TransactionDriver(replica, deliveries, meters, clock);
+    Capacity.TRANSACTIONAL_IDS.register(
+        registry,
+        TransactionLimits.IDS_MAX,
+        () ->
+            replica.dataGroups().stream()
+                .mapToInt(group -> new TransactionRows(group.state().rows()).idCount())
+                .max()
+                .orElse(0));
   }
 
   public void start() {

@@ -2,6 +2,8 @@ package dev.funes.broker.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.Capacity;
+import dev.funes.broker.metrics.NodeRegistry;
 import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.FsyncProbe;
 import dev.funes.proto.v1.HostReport;
@@ -9,6 +11,7 @@ import dev.funes.proto.v1.NodeChecks;
 import dev.funes.proto.v1.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,20 @@ class ClusterChecksTest {
       }
     }
     return alarms;
+  }
+
+  @Test
+  void aCapacityWarnsFromEightyPercent() {
+    var registry = NodeRegistry.create();
+    AtomicLong used = new AtomicLong(39_999);
+    Capacity.TRANSACTIONAL_IDS.register(registry, 50_000, used::get);
+    reports.get(0).addAllCapacity(CapacityRules.check(registry));
+    used.incrementAndGet();
+    reports.get(1).addAllCapacity(CapacityRules.check(registry));
+
+    assertThat(alarms()).containsExactly("2 capacity WARNING");
+    assertThat(reports.get(1).getCapacity(0).getText())
+        .isEqualTo("40,000 of 50,000 transactional ids in one Raft group are in use.");
   }
 
   @Test

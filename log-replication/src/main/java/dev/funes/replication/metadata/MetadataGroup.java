@@ -73,6 +73,10 @@ public final class MetadataGroup {
     return state.catalog();
   }
 
+  public int partitionsMax() {
+    return limits.partitionsMax();
+  }
+
   public MetadataState groupState() {
     return state;
   }

@@ -1,6 +1,7 @@
 package dev.funes.gateway.node;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.Capacity;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
@@ -88,6 +89,9 @@ final class NodeGateway implements Gateway, NodeService.Running {
     this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);
     this.webhooks = new Webhooks(background, node.clock(), subscribers, allowed);
     MeterRegistry registry = broker.metrics().registry();
+    Capacity.EXCHANGES.register(registry, GatewayLimits.EXCHANGES_MAX, routes::exchangeCount);
+    Capacity.BINDINGS.register(registry, GatewayLimits.BINDINGS_MAX, routes::bindingCount);
+    Capacity.SUBSCRIBED_URLS.register(registry, GatewayLimits.URLS_MAX, () -> routes.urls().size());
     Gauge.builder("gateway.exchanges", routes, Routes::exchangeCount)
         .description("Exchanges in the cluster")
         .register(registry);

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.Capacity;
 import dev.funes.broker.Errors;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
@@ -12,6 +13,7 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.declare.Definitions;
 import dev.funes.gateway.forward.Workers;
+import dev.funes.proto.v1.RowTable;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +59,12 @@ public final class Feeds implements AutoCloseable {
     this.clock = clock;
     this.retained = new RetainedMessages(broker.rows(), () -> log(RetainedMessages.VIRTUAL_HOST));
     this.meters = new TopicMeters(broker.metrics().registry(), bufferedBytes);
+    Capacity.RETAINED_BYTES.register(
+        broker.metrics().registry(),
+        RetainedMessages.BYTES_MAX,
+        () -> broker.rows().largestShardBytes(RowTable.ROW_TABLE_RETAINED));
+    Capacity.FILTER_LEVELS.register(
+        broker.metrics().registry(), Subscriptions.NODE_WORDS_MAX, patternWords::get);
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }

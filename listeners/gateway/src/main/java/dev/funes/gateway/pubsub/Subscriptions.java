@@ -19,7 +19,7 @@ final class Subscriptions {
   private static final int WORDS_MAX = 10_000;
 
   /** A word of a pattern takes about 400 bytes in the tries of its session and of its feed. */
-  private static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
+  static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
 
   /** How a record is delivered. */
   record Match(int qos, boolean retained, List<Integer> identifiers) {}

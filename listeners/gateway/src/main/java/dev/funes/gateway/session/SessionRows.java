@@ -43,7 +43,7 @@ final class SessionRows {
   static final long SHARD_BYTES_MAX = 128 << 20;
 
   /** The same for the sessions of one user, whose existing sessions may use twice this size. */
-  private static final long USER_BYTES_MAX = SHARD_BYTES_MAX / 4;
+  static final long USER_BYTES_MAX = SHARD_BYTES_MAX / 4;
 
   private static final int PAGE_BYTES_MAX = 64 << 10;
 

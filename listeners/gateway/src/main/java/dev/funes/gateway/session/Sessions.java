@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.Capacity;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
@@ -17,6 +18,7 @@ import dev.funes.gateway.forward.Workers;
 import dev.funes.gateway.publish.ClientPublisher;
 import dev.funes.gateway.pubsub.Feeds;
 import dev.funes.gateway.pubsub.RetainedMessages;
+import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredWill;
 import io.micrometer.core.instrument.Counter;
@@ -65,6 +67,14 @@ public final class Sessions implements AutoCloseable {
     this.self = node.self();
     this.feeds = new Feeds(broker, node.own(), node.definitions(), clock);
     MeterRegistry registry = broker.metrics().registry();
+    Capacity.SESSION_BYTES.register(
+        registry,
+        SessionRows.SHARD_BYTES_MAX,
+        () -> broker.rows().largestShardBytes(RowTable.ROW_TABLE_SESSIONS));
+    Capacity.USER_SESSION_BYTES.register(
+        registry,
+        SessionRows.USER_BYTES_MAX,
+        () -> broker.rows().largestAccountBytes(RowTable.ROW_TABLE_SESSIONS));
     Gauge.builder("sessions.open", open::get)
         .description("Topic sessions of the connections of this node")
         .register(registry);

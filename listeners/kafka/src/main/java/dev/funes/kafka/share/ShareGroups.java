@@ -2,6 +2,7 @@ package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Capacity;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
@@ -31,6 +32,10 @@ final class ShareGroups {
 
   ShareGroups(Broker broker) {
     this.broker = broker;
+    Capacity.SHARE_GROUPS.register(
+        broker.metrics().registry(),
+        GROUPS_MAX,
+        () -> broker.catalog().current().scan(CatalogKind.SHARE_GROUP, "").size());
   }
 
   /** Authorizes a request, and fails it unless this node coordinates the group. */
@@ -77,7 +82,12 @@ final class ShareGroups {
 
   /** Creates the group, or restarts its retention time. Fails if a consumer group has its name. */
   CompletableFuture<Void> create(RequestContext context, String id) {
-    ShareGroup known = cached(id); if (known.exists()) { return known.idle() == null ? CompletableFuture.completedFuture(null) : update(id, group -> group.withExists(true)); }
+    ShareGroup known = cached(id);
+    if (known.exists()) {
+      return known.idle() == null
+          ? CompletableFuture.completedFuture(null)
+          : update(id, group -> group.withExists(true));
+    }
     return broker
         .groups()
         .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
@@ -119,7 +129,7 @@ final class ShareGroups {
   }
 
   /** Returns a change that fails unless the group is still as in this catalog. */
-static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
+  static CatalogChange step(Catalog catalog, String id, UnaryOperator<ShareGroup> change) {
     CatalogKey key = CatalogKind.SHARE_GROUP.key(id);
     long version = catalog.versionOf(key);
     ShareGroup changed = change.apply(decode(id, catalog.get(key)));

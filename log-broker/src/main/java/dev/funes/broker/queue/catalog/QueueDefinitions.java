@@ -46,7 +46,7 @@ import java.util.stream.IntStream;
  */
 public final class QueueDefinitions {
   /** Every queue of a topic reads each of its records. */
-  static final int QUEUES_PER_TOPIC_MAX = 1_000;
+  public static final int QUEUES_PER_TOPIC_MAX = 1_000;
 
   /** Segments are small, because retention frees only whole ones. */
   static final LogSettings TOPIC_SETTINGS =

@@ -1,0 +1,42 @@
+package dev.funes.broker.node;
+
+import dev.funes.broker.Capacity;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.schema.SchemaOperations;
+import dev.funes.broker.security.SecurityAdmin;
+import dev.funes.cluster.Catalog;
+import dev.funes.replication.node.Replica;
+import io.micrometer.core.instrument.MeterRegistry;
+
+/** Registers the capacities that are read from the metadata and from the node's load. */
+final class BrokerCapacities {
+  private BrokerCapacities() {}
+
+  static void register(BrokerParts parts, MeterRegistry registry) {
+    Replica replica = parts.replica;
+    var metadata = replica.metadata();
+    Capacity.PARTITIONS.register(
+        registry, metadata.partitionsMax(), () -> replica.view().partitionCount());
+    Capacity.CATALOG_BYTES.register(
+        registry, Catalog.BYTES_MAX, () -> metadata.catalog().sizeBytes());
+    Capacity.QUEUES.register(registry, Catalog.QUEUES_MAX, () -> metadata.catalog().queueCount());
+    Capacity.TOPIC_QUEUES.register(
+        registry,
+        QueueDefinitions.QUEUES_PER_TOPIC_MAX,
+        () ->
+            replica.view().topics().stream()
+                .mapToInt(topic -> parts.queueDefinitions.lookup().ofTopic(topic.topicId()).size())
+                .max()
+                .orElse(0));
+    Capacity.USERS.register(
+        registry, SecurityAdmin.USERS_MAX, () -> replica.view().security().users().size());
+    Capacity.ACCESS_RULES.register(
+        registry, SecurityAdmin.ACLS_MAX, () -> replica.view().security().acls().size());
+    Capacity.QUOTAS.register(
+        registry, SecurityAdmin.QUOTAS_MAX, () -> replica.view().security().quotas().size());
+    Capacity.CONNECTIONS.register(registry, parts.limits.connectionsMax(), parts.load::connections);
+    SchemaOperations.registerCapacity(registry, metadata::catalog);
+    parts.classicGroups.registerCapacity(registry);
+    parts.queues.registerCapacity(registry);
+  }
+}
