@@ -31,7 +31,6 @@ import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.Delivery;
-import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueueSettings;
@@ -292,7 +291,7 @@ class ForwardingTest {
     client.api.checkExchange("auto.unbound").join();
   }
 
-  private static QueueArguments deadLetters(OptionalLong ttlMillis, String exchange, String key) {
+  static QueueArguments deadLetters(OptionalLong ttlMillis, String exchange, String key) {
     return new QueueArguments(
         ttlMillis, NONE, NONE, NONE, NONE, Optional.of(exchange), Optional.ofNullable(key), false);
   }
@@ -307,14 +306,7 @@ class ForwardingTest {
   }
 
   private QueueFigures figures(String queue) {
-    var request = DescribeQueueRequest.newBuilder().setName(queue).build();
-    return client
-        .broker
-        .queues()
-        .describe(client.context, request)
-        .join()
-        .getSummary()
-        .getFigures();
+    return client.figures(queue);
   }
 
   private static void produce(String topic, String key, String value, Header... headers) {

@@ -25,8 +25,13 @@ import dev.funes.gateway.declare.Removals;
 import dev.funes.gateway.publish.Dispatcher;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.tap.Taps;
+import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.ExplainRequest;
+import dev.funes.proto.v1.Finding;
+import dev.funes.proto.v1.QueueFigures;
 import dev.funes.record.Header;
+import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
@@ -49,10 +54,14 @@ final class TestClient {
   private final int nodeId;
 
   TestClient(FunesCluster cluster, int nodeId) {
+    this(cluster, nodeId, Principal.ANONYMOUS, "");
+  }
+
+  TestClient(FunesCluster cluster, int nodeId, Principal principal, String host) {
     this.nodeId = nodeId;
     node = NodeContexts.of(cluster, nodeId);
     broker = node.broker();
-    context = NodeContexts.anonymous(broker);
+    context = RequestContext.ofClient(principal, broker.connect("test", host));
     api = Futures.retryIdempotent(() -> node.component(Gateway.class).connect(context, "/")).join();
   }
 
@@ -91,6 +100,38 @@ final class TestClient {
   boolean publish(String exchange, String key, String value, Header... headers) {
     var message = new Message(exchange, key, null, value.getBytes(UTF_8), List.of(headers));
     return api.publish(message, List.of()).join();
+  }
+
+  /** Declares a fanout exchange, and queues that are bound to it. */
+  void fanout(String exchange, String... queues) {
+    exchange(exchange, ExchangeType.EXCHANGE_TYPE_FANOUT, false);
+    for (String queue : queues) {
+      queue(queue, QueueArguments.NONE);
+      bind(exchange, queue, "");
+    }
+  }
+
+  QueueFigures figures(String queue) {
+    var request = DescribeQueueRequest.newBuilder().setName(queue).build();
+    return broker.queues().describe(context, request).join().getSummary().getFigures();
+  }
+
+  void awaitReady(String queue, long count) {
+    await(() -> assertThat(figures(queue).getReady()).as(queue).isEqualTo(count));
+  }
+
+  void awaitDropped(String queue, String reason, long count) {
+    await(() -> assertThat(figures(queue).getDroppedTotalMap()).isEqualTo(Map.of(reason, count)));
+  }
+
+  /** Waits until the explanation of the queue has advice with the text. */
+  void awaitAdvice(String queue, String text) {
+    var request = ExplainRequest.newBuilder().setQueue(queue).build();
+    await(
+        () ->
+            assertThat(broker.diagnostics().explain(context, request).join().getFindingsList())
+                .map(Finding::getAdvice)
+                .anyMatch(advice -> advice.contains(text)));
   }
 
   Consumer consume(String queue) {
