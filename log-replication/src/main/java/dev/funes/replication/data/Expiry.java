@@ -1,6 +1,8 @@
 package dev.funes.replication.data;
 
 import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
@@ -100,15 +102,26 @@ final class Expiry {
     }
   }
 
-  /** The first offset that retention must keep for a queue that owns the topic. */
+  /**
+   * The first offset that retention must keep for a queue that owns the topic, and for the internal
+   * queues of an exchange, which are those with a parent.
+   */
   private long neededFrom(PartitionId partition) {
     // A queue is created together with its topic. A node that has not applied that, such as
     // shortly after a restart, cannot tell whether there is one.
     if (views.get().topic(partition.topicId()) == null) {
       return RetentionFloor.UNKNOWN;
     }
-    return catalogs.get().ofTopic(partition.topicId()).stream()
-        .filter(entry -> catalogs.get().holdsRetention(entry.id()))
+    var entries = catalogs.get().ofTopic(partition.topicId());
+    for (CatalogEntry entry : entries) {
+      if (entry.key().kind() == CatalogKind.EXCHANGE
+          && entries.stream().noneMatch(queue -> queue.parents().contains(entry.id()))) {
+        return RetentionFloor.UNKNOWN; // Its routing queue is about to be created.
+      }
+    }
+    return entries.stream()
+        .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
+        .filter(queue -> catalogs.get().holdsRetention(queue.id()) || !queue.parents().isEmpty())
         .mapToLong(queue -> floor.offset(queue.id(), partition))
         .min()
         .orElse(Long.MAX_VALUE);

@@ -2,7 +2,7 @@ package dev.funes.replication.data;
 
 import dev.funes.cluster.PartitionId;
 
-/** Tells retention which records a queue still needs in the topic that it owns or has claimed. */
+/** Tells retention which records a queue still needs in a topic that it owns, claims or routes. */
 @FunctionalInterface
 public interface RetentionFloor {
   /** Keeps every record. */

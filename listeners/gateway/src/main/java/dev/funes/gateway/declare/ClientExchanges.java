@@ -51,7 +51,11 @@ public final class ClientExchanges {
     Resource topic = Resource.topic(wanted.getTopic());
     return (caller.allows(Operation.DESCRIBE, topic) ? routes.ready() : requireCreate(topic))
         .thenCompose(_ -> definitions.find(caller.virtualHost(), wanted.getName()))
-        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted));
+        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
+        .thenCompose(
+            exchange ->
+                Futures.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
+                    .thenApply(_ -> exchange));
   }
 
   public CompletableFuture<Void> check(String name) {

@@ -138,7 +138,7 @@ public final class Definitions {
   }
 
   /** The router of an attached topic starts at its end, and would skip a message before that. */
-  private CompletableFuture<Void> requireRouter(String topic) {
+  CompletableFuture<Void> requireRouter(String topic) {
     Catalog catalog = routes.catalog();
     CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
     if (entry != null

@@ -147,7 +147,10 @@ public final class Subscribers {
                         .put(
                             queue,
                             CatalogChange.ABSENT,
-                            definition.toByteArray(),
+                            definition.toBuilder()
+                                .setCreatedMillis(clock.millis())
+                                .build()
+                                .toByteArray(),
                             topic.topicId(),
                             List.of(entry.key()))))
         .thenApply(_ -> confirmed);

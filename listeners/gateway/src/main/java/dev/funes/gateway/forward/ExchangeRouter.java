@@ -1,16 +1,20 @@
 package dev.funes.gateway.forward;
 
 import static dev.funes.gateway.forward.Calls.await;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
+import dev.funes.gateway.route.Targets;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
@@ -19,6 +23,8 @@ import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -44,12 +50,15 @@ final class ExchangeRouter implements Workers.Task {
 
   private final ForwardContext node;
   private final ForwardMeters meters;
+  private final InstantSource clock;
   private final CatalogEntry entry;
   private final Exchange exchange;
   private final String queue;
   private boolean hasWarned;
 
-  ExchangeRouter(ForwardContext node, ForwardMeters meters, CatalogEntry entry) {
+  ExchangeRouter(
+      ForwardContext node, ForwardMeters meters, InstantSource clock, CatalogEntry entry) {
+    this.clock = clock;
     this.node = node;
     this.meters = meters;
     this.entry = entry;
@@ -57,20 +66,19 @@ final class ExchangeRouter implements Workers.Task {
     this.queue = InternalQueues.ofRouter(entry);
   }
 
-  static List<LeaderTasks.Job> jobs(ForwardContext node, ForwardMeters meters) {
+  static List<LeaderTasks.Job> jobs(
+      ForwardContext node, ForwardMeters meters, InstantSource clock) {
     return node.routes().catalog().scan(CatalogKind.EXCHANGE, "").stream()
         .map(
             entry ->
                 new LeaderTasks.Job(
-                    entry.id(), entry.name(), () -> new ExchangeRouter(node, meters, entry)))
+                    entry.id(), entry.name(), () -> new ExchangeRouter(node, meters, clock, entry)))
         .toList();
   }
 
   @Override
   public void run() throws InterruptedException {
-    if (exchange.getInternal()) {
-      return; // Only other exchanges may publish to it.
-    }
+
     if (node.broker().queueLookup().byName(queue) == null) {
       createQueue();
     }
@@ -111,7 +119,7 @@ final class ExchangeRouter implements Workers.Task {
               .put(
                   CatalogKind.QUEUE.key(queue),
                   CatalogChange.ABSENT,
-                  definition.toByteArray(),
+                  definition.toBuilder().setCreatedMillis(clock.millis()).build().toByteArray(),
                   entry.topicId(),
                   List.of(entry.key()));
       await(node.broker().catalog().change(change));
@@ -121,22 +129,23 @@ final class ExchangeRouter implements Workers.Task {
   private void route(List<Delivery> deliveries) throws InterruptedException {
     // With an old catalog, a record could miss a queue that was bound before it was written.
     await(node.routes().sync());
-    List<CompletableFuture<Boolean>> results = deliveries.stream().map(this::publish).toList();
+    List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
+    for (Delivery delivery : deliveries) {
+      Message message = StoredMessages.toRoute(exchange, delivery);
+      results.add(Futures.call(() -> publish(delivery, message, targets(message))));
+    }
     var settled = SettleRequest.newBuilder().setQueue(queue);
     GatewayException failure = null;
     for (int i = 0; i < deliveries.size(); i++) {
-      Settlement.Builder settlement =
-          settled
-              .addSettlementsBuilder()
-              .setReceipt(deliveries.get(i).getReceipt())
-              .setAction(Settlement.Action.ACK);
+      Delivery delivery = deliveries.get(i);
       try {
-        meters.count(await(results.get(i)) ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+        settled.addSettlements(await(results.get(i)));
       } catch (GatewayException e) {
         if (Calls.isPermanent(e)) {
-          dropped(deliveries.get(i), e);
+          dropped(delivery, e);
+          settled.addSettlements(settlement(delivery, Settlement.Action.REJECT));
         } else {
-          settlement.setAction(Settlement.Action.NACK);
+          settled.addSettlements(settlement(delivery, Settlement.Action.NACK));
           failure = e;
         }
       }
@@ -147,9 +156,41 @@ final class ExchangeRouter implements Workers.Task {
     }
   }
 
-  private CompletableFuture<Boolean> publish(Delivery delivery) {
-    Message message = StoredMessages.toRoute(exchange, delivery);
-    return node.dispatcher().forward(exchange.getVirtualHost(), message, _ -> false, false);
+  /** Only other exchanges may publish to an internal one. */
+  private Targets targets(Message message) {
+    return exchange.getInternal()
+        ? new Targets()
+        : node.dispatcher().route(exchange.getVirtualHost(), message);
+  }
+
+  private CompletableFuture<Settlement.Builder> publish(
+      Delivery delivery, Message message, Targets targets) {
+    // Stored queues delay their copies themselves, but taps cannot.
+    long delayMillis = targets.taps().isEmpty() ? 0 : delayMillis(delivery, message);
+    if (delayMillis > 0) {
+      return completedFuture(settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis));
+    }
+    return (exchange.getInternal()
+            ? completedFuture(false)
+            : node.dispatcher().forward(exchange.getVirtualHost(), message, _ -> false, false))
+        .thenApply(
+            routed -> {
+              meters.count(routed ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+              return settlement(delivery, Settlement.Action.ACK);
+            });
+  }
+
+  /** As in a queue, a delay beyond the limit ends at the limit. */
+  private long delayMillis(Delivery delivery, Message message) {
+    long left = StoredMessages.deliverAtMillis(message) - clock.millis();
+    if (left <= QueueRules.DELAY_MILLIS_MAX) {
+      return left;
+    }
+    return delivery.getDeliveryCount() == 1 ? QueueRules.DELAY_MILLIS_MAX : 0;
+  }
+
+  private static Settlement.Builder settlement(Delivery delivery, Settlement.Action action) {
+    return Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
   }
 
   private void dropped(Delivery delivery, GatewayException cause) {

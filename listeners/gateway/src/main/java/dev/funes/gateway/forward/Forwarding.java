@@ -1,6 +1,7 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.cluster.CatalogKind;
+import java.time.InstantSource;
 
 /** Runs the gateway's background work on virtual threads, from its creation until it is closed. */
 public final class Forwarding implements AutoCloseable {
@@ -9,7 +10,7 @@ public final class Forwarding implements AutoCloseable {
 
   private final Workers workers = new Workers();
 
-  public Forwarding(ForwardContext node) {
+  public Forwarding(ForwardContext node, InstantSource clock) {
     var meters = new ForwardMeters(node.broker().metrics().registry());
     var deadLetters = new DeadLetterForwarders(node, meters, workers);
     node.broker().queues().watchDeadLetters(deadLetters::report);
@@ -17,7 +18,7 @@ public final class Forwarding implements AutoCloseable {
     Runnable assign =
         workers.repeat(
             "assign exchanges",
-            new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters)));
+            new LeaderTasks(node, workers, () -> ExchangeRouter.jobs(node, meters, clock)));
     Runnable move = workers.repeat("assign move tasks", new Movers(node, workers));
     var abandoned = new AbandonedQueues(node, meters);
     var unused = new UnusedQueues(node, meters, GONE_MILLIS);

@@ -49,6 +49,21 @@ public final class StoredMessages {
     return in(exchange, read, headers);
   }
 
+  /** Returns 0 unless the last header for the delay has a positive number. */
+  static long deliverAtMillis(Message message) {
+    for (Header header : message.headers().reversed()) {
+      if (header.name().equals(MessageHeaders.DELIVER_AT)) {
+        byte[] value = header.value();
+        try {
+          return value == null ? 0 : Math.max(0, Long.parseLong(new String(value, UTF_8).strip()));
+        } catch (NumberFormatException e) {
+          return 0;
+        }
+      }
+    }
+    return 0;
+  }
+
   private static String position(Delivery delivery) {
     var receipt = delivery.getReceipt();
     return receipt.getQueueId() + ":" + receipt.getPartition() + ":" + receipt.getOffset();

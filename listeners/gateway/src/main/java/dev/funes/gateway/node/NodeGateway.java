@@ -83,7 +83,7 @@ final class NodeGateway implements Gateway, NodeService.Running {
             removals,
             taps,
             clients::contains);
-    this.forwarding = new Forwarding(background);
+    this.forwarding = new Forwarding(background, node.clock());
     this.sessions = new Sessions(background, node.clock());
     AllowedUrls allowed = AllowedUrls.of(node);
     this.subscribers = new Subscribers(broker, own, node.clock(), routes, definitions, allowed);

@@ -120,6 +120,11 @@ public final class Dispatcher implements AutoCloseable {
     return new ClientPublisher(caller, number, this, routes, router, definitions);
   }
 
+  /** Returns the targets of a message, for a forwarder. */
+  public Targets route(String virtualHost, Message message) {
+    return router.route(virtualHost, message, List.of(message.routingKey()));
+  }
+
   /**
    * Routes a message through its exchange, for a forwarder. Calls keep their order while {@link
    * Routes#ready} is complete, which the caller waits for first.

@@ -92,8 +92,11 @@ final class RecordRules {
         || action == DeadLetterPolicy.Action.TO_EXCHANGE;
   }
 
-  /** The time to live starts when the record's delay ends. */
+  /** The time to live starts when the record's delay ends. A router leaves both to its targets. */
   long expiresMillis(LogRecord record) {
+    if (isRouter) {
+      return NEVER;
+    }
     long expires = time(record, MessageHeaders.EXPIRES_AT, NEVER);
     long ttl = settings.getTtlMillis();
     if (ttl < 0 || record.timestampMillis() < 0) {
@@ -105,6 +108,9 @@ final class RecordRules {
 
   /** Returns 0 for a record without a delay. */
   long deliverAtMillis(LogRecord record) {
+    if (isRouter) {
+      return 0;
+    }
     long delay = settings.getDelayMillis();
     long stamped = record.timestampMillis();
     boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;

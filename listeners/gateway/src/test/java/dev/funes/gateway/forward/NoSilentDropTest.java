@@ -1,0 +1,100 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.TestClient.await;
+import static dev.funes.gateway.forward.TestClient.header;
+import static dev.funes.gateway.forward.TestClient.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicSettings;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.record.Header;
+import dev.funes.record.MessageHeaders;
+import dev.funes.replication.ReplicaLimits;
+import dev.funes.server.testing.FunesCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** An accepted message reaches every target that takes it, and each missing copy is counted. */
+@Tag("slow")
+@Timeout(120)
+class NoSilentDropTest {
+  @RegisterExtension
+  static final FunesCluster CLUSTER =
+      FunesCluster.ofNodes(1).with(ReplicaLimits.DEFAULTS.withExpiry(50, 3_600_000));
+
+  private static final String BODY = "x".repeat(2_000);
+
+  private final TestClient client = new TestClient(CLUSTER, 1);
+  private final ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
+  private final Admin admin = Admin.open(config);
+
+  @AfterEach
+  void close() {
+    admin.close();
+    client.api.close().join();
+  }
+
+  @Test
+  void theQueuesApplyTheDelayAndTheExpiryOfARecord() {
+    client.fanout("timed", "timed.q");
+
+    produce("exchange.timed", in(3_600_000));
+    produce("exchange.timed", header(MessageHeaders.EXPIRES_AT, "1"));
+
+    client.awaitDropped("timed.q", "expired", 1);
+    assertThat(client.figures("timed.q").getDelayed()).isOne();
+  }
+
+  @Test
+  void retentionKeepsARecordUntilItIsRouted() throws Exception {
+    client.fanout("brief");
+    client.exclusiveQueue("brief.tap", QueueArguments.NONE);
+    client.bind("brief", "brief.tap", "");
+    admin.alterTopicConfigs("exchange.brief", Map.of("retention.ms", "1000"), Set.of());
+    Header due = in(3_000);
+
+    produce("exchange.brief", due);
+
+    assertThat(text(client.consume("brief.tap").next())).isEqualTo(BODY);
+    assertThat(System.currentTimeMillis())
+        .as("not before it is due")
+        .isGreaterThanOrEqualTo(Long.parseLong(new String(due.value(), UTF_8)));
+    var partition = client.broker.view().topic("exchange.brief").partition(0);
+    await(() -> assertThat(CLUSTER.node(1).replica().log(partition).logStartOffset()).isOne());
+  }
+
+  @Test
+  void anExchangeOnAnExistingTopicRoutesFromItsDeclarationOn() {
+    admin.createTopic("exchange.attached", 1, TopicSettings.DEFAULTS);
+
+    client.fanout("attached");
+
+    long topicId = client.broker.view().topic("exchange.attached").topicId();
+    assertThat(client.broker.queueLookup().ofTopic(topicId)).hasSize(1);
+  }
+
+  private static Header in(long millis) {
+    return header(MessageHeaders.DELIVER_AT, Long.toString(System.currentTimeMillis() + millis));
+  }
+
+  private void produce(String topic, Header... headers) {
+    try (Producer producer = Producer.open(config)) {
+      producer
+          .send(
+              new ProducerRecord(
+                  topic, 0, null, BODY.getBytes(UTF_8), List.of(headers), ProducerRecord.NOW))
+          .join();
+    }
+  }
+}
