@@ -9,6 +9,7 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
+import dev.funes.gateway.route.Targets;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DiscardReason;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -207,12 +209,12 @@ final class DeadLetterForwarder implements Workers.Task {
   private CompletableFuture<DeadLetterResult> publish(
       ExchangeName exchange, Message message, Set<String> cycles) {
     Set<String> skipped = new HashSet<>();
+    Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
+    Targets targets = node.dispatcher().route(exchange.virtualHost(), message);
+    targets.queues().removeIf(skip);
+    targets.notified().removeIf(each -> skip.test(each.queue()));
     return node.dispatcher()
-        .forward(
-            exchange.virtualHost(),
-            message,
-            queue -> returnsTo(cycles, queue) && skipped.add(queue),
-            true)
+        .forwardDeadLetter(exchange.virtualHost(), message, targets)
         .thenApply(
             routed ->
                 routed

@@ -11,6 +11,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
@@ -48,13 +49,19 @@ final class ExchangeRouter implements Workers.Task {
   /** Also the time until another node routes the records that a crashed one had leased. */
   private static final long LEASE_MILLIS = 10_000;
 
+  /**
+   * A topic whose settings have just changed can reject a batch of checked copies. The next check
+   * then finds the ones at fault.
+   */
+  private static final int REJECTED_ATTEMPTS_MAX = 5;
+
   private final ForwardContext node;
   private final ForwardMeters meters;
   private final InstantSource clock;
   private final CatalogEntry entry;
   private final Exchange exchange;
   private final String queue;
-  private boolean hasWarned;
+  private volatile boolean hasWarned;
 
   ExchangeRouter(
       ForwardContext node, ForwardMeters meters, InstantSource clock, CatalogEntry entry) {
@@ -132,7 +139,11 @@ final class ExchangeRouter implements Workers.Task {
     List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
     for (Delivery delivery : deliveries) {
       Message message = StoredMessages.toRoute(exchange, delivery);
-      results.add(Futures.call(() -> publish(delivery, message, targets(message))));
+      Targets targets = targets(message);
+      results.add(publish(delivery, message, targets));
+      if (targets.storedCount() > GatewayLimits.COPIES_MAX) {
+        await(Futures.ended(results.getLast())); // Bounds the copies in memory.
+      }
     }
     var settled = SettleRequest.newBuilder().setQueue(queue);
     GatewayException failure = null;
@@ -141,8 +152,8 @@ final class ExchangeRouter implements Workers.Task {
       try {
         settled.addSettlements(await(results.get(i)));
       } catch (GatewayException e) {
-        if (Calls.isPermanent(e)) {
-          dropped(delivery, e);
+        if (Calls.isPermanent(e) && delivery.getDeliveryCount() >= REJECTED_ATTEMPTS_MAX) {
+          dropped(delivery, e.getMessage());
           settled.addSettlements(settlement(delivery, Settlement.Action.REJECT));
         } else {
           settled.addSettlements(settlement(delivery, Settlement.Action.NACK));
@@ -150,6 +161,7 @@ final class ExchangeRouter implements Workers.Task {
         }
       }
     }
+    var _ = node.dispatcher().drops().flush();
     await(node.broker().queues().settle(node.own(), settled.build()));
     if (failure != null) {
       throw failure;
@@ -159,7 +171,7 @@ final class ExchangeRouter implements Workers.Task {
   /** Only other exchanges may publish to an internal one. */
   private Targets targets(Message message) {
     return exchange.getInternal()
-        ? new Targets()
+        ? new Targets(queue)
         : node.dispatcher().route(exchange.getVirtualHost(), message);
   }
 
@@ -170,12 +182,16 @@ final class ExchangeRouter implements Workers.Task {
     if (delayMillis > 0) {
       return completedFuture(settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis));
     }
-    return (exchange.getInternal()
-            ? completedFuture(false)
-            : node.dispatcher().forward(exchange.getVirtualHost(), message, _ -> false, false))
+    return node.dispatcher()
+        .forwardRecord(message, targets)
         .thenApply(
             routed -> {
-              meters.count(routed ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+              if (targets.refusals().isEmpty()) {
+                meters.count(routed ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+              } else {
+                Targets.Refusal first = targets.refusals().getFirst();
+                dropped(delivery, "queue " + first.queue() + ": " + first.cause().getMessage());
+              }
               return settlement(delivery, Settlement.Action.ACK);
             });
   }
@@ -193,16 +209,16 @@ final class ExchangeRouter implements Workers.Task {
     return Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
   }
 
-  private void dropped(Delivery delivery, GatewayException cause) {
+  private void dropped(Delivery delivery, String cause) {
     meters.count(RecordResult.DROPPED);
     if (!hasWarned) {
       hasWarned = true;
       LOG.warn(
-          "offset {} in partition {} of topic {} is not routed: {}",
+          "offset {} in partition {} of topic {} did not reach all of its targets: {}",
           delivery.getReceipt().getOffset(),
           delivery.getReceipt().getPartition(),
           exchange.getTopic(),
-          cause.getMessage());
+          cause);
     }
   }
 }

@@ -1,16 +1,23 @@
 package dev.funes.gateway.forward;
 
 import dev.funes.cluster.CatalogKind;
+import dev.funes.gateway.publish.DropCounts;
 import java.time.InstantSource;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the gateway's background work on virtual threads, from its creation until it is closed. */
 public final class Forwarding implements AutoCloseable {
   /** A node that has not responded for this long loses its exclusive queues. */
   private static final long GONE_MILLIS = 30_000;
 
+  private static final long FLUSH_MILLIS_MAX = 1_000;
+
   private final Workers workers = new Workers();
+  private final DropCounts drops;
 
   public Forwarding(ForwardContext node, InstantSource clock) {
+    this.drops = node.dispatcher().drops();
+    var _ = workers.repeat("count dropped messages", () -> Calls.await(drops.flush()));
     var meters = new ForwardMeters(node.broker().metrics().registry());
     var deadLetters = new DeadLetterForwarders(node, meters, workers);
     node.broker().queues().watchDeadLetters(deadLetters::report);
@@ -40,5 +47,6 @@ public final class Forwarding implements AutoCloseable {
   @Override
   public void close() {
     workers.close();
+    drops.flush().completeOnTimeout(null, FLUSH_MILLIS_MAX, TimeUnit.MILLISECONDS).join();
   }
 }

@@ -8,6 +8,13 @@ public final class FilterWork {
 
   private long steps;
 
+  /** Returns one of several equal parts of the budget. */
+  public static FilterWork share(int parts) {
+    FilterWork work = new FilterWork();
+    work.steps = (long) STEPS_MAX - STEPS_MAX / parts;
+    return work;
+  }
+
   /** Throws LIMIT instead of exceeding {@link #STEPS_MAX}. */
   void charge(long more) {
     steps += more;

@@ -198,7 +198,9 @@ public final class ClientPublisher {
       requireNoDelay(message);
     }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
-    return charge(record, dispatcher.dispatch(listener(), sender, record, topic, targets));
+    targets.requireWithinLimit();
+    return charge(
+        record, dispatcher.dispatch(listener(), sender, record, topic, targets, Acceptance.ALL));
   }
 
   private CompletableFuture<Dispatcher.Dispatched> reply(

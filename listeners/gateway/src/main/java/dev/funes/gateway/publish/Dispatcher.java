@@ -12,32 +12,26 @@ import dev.funes.cluster.Topic;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Published;
 import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.route.Drop;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
-import dev.funes.gateway.tap.Inbox;
 import dev.funes.gateway.tap.ReplyAddress;
-import dev.funes.gateway.tap.TapAddress;
 import dev.funes.record.Header;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +51,7 @@ public final class Dispatcher implements AutoCloseable {
   private final Definitions definitions;
   private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
   private final SchemaGate gate;
+  private final DropCounts drops;
   private final Counter routed;
   private final Counter unroutable;
   private final Counter failed;
@@ -102,6 +97,7 @@ public final class Dispatcher implements AutoCloseable {
     this.routes = routes;
     this.router = new Router(routes, node.clock());
     this.definitions = definitions;
+    this.drops = new DropCounts(node.broker());
     this.gate = new SchemaGate(node.broker().schemaCheck(), node.executor());
     MeterRegistry registry = node.broker().metrics().registry();
     this.routed = counter(registry, "routed");
@@ -126,34 +122,36 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   /**
-   * Routes a message through its exchange, for a forwarder. Calls keep their order while {@link
-   * Routes#ready} is complete, which the caller waits for first.
+   * Copies a record of an exchange's topic to each target that accepts it. Calls keep their order.
    *
-   * @param skipQueue selects stored queues, by resource name, that get no copy
-   * @param keepInExchangeTopic false if the message comes from that topic. Otherwise it is a dead
-   *     letter, which loses its deduplication id
-   * @return false if the message reached no queue, or the exchange does not exist
+   * @return false if it reached no queue
    */
-  public CompletableFuture<Boolean> forward(
-      String virtualHost,
-      Message message,
-      Predicate<String> skipQueue,
-      boolean keepInExchangeTopic) {
+  public CompletableFuture<Boolean> forwardRecord(Message message, Targets targets) {
+    return Futures.call(
+        () ->
+            dispatch(LISTENER, forwarders, record(message), null, targets, Acceptance.EACH)
+                .committed());
+  }
+
+  /**
+   * Publishes a dead letter, without its deduplication id. Calls keep their order.
+   *
+   * @return false if it reached no queue
+   */
+  public CompletableFuture<Boolean> forwardDeadLetter(
+      String virtualHost, Message message, Targets targets) {
     return Futures.call(
         () -> {
-          Targets targets = router.route(virtualHost, message, List.of(message.routingKey()));
-          targets.queues().removeIf(skipQueue);
-          targets.notified().removeIf(each -> skipQueue.test(each.queue()));
+          targets.requireWithinLimit();
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
-          String kept = keepInExchangeTopic && routes.exchangeOfTopic(topic) != null ? topic : null;
-          Outgoing record =
-              keepInExchangeTopic ? record(message).withDeduplicationId(null) : record(message);
-          Function<Targets, CompletableFuture<Boolean>> send =
-              part -> dispatch(LISTENER, forwarders, record, kept, part).committed();
-          return keepInExchangeTopic
-              ? send.apply(targets)
-              : SeparateTargets.send(targets, this::topicOf, send);
+          String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
+          Outgoing record = record(message).withDeduplicationId(null);
+          return dispatch(LISTENER, forwarders, record, kept, targets, Acceptance.ALL).committed();
         });
+  }
+
+  public DropCounts drops() {
+    return drops;
   }
 
   /**
@@ -170,14 +168,13 @@ public final class Dispatcher implements AutoCloseable {
           }
           Outgoing record =
               new Outgoing(node.clock().millis(), key, value, headers).withDeduplicationId(null);
-          List<Copy> copy = List.of(new Copy(found, record, record.bytes()));
           Publisher publisher = publisher(LISTENER);
-          publisher.check(found, record, record.bytes());
-          Supplier<Queued> append =
-              () -> publisher.append(found, record, record.bytes(), forwarders);
-          return (gate.holds(forwarders, copy)
-                  ? gate.hold(forwarders, copy, append).thenCompose(Queued::committed)
-                  : append.get().committed())
+          return checked(
+                  publisher,
+                  forwarders,
+                  Copies.only(found, record),
+                  () -> publisher.append(found, record, record.bytes(), forwarders))
+              .thenCompose(Queued::committed)
               .thenAccept(_ -> {});
         });
   }
@@ -198,49 +195,29 @@ public final class Dispatcher implements AutoCloseable {
     return entry == null ? null : node.broker().view().topic(entry.topicId());
   }
 
-  /** Throws, and appends nothing, if one of the topics would reject the record. */
+  /** Appends nothing if the message fails because of a rejection. */
   Dispatched dispatch(
       String listener,
       Sender sender,
       Outgoing record,
       @Nullable String exchangeTopic,
-      Targets targets) {
-    GatewayLimits.require(
-        "the stored queues of a message",
-        (long) targets.queues().size() + targets.notified().size(),
-        GatewayLimits.COPIES_MAX);
+      Targets targets,
+      Acceptance acceptance) {
     long bytes = record.bytes();
-    List<Copy> copies = new ArrayList<>(targets.queues().size() + 1);
-    Set<String> topics = HashSet.newHashSet(targets.queues().size());
-    targets.queues().forEach(queue -> addQueueCopy(queue, record, bytes, topics, copies));
+    Copies copies = new Copies(targets, acceptance);
+    targets.queues().forEach(queue -> copies.addForQueue(queue, topicOf(queue), record, bytes));
     for (Targets.Notified each : targets.notified()) {
       Outgoing copy = record(each.message()).withDeduplicationId(record.deduplicationId());
-      addQueueCopy(each.queue(), copy, copy.bytes(), topics, copies);
+      copies.addForQueue(each.queue(), topicOf(each.queue()), copy, copy.bytes());
     }
     if (!targets.taps().isEmpty()) {
-      addInboxCopies(record, targets.taps(), copies);
+      copies.addForTaps(record, targets.taps(), node.broker().view());
     }
-    boolean isRouted = !copies.isEmpty() || targets.reachesUrl();
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null) {
-      copies.add(new Copy(kept, record, bytes));
+      copies.addForExchange(new Copy(kept, record, bytes));
     }
-    // The router of an ordered exchange makes the other copies, from the exchange's topic.
-    return append(
-        listener,
-        sender,
-        copies,
-        kept != null && targets.isOrdered() ? copies.size() - 1 : 0,
-        isRouted);
-  }
-
-  /** Queues that read the same topic share one copy. */
-  private void addQueueCopy(
-      String queue, Outgoing record, long bytes, Set<String> topics, List<Copy> copies) {
-    Topic topic = topicOf(queue);
-    if (topic != null && !ResourceNames.isReserved(topic.name()) && topics.add(topic.name())) {
-      copies.add(new Copy(topic, record, bytes));
-    }
+    return append(listener, sender, copies);
   }
 
   /** Appends a reply to the topic that a native requester reads, if that exists. */
@@ -254,31 +231,43 @@ public final class Dispatcher implements AutoCloseable {
     var record =
         new Outgoing(
             node.clock().millis(), ReplyAddress.key(headers), reply.value(), to.headers(headers));
-    return append(listener, sender, List.of(new Copy(topic, record, record.bytes())), 0, true);
+    return append(listener, sender, Copies.only(topic, record));
   }
 
-  /** Checks all copies, and appends those from the index {@code first} on. */
-  private Dispatched append(
-      String listener, Sender sender, List<Copy> copies, int first, boolean isRouted) {
+  private Dispatched append(String listener, Sender sender, Copies copies) {
     Publisher publisher = publisher(listener);
-    copies.forEach(copy -> publisher.check(copy.topic(), copy.record(), copy.bytes()));
-    List<Copy> written = copies.subList(first, copies.size());
-    if (!gate.holds(sender, copies)) {
-      return appendChecked(publisher, sender, written, copies.size(), isRouted);
-    }
+    int count = copies.remaining().size();
     CompletableFuture<Dispatched> passed =
-        gate.hold(
-            sender,
-            copies,
-            () -> appendChecked(publisher, sender, written, copies.size(), isRouted));
-    return new Dispatched(
-        copies.size(),
-        passed.thenCompose(Dispatched::committed),
-        () -> passed.resultNow().position().get());
+        checked(publisher, sender, copies, () -> appendChecked(publisher, sender, copies, count));
+    return passed.state() == Future.State.SUCCESS
+        ? passed.resultNow()
+        : new Dispatched(
+            count,
+            passed.thenCompose(Dispatched::committed),
+            () -> passed.resultNow().position().get());
   }
 
-  private Dispatched appendChecked(
-      Publisher publisher, Sender sender, List<Copy> copies, int count, boolean isRouted) {
+  /** Rejects the copies that their topics would, and then runs the append in the sender's order. */
+  private <T> CompletableFuture<T> checked(
+      Publisher publisher, Sender sender, Copies copies, Supplier<T> append) {
+    List<Copy> all = copies.remaining();
+    for (Copy copy : all) {
+      try {
+        publisher.check(copy.topic(), copy.record(), copy.bytes());
+      } catch (BrokerException e) {
+        Drop reason =
+            e.error().code() == ErrorCode.RECORD_TOO_LARGE ? Drop.TOO_LARGE : Drop.MISSING_KEY;
+        copies.reject(copy, reason, e);
+      }
+    }
+    return gate.holds(sender, all)
+        ? gate.hold(sender, copies, append)
+        : CompletableFuture.completedFuture(append.get());
+  }
+
+  private Dispatched appendChecked(Publisher publisher, Sender sender, Copies checked, int count) {
+    List<Copy> copies = checked.accepted();
+    boolean isRouted = checked.isRouted();
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
     Queued last = null;
     for (Copy copy : copies) {
@@ -295,34 +284,10 @@ public final class Dispatcher implements AutoCloseable {
               if (failure != null) {
                 throw GatewayException.from(failure);
               }
+              checked.countDrops(drops);
               return isRouted;
             }),
         last == null ? Optional::empty : last::position);
-  }
-
-  private void addInboxCopies(Outgoing record, Set<TapAddress> taps, List<Copy> copies) {
-    Map<Integer, List<String>> byNode = new HashMap<>();
-    taps.forEach(tap -> byNode.computeIfAbsent(tap.node(), _ -> new ArrayList<>()).add(tap.id()));
-    byNode.forEach(
-        (id, tapIds) -> {
-          tapIds.sort(null);
-          Topic inbox = node.broker().view().topic(Inbox.topic(id));
-          for (int from = 0; inbox != null && from < tapIds.size(); from += Inbox.TAPS_MAX) {
-            int to = Math.min(tapIds.size(), from + Inbox.TAPS_MAX);
-            Outgoing addressed =
-                forInbox(record, from).with(Inbox.header(tapIds.subList(from, to)));
-            copies.add(new Copy(inbox, addressed, addressed.bytes()));
-          }
-        });
-  }
-
-  /** The copies for one inbox share a partition, where they must not count as duplicates. */
-  private static Outgoing forInbox(Outgoing record, int firstTap) {
-    byte[] id = record.deduplicationId();
-    return id == null || firstTap == 0
-        ? record
-        : record.withDeduplicationId(
-            ByteBuffer.allocate(id.length + Integer.BYTES).put(id).putInt(firstTap).array());
   }
 
   private Publisher publisher(String listener) {

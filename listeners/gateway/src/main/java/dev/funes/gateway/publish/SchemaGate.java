@@ -3,6 +3,7 @@ package dev.funes.gateway.publish;
 import dev.funes.broker.SchemaCheck;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.route.Drop;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Holds a message back until it is valid for each of its topics that has a schema, so that it
- * neither fails a batch that other clients share nor reaches only some of its queues. The later
- * messages of its sender wait behind it. Thread-safe.
+ * Holds a message back until it has been validated for each of its topics that has a schema, so
+ * that it fails no batch that other clients share. The later messages of its sender wait behind it.
+ * Thread-safe.
  */
 final class SchemaGate {
 
@@ -40,22 +41,26 @@ final class SchemaGate {
     return last.containsKey(sender);
   }
 
-  /** Runs the append in the sender's order, unless one of the copies is invalid. */
-  synchronized <T> CompletableFuture<T> hold(Sender sender, List<Copy> copies, Supplier<T> append) {
-    CompletableFuture<Void> valid =
-        Futures.all(
-            copies.stream()
-                .filter(Copy::hasSchema)
-                .map(copy -> schemas.message(copy.topic(), copy.record().value()))
-                .toList());
+  /** Rejects the invalid copies, and then runs the append, in the sender's order. */
+  synchronized <T> CompletableFuture<T> hold(Sender sender, Copies copies, Supplier<T> append) {
+    List<Copy> checked = copies.remaining().stream().filter(Copy::hasSchema).toList();
+    List<CompletableFuture<Void>> checks =
+        checked.stream().map(copy -> schemas.message(copy.topic(), copy.record().value())).toList();
     // The executor keeps a long chain from overflowing the stack, and the append from this lock.
     CompletableFuture<T> appended =
         Futures.ended(last.getOrDefault(sender, DONE))
-            .thenCompose(_ -> valid)
-            .handleAsync(
-                (_, failure) -> {
-                  if (failure != null) {
-                    throw GatewayException.from(failure);
+            .thenCompose(_ -> Futures.ended(Futures.all(checks)))
+            .thenApplyAsync(
+                _ -> {
+                  for (int i = 0; i < checks.size(); i++) {
+                    if (checks.get(i).isCompletedExceptionally()) {
+                      GatewayException cause = GatewayException.from(checks.get(i).exceptionNow());
+                      if (cause.kind() != GatewayException.Kind.INVALID
+                          && cause.kind() != GatewayException.Kind.LIMIT) {
+                        throw cause;
+                      }
+                      copies.reject(checked.get(i), Drop.SCHEMA_MISMATCH, cause);
+                    }
                   }
                   return append.get();
                 },

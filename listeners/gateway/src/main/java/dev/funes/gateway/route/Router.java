@@ -1,10 +1,13 @@
 package dev.funes.gateway.route;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.policy.FilterWork;
 import dev.funes.gateway.tap.TapAddress;
 import dev.funes.proto.v1.Binding;
@@ -51,8 +54,10 @@ public final class Router {
 
   /** Visits each exchange once, so cycles end. An exchange that does not exist routes nothing. */
   public Targets route(String virtualHost, Message message, List<String> keys) {
-    Targets targets = new Targets();
     String exchange = message.exchange();
+    String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
+    Routes.Source first = routes.source(firstTopic);
+    Targets targets = new Targets(first == null ? "" : InternalNames.router(first.id()));
     if (exchange.isEmpty()) {
       routeByName(virtualHost, keys, targets);
       return targets;
@@ -63,7 +68,7 @@ public final class Router {
             .toList();
     Set<String> visited = new HashSet<>();
     Deque<String> topics = new ArrayDeque<>();
-    topics.add(ResourceNames.exchangeTopic(virtualHost, exchange));
+    topics.add(firstTopic);
     while (!topics.isEmpty()) {
       String topic = topics.remove();
       Routes.Source source = visited.add(topic) ? routes.source(topic) : null;
@@ -73,6 +78,7 @@ public final class Router {
       boolean isFirst = visited.size() == 1;
       if (isFirst) {
         targets.setOrdered(source.exchange().getOrdered());
+        targets.setHasReaders(exchange.equals(TopicSession.EXCHANGE));
       }
       boolean notified = notifySubscribers(source, message, isFirst, targets);
       List<StoredBinding> bindings = new ArrayList<>();
@@ -98,18 +104,32 @@ public final class Router {
     }
     Notification notification = routes.format().read(source.exchange(), message, clock.millis());
     FilterWork work = new FilterWork();
+    boolean isExhausted = false;
     boolean selected = false;
     for (Subscribed each : source.subscribers().values()) {
       Subscriber subscriber = each.subscriber();
-      if (subscriber.hasQueue() && each.selects(notification, work)) {
-        String queue = each.stored().getBinding().getResource();
-        targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
-        selected = true;
-      } else if (subscriber.hasUrl()
-          && isInTopic
-          && !subscriber.getPending()
-          && each.selects(notification, work)) {
+      if (subscriber.hasUrl() && (!isInTopic || subscriber.getPending())) {
+        continue;
+      }
+      // The internal queue of a URL does its own counting.
+      String queue = subscriber.hasUrl() ? "" : each.stored().getBinding().getResource();
+      try {
+        // One expensive policy must not cost the later ones their message.
+        if (!each.selects(
+            notification,
+            isExhausted ? FilterWork.share(GatewayLimits.EXCHANGE_POLICIES_MAX) : work)) {
+          continue;
+        }
+      } catch (GatewayException e) {
+        isExhausted = true;
+        targets.refusals().add(new Targets.Refusal(queue, Drop.FILTER_ERROR, e));
+        continue;
+      }
+      if (subscriber.hasUrl()) {
         targets.addUrl();
+        selected = true;
+      } else {
+        targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
         selected = true;
       }
     }

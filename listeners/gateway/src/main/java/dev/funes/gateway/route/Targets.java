@@ -1,5 +1,6 @@
 package dev.funes.gateway.route;
 
+import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.tap.TapAddress;
 import java.util.ArrayList;
@@ -13,11 +14,48 @@ public final class Targets {
   /** A message in the form that a subscriber's queue receives. */
   public record Notified(String queue, Message message) {}
 
+  /**
+   * A target that gets no copy.
+   *
+   * @param queue counts the drop. For a target that is no stored queue, it is the internal queue of
+   *     the exchange
+   */
+  public record Refusal(String queue, Drop reason, RuntimeException cause) {}
+
+  private final List<Refusal> refusals = new ArrayList<>(0);
   private final Set<String> queues = LinkedHashSet.newLinkedHashSet(1);
   private final Set<TapAddress> taps = new HashSet<>();
   private final List<Notified> notified = new ArrayList<>(0);
   private boolean reachesUrl;
   private boolean isOrdered;
+  private boolean hasReaders;
+  private final String router;
+
+  /**
+   * @param router the internal queue of the message's exchange; empty for the default exchange
+   */
+  public Targets(String router) {
+    this.router = router;
+  }
+
+  public String router() {
+    return router;
+  }
+
+  /** Grows until the copies have been checked. */
+  public List<Refusal> refusals() {
+    return refusals;
+  }
+
+  public int storedCount() {
+    return queues.size() + notified.size();
+  }
+
+  /** Throws LIMIT if there are too many stored queues. */
+  public void requireWithinLimit() {
+    GatewayLimits.require(
+        "the stored queues of a message", storedCount(), GatewayLimits.COPIES_MAX);
+  }
 
   /** The names of the stored queues that receive the message as it is. */
   public Set<String> queues() {
@@ -44,6 +82,15 @@ public final class Targets {
 
   public boolean isEmpty() {
     return queues.isEmpty() && taps.isEmpty() && notified.isEmpty() && !reachesUrl;
+  }
+
+  /** True if sessions read the exchange's topic, so that a message needs no binding. */
+  public boolean hasReaders() {
+    return hasReaders;
+  }
+
+  void setHasReaders(boolean readers) {
+    hasReaders = readers;
   }
 
   void addUrl() {

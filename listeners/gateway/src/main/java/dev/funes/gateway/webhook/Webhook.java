@@ -14,6 +14,7 @@ import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.StoredMessages;
 import dev.funes.gateway.forward.Workers;
 import dev.funes.gateway.policy.FilterWork;
+import dev.funes.gateway.route.Drop;
 import dev.funes.gateway.route.Subscribed;
 import dev.funes.gateway.webhook.WebhookMeters.Outcome;
 import dev.funes.proto.v1.Delivery;
@@ -136,8 +137,10 @@ final class Webhook implements Workers.Task {
       Notification notification = read(current.exchange(), delivery);
       int bytes =
           Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
-      if (!selects(current, notification)) {
+      Drop drop = reasonToSkip(current, notification);
+      if (drop != null) {
         shared.meters().count(Outcome.FILTERED);
+        countDropped(current, drop);
         unsent.add(settlement(delivery, Settlement.Action.ACK).build());
       } else if (shared.bytes().tryAcquire(bytes)) {
         slots.acquireUninterruptibly(); // Never waits: only this thread takes slots.
@@ -169,16 +172,20 @@ final class Webhook implements Workers.Task {
   /**
    * Publishers are rejected earlier, so only a record that was written directly reaches the limit.
    */
-  private static boolean selects(Current current, Notification notification) {
+  private static @Nullable Drop reasonToSkip(Current current, Notification notification) {
     try {
-      return current.subscribed().selects(notification, new FilterWork());
+      return current.subscribed().selects(notification, new FilterWork()) ? null : Drop.FILTERED;
     } catch (GatewayException e) {
       LOG.warn(
           "skipped a message for subscription {}: {}",
           current.subscriber().getId(),
           e.getMessage());
-      return false;
+      return Drop.FILTER_ERROR;
     }
+  }
+
+  private void countDropped(Current current, Drop reason) {
+    node.dispatcher().drops().count(InternalQueues.ofUrl(current.subscriber()), reason);
   }
 
   private Settlement.Builder deliver(Current current, Delivery delivery, Notification notification)
@@ -221,6 +228,7 @@ final class Webhook implements Workers.Task {
       }
     }
     warn(current, "does not accept messages, which are discarded because " + cause);
+    countDropped(current, Drop.UNDELIVERABLE);
     return Outcome.DISCARDED;
   }
 

@@ -7,17 +7,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.client.Admin;
+import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaType;
+import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
+import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.QueueArguments;
+import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.ExchangeType;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +90,81 @@ class NoSilentDropTest {
 
     long topicId = client.broker.view().topic("exchange.attached").topicId();
     assertThat(client.broker.queueLookup().ofTopic(topicId)).hasSize(1);
+  }
+
+  @Test
+  void aRecordReachesTheQueuesThatAcceptIt() {
+    client.fanout("written");
+    bindMixedQueues("written");
+
+    produce("exchange.written");
+
+    assertServedAndCounted("written");
+  }
+
+  @Test
+  void anExchangeCountsWhatMatchesNoBinding() {
+    client.fanout("unbound");
+    client
+        .api
+        .declareExchange(
+            new ExchangeSpec(
+                "inner", ExchangeType.EXCHANGE_TYPE_FANOUT, true, false, true, Optional.empty()))
+        .join();
+
+    client.publish("unbound", "k", BODY);
+    produce("exchange.unbound");
+    produce("exchange.inner");
+
+    await(
+        () -> {
+          assertThat(admin.exchanges().describe("/", "unbound").droppedTotal())
+              .isEqualTo(Map.of("unroutable", 2L));
+          assertThat(admin.exchanges().describe("/", "inner").droppedTotal())
+              .isEqualTo(Map.of("unroutable", 1L));
+          assertThat(
+                  client
+                      .broker
+                      .metrics()
+                      .registry()
+                      .find("funes.exchange.dropped.records")
+                      .tags("topic", "exchange.unbound", "reason", "unroutable")
+                      .meters())
+              .map(meter -> meter.measure().iterator().next().getValue())
+              .containsExactly(2.0);
+        });
+  }
+
+  private void bindMixedQueues(String exchange) {
+    createTopic("small." + exchange, "max.message.bytes", "1024");
+    createTopic("compacted." + exchange, "cleanup.policy", "compact");
+    admin.schemas().register("objects", Schema.of(SchemaType.JSON, "{\"type\":\"object\"}"));
+    admin.createTopic(
+        "typed." + exchange,
+        1,
+        TopicSettings.DEFAULTS,
+        CleanupSettings.DEFAULTS,
+        TopicSchema.of("objects"));
+    for (String kind : List.of("small.", "compacted.", "typed.", "plain.")) {
+      client.queue(kind + exchange, QueueArguments.NONE);
+      client.bind(exchange, kind + exchange, "#");
+    }
+  }
+
+  private void assertServedAndCounted(String exchange) {
+    client.awaitReady("plain." + exchange, 1);
+    client.awaitDropped("small." + exchange, "too-large", 1);
+    client.awaitDropped("compacted." + exchange, "missing-key", 1);
+    client.awaitDropped("typed." + exchange, "schema-mismatch", 1);
+  }
+
+  private void createTopic(String name, String setting, String value) {
+    var request =
+        CreateTopicRequest.newBuilder()
+            .setName(name)
+            .setPartitionCount(1)
+            .putConfigs(setting, value);
+    client.broker.topics().create(client.context, request.build()).join();
   }
 
   private static Header in(long millis) {

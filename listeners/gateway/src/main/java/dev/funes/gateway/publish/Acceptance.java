@@ -1,0 +1,11 @@
+package dev.funes.gateway.publish;
+
+/** What happens to a message when some of its targets reject it. */
+enum Acceptance {
+  /** The message fails and nothing is written, because its publisher can handle the error. */
+  ALL,
+  /**
+   * The other targets get their copies. The message fails only if its exchange's topic rejects it.
+   */
+  EACH
+}
