@@ -3,8 +3,11 @@ package dev.funes.gateway.forward;
 import static dev.funes.gateway.forward.Calls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.QueueLookup;
+import dev.funes.cluster.ClusterView;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
 import dev.funes.gateway.route.DeclaredQueue;
@@ -13,6 +16,7 @@ import dev.funes.gateway.route.Targets;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DiscardReason;
+import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
@@ -28,14 +32,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the dead letters of one partition of a queue to their target, and discards each once
- * all of its copies are committed. A dead letter stays while its target is missing or rejects it.
- * Not thread-safe.
+ * all of its copies are committed. A dead letter stays while its target is missing or no queue
+ * accepts it, and the queue then reports the cause. Not thread-safe.
  */
 final class DeadLetterForwarder implements Workers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetterForwarder.class);
@@ -62,6 +67,10 @@ final class DeadLetterForwarder implements Workers.Task {
 
   private long keptSinceNanos = System.nanoTime();
   private boolean hasWarned;
+  private boolean hasReported;
+
+  /** What decided about the kept dead letters. */
+  private List<Object> keptUnder = List.of();
 
   /**
    * @param pages limits the pages that all forwarders have in memory
@@ -77,12 +86,21 @@ final class DeadLetterForwarder implements Workers.Task {
 
   @Override
   public void run() throws InterruptedException {
-    if (System.nanoTime() - keptSinceNanos > KEPT_RETRY_NANOS) {
+    ClusterView view = node.broker().view();
+    List<Object> settings =
+        List.of(view.version(), view.security(), node.routes().catalog().version());
+    boolean isDue = System.nanoTime() - keptSinceNanos > KEPT_RETRY_NANOS;
+    // Reading many dead letters after each change of the cluster would be too expensive.
+    if (isDue || (keptBelow == 0 && !settings.equals(keptUnder))) {
       kept.clear();
       keptBelow = 0;
+      keptUnder = settings;
+    }
+    if (isDue) {
       keptSinceNanos = System.nanoTime();
       hasWarned = false;
     }
+    hasReported = false;
     QueuePosition from =
         QueuePosition.newBuilder().setPartition(partition).setOffset(keptBelow).build();
     while (from != null && from.getPartition() == partition) {
@@ -157,6 +175,7 @@ final class DeadLetterForwarder implements Workers.Task {
         }
       }
     }
+    var _ = node.dispatcher().drops().flush();
     for (var each : done.entrySet()) {
       if (!node.broker().queueLookup().isDeleted(queueId)) {
         var discard =
@@ -215,6 +234,7 @@ final class DeadLetterForwarder implements Workers.Task {
     targets.notified().removeIf(each -> skip.test(each.queue()));
     return node.dispatcher()
         .forwardDeadLetter(exchange.virtualHost(), message, targets)
+        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets)))
         .thenApply(
             routed ->
                 routed
@@ -229,7 +249,37 @@ final class DeadLetterForwarder implements Workers.Task {
     Message message = dead.message();
     return node.dispatcher()
         .append(target.getTopic(), message.key(), message.value(), dead.recordHeaders())
+        .exceptionallyCompose(
+            failure ->
+                explained(
+                    failure,
+                    () ->
+                        "queue %s rejects them because of the size limit, compaction or schema of its topic"
+                            .formatted(target.getName())))
         .thenApply(_ -> DeadLetterResult.FORWARDED);
+  }
+
+  /**
+   * Replaces the text of a rejection, which can quote the record, and would not name the target.
+   */
+  private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
+    GatewayException cause = GatewayException.from(failure);
+    return CompletableFuture.failedFuture(
+        Calls.isPermanent(cause) ? new GatewayException(cause.kind(), text.get()) : cause);
+  }
+
+  private static String rejection(Targets targets) {
+    if (targets.refusals().isEmpty()) {
+      return targets.storedCount() > GatewayLimits.COPIES_MAX
+          ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
+          : "a target of the exchange rejects them";
+    }
+    Targets.Refusal first = targets.refusals().getFirst();
+    boolean isNamed = !first.queue().isEmpty() && !InternalNames.isRouter(first.queue());
+    return "%s rejects them (%s)"
+        .formatted(
+            isNamed ? "queue " + first.queue() : "the exchange or one of its targets",
+            first.reason().label());
   }
 
   /** A copy for a queue reaches every queue that reads the same topic. */
@@ -243,6 +293,11 @@ final class DeadLetterForwarder implements Workers.Task {
   }
 
   private void warn(DeclaredQueue source, String cause) {
+    if (!hasReported) {
+      hasReported = true;
+      var report = ForwardingReport.newBuilder().setPartition(partition).setProblem(cause);
+      var _ = node.broker().queues().report(source.queue(), report.build());
+    }
     if (!hasWarned) {
       hasWarned = true;
       LOG.warn(

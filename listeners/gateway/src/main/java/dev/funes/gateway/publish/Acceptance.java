@@ -7,5 +7,7 @@ enum Acceptance {
   /**
    * The other targets get their copies. The message fails only if its exchange's topic rejects it.
    */
-  EACH
+  EACH,
+  /** The other targets get their copies. If there are none, the message fails and can wait. */
+  ANY
 }

@@ -85,16 +85,26 @@ public final class ClientPublisher {
   }
 
   public CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
-    return publish(message, moreKeys, Dispatcher.Dispatched::committed);
+    return publish(message, moreKeys, Acceptance.ALL, Dispatcher.Dispatched::committed);
+  }
+
+  /**
+   * Publishes the message of a session, which may have no way to receive an error. A queue that is
+   * bound to the exchange and rejects it counts it as dropped.
+   */
+  public CompletableFuture<Boolean> publishToEach(Message message) {
+    Acceptance acceptance = message.exchange().isEmpty() ? Acceptance.ALL : Acceptance.EACH;
+    return publish(message, List.of(), acceptance, Dispatcher.Dispatched::committed);
   }
 
   public CompletableFuture<Published> publishAndLocate(Message message, List<String> moreKeys) {
-    return publish(message, moreKeys, Dispatcher.Dispatched::located);
+    return publish(message, moreKeys, Acceptance.ALL, Dispatcher.Dispatched::located);
   }
 
   private synchronized <T> CompletableFuture<T> publish(
       Message message,
       List<String> moreKeys,
+      Acceptance acceptance,
       Function<Dispatcher.Dispatched, CompletableFuture<T>> result) {
     List<String> keys = keys(message, moreKeys);
     Outgoing record = dispatcher.record(message);
@@ -111,7 +121,7 @@ public final class ClientPublisher {
             ? queued.thenCompose(_ -> reply(requester, message, record))
             : queued
                 .thenCompose(_ -> route(message, keys))
-                .thenApply(targets -> dispatch(message, record, targets));
+                .thenApply(targets -> dispatch(message, record, targets, acceptance));
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
         .thenCompose(result)
@@ -193,14 +203,15 @@ public final class ClientPublisher {
     return allowed;
   }
 
-  private Dispatcher.Dispatched dispatch(Message message, Outgoing record, Targets targets) {
+  private Dispatcher.Dispatched dispatch(
+      Message message, Outgoing record, Targets targets, Acceptance acceptance) {
     if (!targets.taps().isEmpty()) {
       requireNoDelay(message);
     }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
     targets.requireWithinLimit();
     return charge(
-        record, dispatcher.dispatch(listener(), sender, record, topic, targets, Acceptance.ALL));
+        record, dispatcher.dispatch(listener(), sender, record, topic, targets, acceptance));
   }
 
   private CompletableFuture<Dispatcher.Dispatched> reply(

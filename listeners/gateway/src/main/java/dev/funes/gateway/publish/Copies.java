@@ -102,11 +102,17 @@ final class Copies {
 
   /** Returns the copies to write. Throws if the rejections fail the whole message. */
   List<Copy> accepted() {
-    if (exchangeRejection != null) {
+    if (exchangeRejection != null && acceptance == Acceptance.EACH) {
       throw exchangeRejection;
     }
     for (Targets.Refusal refusal : targets.refusals()) {
-      if (acceptance == Acceptance.ALL) {
+      boolean fails =
+          switch (acceptance) {
+            case ALL -> true;
+            case EACH -> false;
+            case ANY -> !isRouted();
+          };
+      if (fails) {
         throw refusal.cause();
       }
     }

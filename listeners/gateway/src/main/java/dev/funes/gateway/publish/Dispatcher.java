@@ -134,7 +134,8 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   /**
-   * Publishes a dead letter, without its deduplication id. Calls keep their order.
+   * Publishes a dead letter, without its deduplication id. It fails if every target rejects it.
+   * Calls keep their order.
    *
    * @return false if it reached no queue
    */
@@ -146,7 +147,7 @@ public final class Dispatcher implements AutoCloseable {
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
           String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
           Outgoing record = record(message).withDeduplicationId(null);
-          return dispatch(LISTENER, forwarders, record, kept, targets, Acceptance.ALL).committed();
+          return dispatch(LISTENER, forwarders, record, kept, targets, Acceptance.ANY).committed();
         });
   }
 

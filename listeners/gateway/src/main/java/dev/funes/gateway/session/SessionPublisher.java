@@ -197,7 +197,7 @@ final class SessionPublisher {
                     message.exchange().equals(TopicSession.EXCHANGE)
                         ? retained.admit(message)
                         : DONE)
-            .thenApply(_ -> new Started(publisher.publish(message, List.of())));
+            .thenApply(_ -> new Started(publisher.publishToEach(message)));
     var _ =
         started.whenCompleteAsync(
             (_, _) -> {

@@ -18,7 +18,6 @@ import dev.funes.record.MessageHeaders;
 import dev.funes.security.Operation;
 import io.micrometer.core.instrument.Counter;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,7 +114,7 @@ final class Wills {
                 MessageHeaders.EXPIRES_AT,
                 Long.toString(clock.millis() + will.getTimeToLiveMillis()))
             : message;
-    return Futures.call(() -> publisher.publish(timed, List.of()))
+    return Futures.call(() -> publisher.publishToEach(timed))
         .handle(
             (_, failure) -> {
               GatewayException cause = failure == null ? null : GatewayException.from(failure);

@@ -1,5 +1,6 @@
 package dev.funes.gateway.forward;
 
+import static dev.funes.gateway.forward.ForwardingTest.deadLetters;
 import static dev.funes.gateway.forward.TestClient.await;
 import static dev.funes.gateway.forward.TestClient.header;
 import static dev.funes.gateway.forward.TestClient.text;
@@ -17,15 +18,20 @@ import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.session.TestSession;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +139,60 @@ class NoSilentDropTest {
               .map(meter -> meter.measure().iterator().next().getValue())
               .containsExactly(2.0);
         });
+  }
+
+  @Test
+  void aDeadLetterReachesTheQueuesThatAcceptIt() {
+    client.fanout("dead");
+    bindMixedQueues("dead");
+
+    expireInto("dead");
+
+    assertServedAndCounted("dead");
+    await(() -> assertThat(client.figures("dead.source").getDead()).isZero());
+  }
+
+  @Test
+  void aDeadLetterThatTheExchangesTopicRejectsStillReachesItsQueues() {
+    createTopic("exchange.narrow", "max.message.bytes", "1024");
+    client.fanout("narrow", "narrow.q");
+
+    expireInto("narrow");
+
+    client.awaitReady("narrow.q", 1);
+    await(
+        () ->
+            assertThat(admin.exchanges().describe("/", "narrow").droppedTotal())
+                .isEqualTo(Map.of("too-large", 1L)));
+  }
+
+  @Test
+  void aDeadLetterThatNoQueueAcceptsStaysUntilOneDoes() {
+    createTopic("stuck.small", "max.message.bytes", "1024");
+    client.fanout("stuck", "stuck.small");
+
+    expireInto("stuck");
+
+    client.awaitAdvice("stuck.source", "queue stuck.small rejects them (too-large)");
+    admin.alterTopicConfigs("stuck.small", Map.of("max.message.bytes", "100000"), Set.of());
+    client.awaitReady("stuck.small", 1);
+    assertThat(client.figures("stuck.small").getDroppedTotalMap()).isEmpty();
+  }
+
+  @Test
+  void aSessionsMessageReachesSubscribersAndTheQueuesThatAcceptIt() {
+    bindMixedQueues(TopicSession.EXCHANGE);
+    try (var session = new TestSession(CLUSTER, 1, Principal.ANONYMOUS, SessionSpec.unnamed(10))) {
+      session.subscribe("#", 1).publish("k", BODY);
+
+      assertThat(session.until(BODY)).hasSize(1);
+    }
+    assertServedAndCounted(TopicSession.EXCHANGE);
+  }
+
+  private void expireInto(String exchange) {
+    client.queue(exchange + ".source", deadLetters(OptionalLong.of(1), exchange, null));
+    client.publish("", exchange + ".source", BODY);
   }
 
   private void bindMixedQueues(String exchange) {
