@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.Author;
 import dev.funes.security.Decision;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -37,4 +38,13 @@ public interface Authorizer {
 
   /** Returns the decision for a principal that connects from a host, by the rules on this node. */
   Decision explain(String principal, String host, Operation operation, Resource resource);
+
+  /**
+   * Returns the author to store with a declaration that forwards messages. It is empty if no rule
+   * applies to the request, or below the feature level for authors.
+   */
+  Author author(RequestContext context);
+
+  /** Checks the rules on this node, without audit. An empty author may do everything. */
+  boolean allowsAuthor(Author author, Operation operation, Resource resource);
 }

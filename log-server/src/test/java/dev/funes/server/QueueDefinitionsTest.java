@@ -21,6 +21,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -50,6 +51,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Queue definitions and the catalog on three nodes. */
 class QueueDefinitionsTest {
+  private static final Author NOBODY = Author.getDefaultInstance();
+
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(3);
@@ -96,7 +99,8 @@ class QueueDefinitionsTest {
                 queue.getTopicId(),
                 3,
                 new LogSettings(16 << 20, 3_600_000, 86_400_000, -1)));
-    assertThat(error(() -> queues(3).create(request("jobs").build(), true, _ -> true)).code())
+    assertThat(
+            error(() -> queues(3).create(request("jobs").build(), true, _ -> true, NOBODY)).code())
         .isEqualTo(ErrorCode.QUEUE_EXISTS);
 
     List<String> changes = new CopyOnWriteArrayList<>();
@@ -114,7 +118,9 @@ class QueueDefinitionsTest {
             () ->
                 queues(2)
                     .alter(
-                        alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500)), _ -> true));
+                        alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500)),
+                        _ -> true,
+                        NOBODY));
     assertThat(altered.getQueueId()).isEqualTo(queue.getQueueId());
     assertThat(
             error(
@@ -122,7 +128,8 @@ class QueueDefinitionsTest {
                         queues(2)
                             .alter(
                                 alter("jobs", QueueSettings.newBuilder().setOrderedByKey(true)),
-                                _ -> true))
+                                _ -> true,
+                                NOBODY))
                 .field())
         .isEqualTo("ordered_by_key");
 
@@ -145,9 +152,11 @@ class QueueDefinitionsTest {
     for (int id = 1; id <= 3; id++) {
       creations.add(
           queues(id)
-              .create(request("race").putAttributes("node", "" + id).build(), true, _ -> true));
+              .create(
+                  request("race").putAttributes("node", "" + id).build(), true, _ -> true, NOBODY));
       creations.add(
-          queues(id).create(request("race-" + id).setTopic("race").build(), true, _ -> true));
+          queues(id)
+              .create(request("race-" + id).setTopic("race").build(), true, _ -> true, NOBODY));
     }
     CompletableFuture.allOf(creations.toArray(CompletableFuture<?>[]::new))
         .exceptionally(_ -> null)
@@ -187,7 +196,8 @@ class QueueDefinitionsTest {
                             .create(
                                 request("wide").setTopic("orders").setPartitionCount(5).build(),
                                 true,
-                                _ -> true))
+                                _ -> true,
+                                NOBODY))
                 .message())
         .contains("partition count of 2, not 5");
     assertThat(delete(3, "orders")).as("another queue reads the topic").isFalse();
@@ -205,11 +215,17 @@ class QueueDefinitionsTest {
   void aRejectedCreationLeavesNoTopic() {
     create(1, request("shared"));
     assertThat(
-            error(() -> queues(2).create(withTarget("self", "self").build(), true, _ -> true))
+            error(
+                    () ->
+                        queues(2)
+                            .create(withTarget("self", "self").build(), true, _ -> true, NOBODY))
                 .message())
         .contains("cannot be its own dead-letter target");
     assertThat(
-            error(() -> queues(2).create(withTarget("self", "missing").build(), true, _ -> true))
+            error(
+                    () ->
+                        queues(2)
+                            .create(withTarget("self", "missing").build(), true, _ -> true, NOBODY))
                 .message())
         .contains("queue missing, does not exist");
     assertThat(
@@ -219,13 +235,15 @@ class QueueDefinitionsTest {
                             .create(
                                 withTarget("self", "shared").setTopic("shared").build(),
                                 true,
-                                _ -> true))
+                                _ -> true,
+                                NOBODY))
                 .message())
         .contains("would receive its own dead letters");
     CreateQueueRequest unwritable = withTarget("self", "shared").build();
-    assertThat(error(() -> queues(2).create(unwritable, true, _ -> false)).field())
+    assertThat(error(() -> queues(2).create(unwritable, true, _ -> false, NOBODY)).field())
         .isEqualTo("dead_letters.target");
-    assertThat(error(() -> queues(2).create(request("self").build(), false, _ -> true)).code())
+    assertThat(
+            error(() -> queues(2).create(request("self").build(), false, _ -> true, NOBODY)).code())
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC);
     assertThat(
             error(
@@ -234,7 +252,8 @@ class QueueDefinitionsTest {
                             .create(
                                 request("self").setPartitionCount(Integer.MAX_VALUE).build(),
                                 true,
-                                _ -> true))
+                                _ -> true,
+                                NOBODY))
                 .code())
         .isEqualTo(ErrorCode.LIMIT_EXCEEDED);
     CatalogChange large = CatalogChange.NONE.put(CatalogKind.TAP.key("t"), 0, new byte[1 << 20]);
@@ -290,7 +309,7 @@ class QueueDefinitionsTest {
   }
 
   private static Queue create(int node, CreateQueueRequest.Builder request) {
-    return done(() -> queues(node).create(request.build(), true, _ -> true));
+    return done(() -> queues(node).create(request.build(), true, _ -> true, NOBODY));
   }
 
   private static boolean delete(int node, String name) {

@@ -46,4 +46,10 @@ public record Secured(Admin admin, UrlConnectionHttpClient.Builder http) {
       String user, AccessRule.Operation operation, AccessRule.ResourceType type, String name) {
     admin.security().addRules(List.of(AccessRule.allow(user, operation, type, name)));
   }
+
+  public void deny(String user, AccessRule.Operation operation, String topic) {
+    admin
+        .security()
+        .addRules(List.of(AccessRule.deny(user, operation, AccessRule.ResourceType.TOPIC, topic)));
+  }
 }

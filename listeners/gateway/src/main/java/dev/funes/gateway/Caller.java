@@ -7,6 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.gateway.GatewayException.Kind;
+import dev.funes.proto.v1.Author;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,11 @@ public record Caller(Broker broker, RequestContext context, String virtualHost) 
 
   public String exchangeTopic(String name) {
     return ResourceNames.exchangeTopic(virtualHost, name);
+  }
+
+  /** The author of the declarations that the client makes. */
+  public Author author() {
+    return broker.authorizer().author(context);
   }
 
   public boolean allows(Operation operation, Resource resource) {

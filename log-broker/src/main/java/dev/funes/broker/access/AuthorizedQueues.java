@@ -14,6 +14,7 @@ import dev.funes.broker.queue.QueueAccess;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateQueueResponse;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -285,6 +286,11 @@ final class AuthorizedQueues implements QueueApi {
     @Override
     public boolean mayWrite(String topic) {
       return guard.allows(context, Need.onTopic(Operation.WRITE, topic));
+    }
+
+    @Override
+    public Author author() {
+      return guard.authorizer().author(context);
     }
 
     @Override

@@ -11,6 +11,8 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.Author;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Decision;
 import dev.funes.security.Operation;
@@ -30,6 +32,7 @@ final class RuleAuthorizer implements Authorizer {
 
   private final Routing routing;
   private final Set<String> superUsers;
+  private final boolean enabled;
   private final AuditLog audit;
   private final Authenticator authenticator;
   private volatile Indexed indexed = new Indexed(SecurityView.EMPTY);
@@ -51,6 +54,7 @@ final class RuleAuthorizer implements Authorizer {
       AuditLog audit) {
     this.routing = routing;
     this.superUsers = security == null ? Set.of() : security.superUsers();
+    this.enabled = security != null;
     this.audit = audit;
     this.authenticator = authenticator;
   }
@@ -141,6 +145,24 @@ final class RuleAuthorizer implements Authorizer {
     }
     AccessRules rules = InternalNames.contains(resource) ? NO_RULES : rules();
     return rules.decide(principal, host, operation, resource);
+  }
+
+  @Override
+  public Author author(RequestContext context) {
+    return context.principal().isUnrestricted()
+            || view().featureLevel() < FeatureLevel.FORWARDING_AUTHORS
+        ? Author.getDefaultInstance()
+        : Author.newBuilder()
+            .setPrincipal(context.principal().name())
+            .setHost(context.connection().host())
+            .build();
+  }
+
+  @Override
+  public boolean allowsAuthor(Author author, Operation operation, Resource resource) {
+    return !enabled
+        || author.getPrincipal().isEmpty()
+        || explain(author.getPrincipal(), author.getHost(), operation, resource).allowed();
   }
 
   /** True if the request needs no check on this node. */

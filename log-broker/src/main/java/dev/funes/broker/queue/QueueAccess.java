@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,5 +35,10 @@ public interface QueueAccess {
   /** Calls {@code end} if a session loses its permission. Running the result stops that. */
   default Runnable watch(Queue queue, Consumer<BrokerError> end) {
     return () -> {};
+  }
+
+  /** Whose rules apply to the dead-letter target that the request sets. */
+  default Author author() {
+    return Author.getDefaultInstance();
   }
 }

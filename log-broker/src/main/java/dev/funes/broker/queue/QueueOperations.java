@@ -58,7 +58,7 @@ final class QueueOperations implements QueueApi {
     QueueRequests.check(request);
     String topic = request.getTopic().isEmpty() ? request.getName() : request.getTopic();
     return node.definitions
-        .create(request, rules.mayCreate(topic), rules::mayWrite)
+        .create(request, rules.mayCreate(topic), rules::mayWrite, rules.author())
         .thenApply(queue -> CreateQueueResponse.newBuilder().setQueue(queue).build());
   }
 
@@ -66,7 +66,7 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<AlterQueueResponse> alter(
       RequestContext context, AlterQueueRequest request) {
     return find(request.getName(), request.getQueueId())
-        .thenCompose(_ -> node.definitions.alter(request, rules::mayWrite))
+        .thenCompose(_ -> node.definitions.alter(request, rules::mayWrite, rules.author()))
         .thenApply(queue -> AlterQueueResponse.newBuilder().setQueue(queue).build());
   }
 

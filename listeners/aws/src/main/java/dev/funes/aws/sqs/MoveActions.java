@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Starts, cancels and lists the tasks that move messages out of a dead-letter queue. A task runs
- * with the node's authority, so its start needs READ on the source and WRITE on each destination.
+ * Starts, cancels and lists the tasks that move messages out of a dead-letter queue. The user who
+ * starts a task needs READ on the source and WRITE on each destination while it runs.
  */
 final class MoveActions {
   private static final int RATE_MAX = 500;
@@ -42,6 +42,7 @@ final class MoveActions {
     Task.Builder task =
         Task.newBuilder()
             .setId(AwsText.newId())
+            .setAuthor(caller.author())
             .setStartedMillis(clock.millis())
             .setMessagesPerSecond(call.params().integer(RATE, 1, RATE_MAX).orElse(0));
     return readable(caller, queueIn(call, "SourceArn"))
@@ -57,7 +58,10 @@ final class MoveActions {
                                 "destination=" + task.getDestination(),
                                 tasks.start(
                                     source.definition(),
-                                    task.setToMove(figures.getReady() + figures.getLeased())
+                                    task.setToMove(
+                                            figures.getReady()
+                                                + figures.getLeased()
+                                                + figures.getBehindTransaction())
                                         .build())))
                     .thenApply(_ -> new Result().put("TaskHandle", handle(source, task.getId()))));
   }

@@ -4,6 +4,7 @@ import static dev.funes.aws.sns.Clients.fails;
 import static dev.funes.aws.sns.Clients.json;
 import static dev.funes.aws.sns.Clients.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.aws.Secured;
 import dev.funes.aws.api.Arns;
@@ -227,6 +228,41 @@ class SnsHttpTest {
                         .protocol("http")
                         .endpoint(endpoint.url("/hooks/carl"))
                         .attributes(redrive)));
+  }
+
+  @Test
+  void subscriptionsAndTheirDeadLettersStopWithTheirAuthorsPermissions() {
+    String topic = aws.topic("revoked");
+    String path = "/hooks/revoked";
+    aws.subscribe(topic, "revoked-queue", Map.of());
+    confirm(
+        topic,
+        path,
+        Map.of(
+            "RedrivePolicy",
+            quoted("{'deadLetterTargetArn':'" + Arns.of("sqs", "revoked-queue") + "'}")));
+    endpoint.respond(path, 400);
+
+    secured.deny("owner", Operation.WRITE, "revoked-queue");
+    aws.publish(topic, "refused");
+    awaitDropped("revoked", Map.of("undeliverable", 1L));
+    secured.deny("owner", Operation.READ, "exchange.revoked");
+    aws.publish(topic, "secret");
+
+    awaitDropped("revoked", Map.of("undeliverable", 1L, "denied", 1L));
+    assertThat(endpoint.requests(path)).noneMatch(each -> each.body().contains("secret"));
+    var replica = cluster.node(1).replica();
+    var log = replica.log(replica.view().topic("revoked-queue").partition(0));
+    assertThat(log == null ? 0 : log.endOffset()).isZero();
+  }
+
+  private static void awaitDropped(String exchange, Map<String, Long> expected) {
+    await()
+        .atMost(Clients.PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(secured.admin().exchanges().describe("/", exchange).droppedTotal())
+                    .isEqualTo(expected));
   }
 
   private static void confirm(String topic, String path, Map<String, String> attributes) {

@@ -162,6 +162,36 @@ class SqsAccessTest {
     polling.join();
   }
 
+  @Test
+  void aMoveTaskFailsWhenItsUserLosesAPermission() {
+    Sqs mona = open(owner("mona"));
+    String dead = olga.named("moved-dead");
+    olga.named("moved", "RedrivePolicy", redriveTo(dead, 5));
+    for (int i = 0; i < 30; i++) {
+      olga.send(dead, "m");
+    }
+    mona.client()
+        .startMessageMoveTask(
+            r ->
+                r.sourceArn(arn(dead))
+                    .destinationArn(arn("moved"))
+                    .maxNumberOfMessagesPerSecond(1));
+
+    secured.deny("mona", Operation.WRITE, "moved");
+
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        olga.client()
+                            .listMessageMoveTasks(r -> r.sourceArn(arn(dead)))
+                            .results()
+                            .getFirst()
+                            .failureReason())
+                    .contains("mona has no WRITE permission"));
+    assertThat(olga.poll(dead, 1)).isNotEmpty();
+  }
+
   /** A new connection waits for the user's debt, but another one in the SDK's pool would not. */
   private static Sqs olgaOnNewConnection() {
     return open(olgaKey);

@@ -13,6 +13,7 @@ import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.Authors;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
 import dev.funes.proto.v1.Binding;
@@ -114,13 +115,24 @@ public final class ClientBindings {
   private CompletableFuture<Void> add(StoredBinding binding, long destinationId) {
     Catalog catalog = routes.catalog();
     CatalogKey key = ExchangeEntries.key(binding);
-    if (catalog.get(key) != null) {
+    CatalogEntry existing = catalog.get(key);
+    // Repeating a binding whose author has lost a permission replaces the author.
+    if (existing != null
+        && new Authors(caller.broker(), caller.context()::connection)
+            .allows(ExchangeEntries.binding(existing))) {
       return completedFuture(null);
     }
     CatalogEntry from = catalog.get(CatalogKind.EXCHANGE, binding.getSourceTopic());
     CatalogEntry to = catalog.get(ExchangeEntries.destination(binding.getBinding()));
     if (from == null || to == null || (destinationId != 0 && to.id() != destinationId)) {
       return definitions.conflict();
+    }
+    if (existing != null) {
+      return audited(
+          "Bind",
+          binding,
+          definitions.change(
+              CatalogChange.NONE.put(key, existing.version(), binding.toByteArray())));
     }
     definitions.requireRoomForBinding(from.name());
     List<CatalogKey> ends = Stream.of(from.key(), to.key()).distinct().toList();
@@ -154,6 +166,7 @@ public final class ClientBindings {
 
   private StoredBinding stored(BindingSpec spec, Destination destination) {
     return StoredBinding.newBuilder()
+        .setAuthor(caller.author())
         .setSourceTopic(caller.exchangeTopic(spec.exchange()))
         .setBinding(
             Binding.newBuilder()

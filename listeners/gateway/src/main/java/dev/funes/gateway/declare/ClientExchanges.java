@@ -163,7 +163,7 @@ public final class ClientExchanges {
         .ifPresent(
             name -> {
               GatewayLimits.requireName("the name of the alternate exchange", name);
-              exchange.setAlternateExchange(name);
+              exchange.setAlternateExchange(name).setAlternateAuthor(caller.author());
             });
     return exchange.build();
   }

@@ -216,7 +216,7 @@ public final class ClientNotifications implements Notifications {
             "Subscribe",
             exchange.getName(),
             "URL",
-            Futures.call(() -> subscribers.addUrl(exchange, subscriber)))
+            Futures.call(() -> subscribers.addUrl(exchange, subscriber, caller.author())))
         : writable(subscriber.getQueue())
             .thenCompose(
                 queue ->
@@ -224,7 +224,7 @@ public final class ClientNotifications implements Notifications {
                         "Subscribe",
                         exchange.getName(),
                         queue.getName(),
-                        subscribers.addQueue(exchange, subscriber, queue)));
+                        subscribers.addQueue(exchange, subscriber, queue, caller.author())));
   }
 
   private CompletableFuture<Exchange> use(Operation operation, String name, boolean latest) {
@@ -260,7 +260,11 @@ public final class ClientNotifications implements Notifications {
         ? completedFuture(subscriber)
         : writable(subscriber.getDeadLetterQueue())
             .thenApply(
-                queue -> subscriber.toBuilder().setDeadLetterQueueId(queue.getQueueId()).build());
+                queue ->
+                    subscriber.toBuilder()
+                        .setDeadLetterQueueId(queue.getQueueId())
+                        .setDeadLetterAuthor(caller.author())
+                        .build());
   }
 
   private CompletableFuture<Queue> writable(String name) {

@@ -15,8 +15,10 @@ import dev.funes.gateway.AllowedUrls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.route.Authors;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Subscribed;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.Exchange;
@@ -81,7 +83,8 @@ public final class Subscribers {
         : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
   }
 
-  CompletableFuture<Subscriber> addQueue(Exchange exchange, Subscriber wanted, Queue queue) {
+  CompletableFuture<Subscriber> addQueue(
+      Exchange exchange, Subscriber wanted, Queue queue, Author author) {
     var binding =
         Binding.newBuilder()
             .setDestinationType(DestinationType.QUEUE)
@@ -90,10 +93,10 @@ public final class Subscribers {
     CatalogEntry to = routes.catalog().get(queue.getQueueId());
     return to == null
         ? definitions.conflict()
-        : add(stored(exchange, binding, wanted.toBuilder()), List.of(to));
+        : add(stored(exchange, binding, wanted.toBuilder(), author), List.of(to));
   }
 
-  CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted) {
+  CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted, Author author) {
     var _ = allowed.require(wanted.getUrl());
 
     byte[] token = new byte[TOKEN_BYTES];
@@ -108,7 +111,7 @@ public final class Subscribers {
             .setPending(true)
             .setToken(HexFormat.of().formatHex(token))
             .setRequestedMillis(clock.millis());
-    return add(stored(exchange, binding, pending), List.of());
+    return add(stored(exchange, binding, pending, author), List.of());
   }
 
   CompletableFuture<Void> replace(Subscribed current, Subscriber changed) {
@@ -170,7 +173,14 @@ public final class Subscribers {
     CatalogKey key = ExchangeEntries.key(binding);
     CatalogEntry existing = routes.catalog().get(key);
     if (existing != null) {
-      Subscriber current = ExchangeEntries.binding(existing).getSubscriber();
+      StoredBinding stored = ExchangeEntries.binding(existing);
+      Subscriber current = stored.getSubscriber();
+      if (!new Authors(broker, node::connection).allows(stored)) { // The caller takes it over.
+        byte[] value = stored.toBuilder().setAuthor(binding.getAuthor()).build().toByteArray();
+        return definitions
+            .change(CatalogChange.NONE.put(key, existing.version(), value))
+            .thenApply(_ -> current);
+      }
       return current.getPending()
           ? definitions
               .change(put(existing, current.toBuilder().setRequestedMillis(clock.millis()).build()))
@@ -231,8 +241,9 @@ public final class Subscribers {
   }
 
   private static StoredBinding stored(
-      Exchange exchange, Binding.Builder binding, Subscriber.Builder subscriber) {
+      Exchange exchange, Binding.Builder binding, Subscriber.Builder subscriber, Author author) {
     return StoredBinding.newBuilder()
+        .setAuthor(author)
         .setSourceTopic(exchange.getTopic())
         .setBinding(binding)
         .setSubscriber(subscriber.setId(UUID.randomUUID().toString()))

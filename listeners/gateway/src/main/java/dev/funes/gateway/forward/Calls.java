@@ -31,7 +31,8 @@ public final class Calls {
 
   /** True if publishing the same message again would fail again, as with one that is too large. */
   public static boolean isPermanent(GatewayException failure) {
-    return failure.kind() == GatewayException.Kind.LIMIT
+    return failure.kind() == GatewayException.Kind.ACCESS_DENIED
+        || failure.kind() == GatewayException.Kind.LIMIT
         || failure.kind() == GatewayException.Kind.INVALID;
   }
 }

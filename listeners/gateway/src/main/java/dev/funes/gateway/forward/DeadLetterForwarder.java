@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.ClusterView;
+import dev.funes.gateway.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -13,6 +14,7 @@ import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
 import dev.funes.gateway.route.DeclaredQueue;
 import dev.funes.gateway.route.DeclaredQueue.ExchangeName;
 import dev.funes.gateway.route.Targets;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DiscardReason;
@@ -21,6 +23,8 @@ import dev.funes.proto.v1.ListDeadLettersRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedriveRequest;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -154,7 +158,14 @@ final class DeadLetterForwarder implements Workers.Task {
             .map(
                 letter ->
                     letter.hasRecord()
-                        ? target.publish(DeadMessage.of(source, letter))
+                        ? Futures.call(
+                            () -> {
+                              node.dispatcher()
+                                  .authors()
+                                  .requireRead(
+                                      source.queue().getDeadLetterAuthor(), source.queue());
+                              return target.publish(DeadMessage.of(source, letter));
+                            })
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
     Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
@@ -205,12 +216,13 @@ final class DeadLetterForwarder implements Workers.Task {
   /** Returns null if the policy names no target, or one that does not exist. */
   private @Nullable Target target(DeclaredQueue source) throws InterruptedException {
     DeadLetterPolicy policy = source.queue().getSettings().getDeadLetters();
+    Author author = source.queue().getDeadLetterAuthor();
     Optional<ExchangeName> exchange = source.deadLetterExchange();
     if (exchange.isPresent()) {
       ExchangeName name = exchange.get();
       if (name.name().isEmpty()
           || await(node.definitions().use(name.virtualHost(), name.name())).isPresent()) {
-        return dead -> publish(name, dead.to(name.name(), policy), dead.cycles());
+        return dead -> publish(author, name, dead.to(name.name(), policy), dead.cycles());
       }
       warn(
           source,
@@ -218,7 +230,7 @@ final class DeadLetterForwarder implements Workers.Task {
     } else if (policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE) {
       Queue queue = node.broker().queueLookup().byName(policy.getTarget());
       if (queue != null) {
-        return dead -> append(queue, dead);
+        return dead -> append(author, queue, dead);
       }
       warn(source, "its target, queue " + policy.getTarget() + ", does not exist");
     }
@@ -226,15 +238,15 @@ final class DeadLetterForwarder implements Workers.Task {
   }
 
   private CompletableFuture<DeadLetterResult> publish(
-      ExchangeName exchange, Message message, Set<String> cycles) {
+      Author author, ExchangeName exchange, Message message, Set<String> cycles) {
     Set<String> skipped = new HashSet<>();
     Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
-    Targets targets = node.dispatcher().route(exchange.virtualHost(), message);
-    targets.queues().removeIf(skip);
+    Targets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+    targets.queues().keySet().removeIf(skip);
     targets.notified().removeIf(each -> skip.test(each.queue()));
     return node.dispatcher()
         .forwardDeadLetter(exchange.virtualHost(), message, targets)
-        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets)))
+        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)))
         .thenApply(
             routed ->
                 routed
@@ -242,13 +254,14 @@ final class DeadLetterForwarder implements Workers.Task {
                     : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
   }
 
-  private CompletableFuture<DeadLetterResult> append(Queue target, DeadMessage dead) {
+  private CompletableFuture<DeadLetterResult> append(
+      Author author, Queue target, DeadMessage dead) {
     if (returnsTo(dead.cycles(), target.getName())) {
       return completedFuture(DeadLetterResult.CYCLE);
     }
     Message message = dead.message();
     return node.dispatcher()
-        .append(target.getTopic(), message.key(), message.value(), dead.recordHeaders())
+        .append(author, target.getTopic(), message.key(), message.value(), dead.recordHeaders())
         .exceptionallyCompose(
             failure ->
                 explained(
@@ -265,17 +278,24 @@ final class DeadLetterForwarder implements Workers.Task {
   private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
     GatewayException cause = GatewayException.from(failure);
     return CompletableFuture.failedFuture(
-        Calls.isPermanent(cause) ? new GatewayException(cause.kind(), text.get()) : cause);
+        Calls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
+            ? new GatewayException(cause.kind(), text.get())
+            : cause);
   }
 
-  private static String rejection(Targets targets) {
+  private String rejection(Targets targets, Author author) {
     if (targets.refusals().isEmpty()) {
       return targets.storedCount() > GatewayLimits.COPIES_MAX
           ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
           : "a target of the exchange rejects them";
     }
     Targets.Refusal first = targets.refusals().getFirst();
-    boolean isNamed = !first.queue().isEmpty() && !InternalNames.isRouter(first.queue());
+    boolean isNamed =
+        !first.queue().isEmpty()
+            && !InternalNames.isRouter(first.queue())
+            && node.broker()
+                .authorizer()
+                .allowsAuthor(author, Operation.DESCRIBE, Resource.group(first.queue()));
     return "%s rejects them (%s)"
         .formatted(
             isNamed ? "queue " + first.queue() : "the exchange or one of its targets",

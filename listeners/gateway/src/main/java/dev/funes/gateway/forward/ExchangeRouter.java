@@ -16,6 +16,7 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
 import dev.funes.gateway.route.Targets;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
@@ -172,7 +173,7 @@ final class ExchangeRouter implements Workers.Task {
   private Targets targets(Message message) {
     return exchange.getInternal()
         ? new Targets(queue)
-        : node.dispatcher().route(exchange.getVirtualHost(), message);
+        : node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
   }
 
   private CompletableFuture<Settlement.Builder> publish(

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * What the background work uses of its node's gateway.
  *
- * @param own has the node's authority. Access rules were checked when the work was declared
+ * @param own has the node's authority. The work checks the rules of its author itself
  * @param isConnected true for the connections that this node has now
  */
 public record ForwardContext(

@@ -80,6 +80,8 @@ final class Mover implements Workers.Task {
         task.getMessagesPerSecond() == 0 ? left : Math.min(left, task.getMessagesPerSecond());
     try {
       while (unsaved < allowed && failure.isEmpty() && System.nanoTime() - endNanos < 0) {
+        Calls.await(node.routes().ready());
+        node.dispatcher().authors().requireRead(task.getAuthor(), source);
         List<Delivery> batch = lease((int) Math.min(allowed - unsaved, BATCH_RECORDS_MAX));
         if (batch.isEmpty()) {
           return isDrained() ? Status.COMPLETED : Status.RUNNING;
@@ -133,6 +135,9 @@ final class Mover implements Workers.Task {
     var request = DescribeQueueRequest.newBuilder().setName(source.getName()).build();
     QueueSummary summary =
         Calls.await(node.broker().queues().describe(node.own(), request)).getSummary();
+    if (summary.getFigures().getBehindTransaction() > 0) {
+      return false;
+    }
     boolean isEmpty =
         !summary.getIncomplete()
             && summary.getFigures().getLeased() + summary.getFigures().getReady() == 0;
@@ -174,7 +179,7 @@ final class Mover implements Workers.Task {
                 : message.headers());
     headers.removeIf(header -> DeadMessage.endsWithQueue(header.name()));
     return node.dispatcher()
-        .append(destination.getTopic(), message.key(), message.value(), headers);
+        .append(task.getAuthor(), destination.getTopic(), message.key(), message.value(), headers);
   }
 
   /** Any writer can forge the history, so only the queues that were authorized count. */

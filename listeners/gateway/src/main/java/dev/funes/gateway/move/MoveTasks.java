@@ -111,7 +111,9 @@ public final class MoveTasks {
   }
 
   private static Task withoutSpentRights(Task.Builder task) {
-    return isActive(task.build()) ? task.build() : task.clearAllowedQueueIds().build();
+    return isActive(task.build())
+        ? task.build()
+        : task.clearAllowedQueueIds().clearAuthor().build();
   }
 
   private CompletableFuture<List<Task>> change(Queue source, UnaryOperator<List<Task>> change) {

@@ -17,6 +17,7 @@ import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
 import dev.funes.gateway.tap.ReplyAddress;
 import dev.funes.gateway.tap.TapAddress;
+import dev.funes.proto.v1.Author;
 import dev.funes.record.MessageHeaders;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -85,7 +86,12 @@ public final class ClientPublisher {
   }
 
   public CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
-    return publish(message, moreKeys, Acceptance.ALL, Dispatcher.Dispatched::committed);
+    return publish(
+        message,
+        moreKeys,
+        Author.getDefaultInstance(),
+        Acceptance.ALL,
+        Dispatcher.Dispatched::committed);
   }
 
   /**
@@ -93,17 +99,28 @@ public final class ClientPublisher {
    * bound to the exchange and rejects it counts it as dropped.
    */
   public CompletableFuture<Boolean> publishToEach(Message message) {
+    return publishToEach(message, Author.getDefaultInstance());
+  }
+
+  /** Also applies the rules of the message's author, for a publisher with the node's authority. */
+  public CompletableFuture<Boolean> publishToEach(Message message, Author author) {
     Acceptance acceptance = message.exchange().isEmpty() ? Acceptance.ALL : Acceptance.EACH;
-    return publish(message, List.of(), acceptance, Dispatcher.Dispatched::committed);
+    return publish(message, List.of(), author, acceptance, Dispatcher.Dispatched::committed);
   }
 
   public CompletableFuture<Published> publishAndLocate(Message message, List<String> moreKeys) {
-    return publish(message, moreKeys, Acceptance.ALL, Dispatcher.Dispatched::located);
+    return publish(
+        message,
+        moreKeys,
+        Author.getDefaultInstance(),
+        Acceptance.ALL,
+        Dispatcher.Dispatched::located);
   }
 
   private synchronized <T> CompletableFuture<T> publish(
       Message message,
       List<String> moreKeys,
+      Author author,
       Acceptance acceptance,
       Function<Dispatcher.Dispatched, CompletableFuture<T>> result) {
     List<String> keys = keys(message, moreKeys);
@@ -120,7 +137,7 @@ public final class ClientPublisher {
         requester != null
             ? queued.thenCompose(_ -> reply(requester, message, record))
             : queued
-                .thenCompose(_ -> route(message, keys))
+                .thenCompose(_ -> route(message, keys, author))
                 .thenApply(targets -> dispatch(message, record, targets, acceptance));
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
@@ -157,8 +174,8 @@ public final class ClientPublisher {
     }
   }
 
-  private CompletableFuture<Targets> route(Message message, List<String> keys) {
-    Supplier<Targets> lookup = () -> router.route(caller.virtualHost(), message, keys);
+  private CompletableFuture<Targets> route(Message message, List<String> keys, Author author) {
+    Supplier<Targets> lookup = () -> router.route(caller.virtualHost(), message, keys, author);
     boolean byName = message.exchange().isEmpty();
     CompletableFuture<Targets> found =
         (byName ? routes.ready() : authorizeExchange(message.exchange()))
@@ -170,7 +187,7 @@ public final class ClientPublisher {
                       : Futures.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
                 });
     return byName && !caller.context().principal().isUnrestricted()
-        ? found.thenCompose(targets -> authorizeQueues(keys).thenApply(_ -> targets))
+        ? found.thenCompose(targets -> authorizeQueues(keys, targets).thenApply(_ -> targets))
         : found;
   }
 
@@ -189,13 +206,13 @@ public final class ClientPublisher {
   }
 
   /** Also for queues that do not exist, so that the result does not reveal which ones do. */
-  private CompletableFuture<Void> authorizeQueues(List<String> names) {
+  private CompletableFuture<Void> authorizeQueues(List<String> names, Targets targets) {
     // A reply address cannot be guessed, so knowing it is the permission.
     CompletableFuture<Void> allowed = caller.broker().authorizer().ready(caller.context());
     for (String name : names) {
       if (!name.startsWith(TapAddress.REPLY_PREFIX)) {
         String resource = caller.queueResource(name);
-        Topic topic = dispatcher.topicOf(resource);
+        Topic topic = targets.queues().get(resource);
         String written = topic == null ? resource : topic.name();
         allowed = allowed.thenCompose(_ -> caller.requireWriteToQueue(name, written));
       }

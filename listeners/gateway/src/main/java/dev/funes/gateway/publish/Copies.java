@@ -40,8 +40,8 @@ final class Copies {
   }
 
   /** Queues that read the same topic share one copy. */
-  void addForQueue(String queue, @Nullable Topic topic, Outgoing record, long bytes) {
-    if (topic != null && !ResourceNames.isReserved(topic.name())) {
+  void addForQueue(String queue, Topic topic, Outgoing record, long bytes) {
+    if (!ResourceNames.isReserved(topic.name())) {
       List<String> queues = queuesByTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>(1));
       if (queues.isEmpty()) {
         copies.add(new Copy(topic, record, bytes));
@@ -108,7 +108,8 @@ final class Copies {
     for (Targets.Refusal refusal : targets.refusals()) {
       boolean fails =
           switch (acceptance) {
-            case ALL -> true;
+            // Another user's binding must not stop the publishers of an exchange.
+            case ALL -> refusal.reason() != Drop.DENIED;
             case EACH -> false;
             case ANY -> !isRouted();
           };

@@ -6,8 +6,6 @@ import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Caller;
 import dev.funes.gateway.Futures;
@@ -15,11 +13,13 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Published;
 import dev.funes.gateway.declare.Definitions;
+import dev.funes.gateway.route.Authors;
 import dev.funes.gateway.route.Drop;
 import dev.funes.gateway.route.Router;
 import dev.funes.gateway.route.Routes;
 import dev.funes.gateway.route.Targets;
 import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.proto.v1.Author;
 import dev.funes.record.Header;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Appends a message to the topic of its exchange, to the topic of each stored queue that it is
- * routed to, and to the inbox of each node that has such a tap. It checks no permissions.
- * Thread-safe.
+ * routed to, and to the inbox of each node that has such a tap. Its callers and the router check
+ * permissions. Thread-safe.
  */
 public final class Dispatcher implements AutoCloseable {
   /** The listener under which the gateway's own traffic counts. */
@@ -48,6 +48,7 @@ public final class Dispatcher implements AutoCloseable {
   private final Function<String, RequestContext> contexts;
   private final Routes routes;
   private final Router router;
+  private final Authors authors;
   private final Definitions definitions;
   private final Map<String, Publisher> publishers = new ConcurrentHashMap<>();
   private final SchemaGate gate;
@@ -95,7 +96,8 @@ public final class Dispatcher implements AutoCloseable {
     this.node = node;
     this.contexts = contexts;
     this.routes = routes;
-    this.router = new Router(routes, node.clock());
+    this.authors = new Authors(node.broker(), () -> publisher(LISTENER).connection());
+    this.router = new Router(routes, authors, node.clock());
     this.definitions = definitions;
     this.drops = new DropCounts(node.broker());
     this.gate = new SchemaGate(node.broker().schemaCheck(), node.executor());
@@ -116,9 +118,13 @@ public final class Dispatcher implements AutoCloseable {
     return new ClientPublisher(caller, number, this, routes, router, definitions);
   }
 
-  /** Returns the targets of a message, for a forwarder. */
-  public Targets route(String virtualHost, Message message) {
-    return router.route(virtualHost, message, List.of(message.routingKey()));
+  /** Returns the targets of a message, for a forwarder. See {@link Router#route}. */
+  public Targets route(String virtualHost, Message message, Author author) {
+    return router.route(virtualHost, message, List.of(message.routingKey()), author);
+  }
+
+  public Authors authors() {
+    return authors;
   }
 
   /**
@@ -157,12 +163,17 @@ public final class Dispatcher implements AutoCloseable {
 
   /**
    * Appends a record to a topic, for a forwarder, without its deduplication id. Fails with
-   * UNKNOWN_TOPIC if there is none.
+   * UNKNOWN_TOPIC if there is none, and with ACCESS_DENIED unless the author may write to it.
    */
   public CompletableFuture<Void> append(
-      String topic, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
+      Author author,
+      String topic,
+      byte @Nullable [] key,
+      byte @Nullable [] value,
+      List<Header> headers) {
     return Futures.call(
         () -> {
+          authors.requireWrite(author, topic);
           Topic found = node.broker().view().topic(topic);
           if (found == null) {
             throw new BrokerException(Errors.unknownTopic(topic));
@@ -190,12 +201,6 @@ public final class Dispatcher implements AutoCloseable {
         node.clock().millis(), message.key(), message.value(), message.recordHeaders());
   }
 
-  /** Returns the topic that a stored queue reads; null if there is no such queue. */
-  @Nullable Topic topicOf(String queue) {
-    CatalogEntry entry = routes.catalog().get(CatalogKind.QUEUE, queue);
-    return entry == null ? null : node.broker().view().topic(entry.topicId());
-  }
-
   /** Appends nothing if the message fails because of a rejection. */
   Dispatched dispatch(
       String listener,
@@ -206,10 +211,10 @@ public final class Dispatcher implements AutoCloseable {
       Acceptance acceptance) {
     long bytes = record.bytes();
     Copies copies = new Copies(targets, acceptance);
-    targets.queues().forEach(queue -> copies.addForQueue(queue, topicOf(queue), record, bytes));
+    targets.queues().forEach((queue, topic) -> copies.addForQueue(queue, topic, record, bytes));
     for (Targets.Notified each : targets.notified()) {
       Outgoing copy = record(each.message()).withDeduplicationId(record.deduplicationId());
-      copies.addForQueue(each.queue(), topicOf(each.queue()), copy, copy.bytes());
+      copies.addForQueue(each.queue(), each.topic(), copy, copy.bytes());
     }
     if (!targets.taps().isEmpty()) {
       copies.addForTaps(record, targets.taps(), node.broker().view());

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Connection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Errors;
 import dev.funes.broker.ListenerContext;
@@ -113,6 +114,10 @@ final class Publisher implements AutoCloseable {
     }
     wake();
     return queued;
+  }
+
+  Connection connection() {
+    return context.connection();
   }
 
   /** The size of the records that are not confirmed yet. */

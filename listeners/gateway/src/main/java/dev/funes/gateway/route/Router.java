@@ -2,7 +2,7 @@ package dev.funes.gateway.route;
 
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -10,7 +10,9 @@ import dev.funes.gateway.Notification;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.policy.FilterWork;
 import dev.funes.gateway.tap.TapAddress;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
@@ -26,7 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Follows bindings and alternate exchanges to the queues of a message. Thread-safe. */
+/**
+ * Follows bindings and alternate exchanges to the queues of a message. A route whose author lacks a
+ * permission does not match. Thread-safe.
+ */
 public final class Router {
   /** Longer than any binding key. Only the key of a record from another protocol can exceed it. */
   private static final int MATCHED_KEY_LENGTH_MAX = 1_024;
@@ -34,7 +39,10 @@ public final class Router {
   private final Routes routes;
   private final InstantSource clock;
 
-  public Router(Routes routes, InstantSource clock) {
+  private final Authors authors;
+
+  public Router(Routes routes, Authors authors, InstantSource clock) {
+    this.authors = authors;
     this.routes = routes;
     this.clock = clock;
   }
@@ -52,16 +60,22 @@ public final class Router {
     }
   }
 
-  /** Visits each exchange once, so cycles end. An exchange that does not exist routes nothing. */
-  public Targets route(String virtualHost, Message message, List<String> keys) {
+  /**
+   * Visits each exchange once, so cycles end. An exchange that does not exist routes nothing.
+   *
+   * @param author of the declaration that publishes the message; empty if the caller authorizes it
+   * @throws GatewayException ACCESS_DENIED if the author could not publish the message
+   */
+  public Targets route(String virtualHost, Message message, List<String> keys, Author author) {
     String exchange = message.exchange();
     String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
     Routes.Source first = routes.source(firstTopic);
     Targets targets = new Targets(first == null ? "" : InternalNames.router(first.id()));
     if (exchange.isEmpty()) {
-      routeByName(virtualHost, keys, targets);
+      keys.forEach(key -> routeByName(virtualHost, key, author, targets));
       return targets;
     }
+    authors.requireWrite(author, firstTopic);
     List<String> matched =
         keys.stream()
             .map(key -> key.substring(0, Math.min(key.length(), MATCHED_KEY_LENGTH_MAX)))
@@ -83,17 +97,42 @@ public final class Router {
       boolean notified = notifySubscribers(source, message, isFirst, targets);
       List<StoredBinding> bindings = new ArrayList<>();
       source.matcher().match(matched, message.headers(), bindings::add);
-      bindings.forEach(binding -> follow(binding.getBinding(), targets, topics));
-      if (bindings.isEmpty() && !notified && source.exchange().hasAlternateExchange()) {
-        String alternate = source.exchange().getAlternateExchange();
-        if (alternate.isEmpty()) {
-          routeByName(virtualHost, matched, targets);
-        } else {
-          topics.add(ResourceNames.exchangeTopic(virtualHost, alternate));
-        }
+      boolean followed = false;
+      for (StoredBinding binding : bindings) {
+        followed |= follow(binding, targets, topics);
+      }
+      if (!followed && !notified && source.exchange().hasAlternateExchange()) {
+        followAlternate(source.exchange(), matched, targets, topics);
       }
     }
+    targets.removeRedundantRefusals();
     return targets;
+  }
+
+  private void followAlternate(
+      Exchange exchange, List<String> keys, Targets targets, Deque<String> topics) {
+    Author author = exchange.getAlternateAuthor();
+    String host = exchange.getVirtualHost();
+    String topic = ResourceNames.exchangeTopic(host, exchange.getAlternateExchange());
+    try {
+      authors.requireRead(author, exchange.getTopic());
+      authors.requireWrite(author, topic);
+    } catch (GatewayException denial) {
+      deny(targets.router(), denial, targets);
+      return;
+    }
+    if (!exchange.getAlternateExchange().isEmpty()) {
+      topics.add(topic);
+      return;
+    }
+    for (String key : keys) {
+      try {
+        routeByName(host, key, author, targets);
+      } catch (GatewayException denial) {
+        String queue = ResourceNames.queue(host, key);
+        deny(routes.tap(queue) == null ? queue : targets.router(), denial, targets);
+      }
+    }
   }
 
   /** URLs read the exchange's topic, which has only what was published to this exchange itself. */
@@ -125,44 +164,81 @@ public final class Router {
         targets.refusals().add(new Targets.Refusal(queue, Drop.FILTER_ERROR, e));
         continue;
       }
+      Topic topic = subscriber.hasUrl() ? null : authors.topicOf(queue);
+      if (!isAuthorized(each.stored(), queue, targets)) {
+        continue;
+      }
+      selected = true;
       if (subscriber.hasUrl()) {
         targets.addUrl();
-        selected = true;
-      } else {
-        targets.notified().add(new Targets.Notified(queue, notification.toQueue(subscriber)));
-        selected = true;
+      } else if (topic != null) {
+        targets
+            .notified()
+            .add(new Targets.Notified(queue, topic, notification.toQueue(subscriber)));
       }
     }
     return selected;
   }
 
-  private void follow(Binding binding, Targets targets, Deque<String> topics) {
+  /** Returns false if the binding is denied. */
+  private boolean follow(StoredBinding stored, Targets targets, Deque<String> topics) {
+    Binding binding = stored.getBinding();
+    String resource = binding.getResource();
+    Topic topic =
+        binding.getDestinationType() == Binding.DestinationType.QUEUE
+            ? authors.topicOf(resource)
+            : null;
+    if (!isAuthorized(stored, topic == null ? targets.router() : resource, targets)) {
+      return false;
+    }
     switch (binding.getDestinationType()) {
-      case EXCHANGE -> topics.add(binding.getResource());
-      case EXCLUSIVE_QUEUE -> addTap(binding.getResource(), targets);
-      case QUEUE -> targets.queues().add(binding.getResource());
+      case EXCHANGE -> topics.add(resource);
+      case EXCLUSIVE_QUEUE -> addTap(resource, targets);
+      case QUEUE -> {
+        if (topic != null) {
+          targets.queues().put(resource, topic);
+        }
+      }
       case URL, DESTINATION_TYPE_UNSPECIFIED, UNRECOGNIZED -> {}
     }
+    return true;
   }
 
-  private void routeByName(String virtualHost, List<String> keys, Targets targets) {
-    for (String key : keys) {
-      if (key.startsWith(TapAddress.REPLY_PREFIX)) {
-        Optional.ofNullable(TapAddress.ofReplyName(key)).ifPresent(targets.taps()::add);
-        continue;
-      }
-      String resource = ResourceNames.queue(virtualHost, key);
-      if (!addTap(resource, targets) && routes.catalog().get(CatalogKind.QUEUE, resource) != null) {
-        targets.queues().add(resource);
-      }
+  private boolean isAuthorized(StoredBinding stored, String queue, Targets targets) {
+    try {
+      authors.require(stored);
+      return true;
+    } catch (GatewayException denial) {
+      deny(queue, denial, targets);
+      return false;
     }
   }
 
-  private boolean addTap(String resource, Targets targets) {
+  private static void deny(String queue, GatewayException denial, Targets targets) {
+    targets.refusals().add(new Targets.Refusal(queue, Drop.DENIED, denial));
+  }
+
+  /** Throws ACCESS_DENIED if the author may not write to the queue. */
+  private void routeByName(String virtualHost, String key, Author author, Targets targets) {
+    if (key.startsWith(TapAddress.REPLY_PREFIX)) {
+      Optional.ofNullable(TapAddress.ofReplyName(key)).ifPresent(targets.taps()::add);
+      return;
+    }
+    String resource = ResourceNames.queue(virtualHost, key);
+    Topic topic = authors.topicOf(resource);
+    if (routes.tap(resource) != null) {
+      authors.requireWrite(author, resource);
+      addTap(resource, targets);
+    } else if (topic != null) {
+      authors.requireWrite(author, topic.name());
+      targets.queues().put(resource, topic);
+    }
+  }
+
+  private void addTap(String resource, Targets targets) {
     StoredTap tap = routes.tap(resource);
     if (tap != null) {
       targets.taps().add(new TapAddress(tap.getNodeId(), tap.getTapId()));
     }
-    return tap != null;
   }
 }

@@ -1,18 +1,20 @@
 package dev.funes.gateway.route;
 
+import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.tap.TapAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Where a message is routed to, each place once. Not thread-safe. */
 public final class Targets {
   /** A message in the form that a subscriber's queue receives. */
-  public record Notified(String queue, Message message) {}
+  public record Notified(String queue, Topic topic, Message message) {}
 
   /**
    * A target that gets no copy.
@@ -23,7 +25,7 @@ public final class Targets {
   public record Refusal(String queue, Drop reason, RuntimeException cause) {}
 
   private final List<Refusal> refusals = new ArrayList<>(0);
-  private final Set<String> queues = LinkedHashSet.newLinkedHashSet(1);
+  private final Map<String, Topic> queues = LinkedHashMap.newLinkedHashMap(1);
   private final Set<TapAddress> taps = new HashSet<>();
   private final List<Notified> notified = new ArrayList<>(0);
   private boolean reachesUrl;
@@ -57,8 +59,11 @@ public final class Targets {
         "the stored queues of a message", storedCount(), GatewayLimits.COPIES_MAX);
   }
 
-  /** The names of the stored queues that receive the message as it is. */
-  public Set<String> queues() {
+  /**
+   * The stored queues that receive the message as it is, each with the topic that was authorized. A
+   * queue may be re-created on another topic at any time.
+   */
+  public Map<String, Topic> queues() {
     return queues;
   }
 
@@ -91,6 +96,15 @@ public final class Targets {
 
   void setHasReaders(boolean readers) {
     hasReaders = readers;
+  }
+
+  /** Counts a stored queue once, and only if no other route reaches it. */
+  void removeRedundantRefusals() {
+    if (!refusals.isEmpty()) {
+      Set<String> seen = new HashSet<>(queues.keySet());
+      notified.forEach(each -> seen.add(each.queue()));
+      refusals.removeIf(each -> each.reason() == Drop.DENIED && !seen.add(each.queue()));
+    }
   }
 
   void addUrl() {

@@ -170,7 +170,11 @@ public final class Sessions implements AutoCloseable {
     spec.will().ifPresent(will -> head.setWillDelayMillis(millis(will.delay())));
     // No client can choose a name with a control character.
     String name = spec.name().isEmpty() ? "\0" + holder : spec.name();
-    StoredWill will = spec.will().map(Wills::encode).orElse(StoredWill.getDefaultInstance());
+    StoredWill will =
+        spec.will()
+            .map(Wills::encode)
+            .map(stored -> stored.toBuilder().setAuthor(caller.author()).build())
+            .orElse(StoredWill.getDefaultInstance());
     return new Takeover(
         departures, broker.rows(), takeovers, name, spec.clean(), head.build(), will, abandoned);
   }

@@ -22,9 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks wills when a client connects, and publishes them with the node's authority. Thread-safe.
- */
+/** Checks wills when a client connects, and again when it publishes them. Thread-safe. */
 final class Wills {
   private static final Logger LOG = LoggerFactory.getLogger(Wills.class);
 
@@ -114,7 +112,7 @@ final class Wills {
                 MessageHeaders.EXPIRES_AT,
                 Long.toString(clock.millis() + will.getTimeToLiveMillis()))
             : message;
-    return Futures.call(() -> publisher.publishToEach(timed))
+    return Futures.call(() -> publisher.publishToEach(timed, will.getAuthor()))
         .handle(
             (_, failure) -> {
               GatewayException cause = failure == null ? null : GatewayException.from(failure);

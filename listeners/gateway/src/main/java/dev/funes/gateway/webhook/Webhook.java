@@ -139,7 +139,7 @@ final class Webhook implements Workers.Task {
           Math.min(CHARGED_BYTES_MAX, delivery.getSerializedSize() + REQUEST_OVERHEAD_BYTES);
       Drop drop = reasonToSkip(current, notification);
       if (drop != null) {
-        shared.meters().count(Outcome.FILTERED);
+        shared.meters().count(drop == Drop.DENIED ? Outcome.DISCARDED : Outcome.FILTERED);
         countDropped(current, drop);
         unsent.add(settlement(delivery, Settlement.Action.ACK).build());
       } else if (shared.bytes().tryAcquire(bytes)) {
@@ -172,7 +172,10 @@ final class Webhook implements Workers.Task {
   /**
    * Publishers are rejected earlier, so only a record that was written directly reaches the limit.
    */
-  private static @Nullable Drop reasonToSkip(Current current, Notification notification) {
+  private @Nullable Drop reasonToSkip(Current current, Notification notification) {
+    if (!node.dispatcher().authors().allows(current.subscribed().stored())) {
+      return Drop.DENIED;
+    }
     try {
       return current.subscribed().selects(notification, new FilterWork()) ? null : Drop.FILTERED;
     } catch (GatewayException e) {
@@ -218,7 +221,12 @@ final class Webhook implements Workers.Task {
       try {
         await(
             node.dispatcher()
-                .append(queue.getTopic(), message.key(), message.value(), message.recordHeaders()));
+                .append(
+                    current.subscriber().getDeadLetterAuthor(),
+                    queue.getTopic(),
+                    message.key(),
+                    message.value(),
+                    message.recordHeaders()));
         return Outcome.DEAD_LETTER;
       } catch (GatewayException e) {
         if (!Calls.isPermanent(e)) {

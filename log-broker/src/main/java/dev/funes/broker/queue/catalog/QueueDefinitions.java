@@ -23,6 +23,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -92,12 +93,15 @@ public final class QueueDefinitions {
    *     authorization
    */
   public CompletableFuture<Queue> create(
-      CreateQueueRequest request, boolean mayCreateTopic, Predicate<String> mayWrite) {
+      CreateQueueRequest request,
+      boolean mayCreateTopic,
+      Predicate<String> mayWrite,
+      Author author) {
     return change(
         current -> {
           QueueRules.requireValid(request);
           Queue queue =
-              Queue.newBuilder()
+              QueueRules.withAuthor(Queue.newBuilder(), request.getSettings(), author)
                   .setName(request.getName())
                   .setTopic(request.getTopic().isEmpty() ? request.getName() : request.getTopic())
                   .setSettings(QueueRules.override(QueueRules.DEFAULTS, request.getSettings()))
@@ -227,7 +231,8 @@ public final class QueueDefinitions {
   }
 
   /** Changes the settings that are present in the request. See {@link #create}. */
-  public CompletableFuture<Queue> alter(AlterQueueRequest request, Predicate<String> mayWrite) {
+  public CompletableFuture<Queue> alter(
+      AlterQueueRequest request, Predicate<String> mayWrite, Author author) {
     return change(
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
@@ -237,7 +242,11 @@ public final class QueueDefinitions {
             throw QueueRules.invalid(
                 "ordered_by_key", "ordered_by_key cannot be changed; create a new queue");
           }
-          Queue after = QueueRules.withAttributes(before, request).setSettings(settings).build();
+          Queue after =
+              QueueRules.withAuthor(
+                      QueueRules.withAttributes(before, request), request.getSettings(), author)
+                  .setSettings(settings)
+                  .build();
           if (after.equals(before)) {
             return completedFuture(Optional.of(before));
           }

@@ -9,6 +9,7 @@ import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
 import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
@@ -87,6 +88,19 @@ public final class QueueRules {
     request.getRemovedAttributesList().forEach(changed::removeAttributes);
     requireAttributes(changed.putAllAttributes(request.getAttributesMap()).getAttributesMap());
     return changed;
+  }
+
+  /** Replaces the author if the settings of a request have a dead-letter policy. */
+  static Queue.Builder withAuthor(Queue.Builder queue, QueueSettings given, Author author) {
+    if (!given.hasDeadLetters()) {
+      return queue;
+    }
+    DeadLetterPolicy.Action action = given.getDeadLetters().getAction();
+    boolean forwards =
+        action == DeadLetterPolicy.Action.TO_QUEUE || action == DeadLetterPolicy.Action.TO_EXCHANGE;
+    return forwards && !author.getPrincipal().isEmpty()
+        ? queue.setDeadLetterAuthor(author)
+        : queue.clearDeadLetterAuthor();
   }
 
   private static void requireAttributes(Map<String, String> attributes) {

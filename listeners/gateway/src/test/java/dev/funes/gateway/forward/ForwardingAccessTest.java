@@ -1,0 +1,351 @@
+package dev.funes.gateway.forward;
+
+import static dev.funes.gateway.forward.ForwardingTest.deadLetters;
+import static dev.funes.gateway.forward.TestClient.await;
+import static dev.funes.proto.v1.AclOperation.ACL_OPERATION_ALL;
+import static dev.funes.proto.v1.AclOperation.ACL_OPERATION_READ;
+import static dev.funes.proto.v1.AclOperation.ACL_OPERATION_WRITE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.gateway.BindingSpec;
+import dev.funes.gateway.Disposition;
+import dev.funes.gateway.ExchangeSpec;
+import dev.funes.gateway.Futures;
+import dev.funes.gateway.Message;
+import dev.funes.gateway.QueueArguments;
+import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
+import dev.funes.gateway.session.TestSession;
+import dev.funes.gateway.tap.ReplyAddress;
+import dev.funes.proto.v1.AclEffect;
+import dev.funes.proto.v1.AclOperation;
+import dev.funes.proto.v1.AclPattern;
+import dev.funes.proto.v1.AclResourceType;
+import dev.funes.proto.v1.AclRule;
+import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.security.Principal;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * A node forwards a message only where the author of the declaration may write. Each test has its
+ * own user, who may do everything with names that start with the user's, and may read a ledger.
+ */
+@Tag("slow")
+@Timeout(120)
+class ForwardingAccessTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
+
+  private static final AtomicInteger USERS = new AtomicInteger();
+  private static final String HOST = "127.0.0.1";
+
+  private final String name = "u" + USERS.incrementAndGet();
+  private final Principal principal =
+      new Principal(name, Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+  private final String ledger = "ledger." + name;
+  private final String view = name + ".view";
+  private final String in = name + ".in";
+  private final String out = name + ".out";
+  private final String exchange = name + ".e";
+  private final TestClient root = new TestClient(CLUSTER, 1);
+  private final TestClient user = new TestClient(CLUSTER, 1, principal, HOST);
+
+  @BeforeEach
+  void grant() {
+    add(
+        rule(ACL_OPERATION_ALL, name + ".")
+            .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_GROUP),
+        rule(ACL_OPERATION_ALL, name + "."),
+        rule(ACL_OPERATION_ALL, "exchange." + name + "."),
+        rule(ACL_OPERATION_WRITE, "exchange.amq."),
+        rule(ACL_OPERATION_READ, ledger));
+    deny(ACL_OPERATION_WRITE, ledger);
+    root.queue(ledger, QueueArguments.NONE);
+    createOnLedger(view);
+  }
+
+  @AfterEach
+  void theLedgerIsUnchanged() {
+    long written = root.figures(ledger).getReady();
+    user.api.close().join();
+    root.api.close().join();
+    assertThat(written).as("records in the ledger").isZero();
+  }
+
+  @Test
+  void aDeadLetterDoesNotPassADenyRule() throws Exception {
+    user.queue(in, deadLetters(OptionalLong.empty(), "", view));
+    user.publish("", in, "forged");
+
+    user.consume(in).next(Disposition.REJECT);
+
+    awaitDenial("WRITE");
+  }
+
+  @Test
+  void aDeadLettersOwnRoutingKeyIsAuthorizedToo() {
+    user.queue(in, deadLetters(OptionalLong.of(1), "", null));
+    user.fanout(exchange);
+    user.bind(exchange, in, "");
+
+    user.publish(exchange, view, "forged");
+
+    awaitDenial("WRITE");
+  }
+
+  @Test
+  void aRetryQueueAmongTheUsersOwnQueuesWorks() {
+    user.queue(in, deadLetters(OptionalLong.of(1), "", out));
+    user.queue(out, QueueArguments.NONE);
+
+    user.publish("", in, "again");
+
+    root.awaitReady(out, 1);
+  }
+
+  @Test
+  void declarationsWithoutAnAuthorKeepWorking() {
+    root.fanout(exchange, out);
+    root.queue(in, deadLetters(OptionalLong.of(1), exchange, null));
+    deny(ACL_OPERATION_WRITE, out);
+
+    user.publish("", in, "old");
+
+    root.awaitReady(out, 1);
+  }
+
+  @Test
+  void deadLettersWaitUntilAnAuthorizedUserSetsTheirTarget() {
+    var policy =
+        QueueSettings.newBuilder()
+            .setDeadLetters(
+                DeadLetterPolicy.newBuilder()
+                    .setAction(DeadLetterPolicy.Action.TO_QUEUE)
+                    .setTarget(out));
+    user.queue(out, QueueArguments.NONE);
+    user.queue(in, QueueArguments.NONE);
+    alter(user, policy);
+    alter(root, QueueSettings.newBuilder().setTtlMillis(1));
+    deny(ACL_OPERATION_WRITE, out);
+
+    user.publish("", in, "waits");
+
+    awaitDenial("WRITE");
+    alter(root, policy);
+    root.awaitReady(out, 1);
+  }
+
+  @Test
+  void deadLettersNeedWriteOnTheirExchangeAndReadOnTheirQueue() {
+    root.fanout(exchange, ledger);
+    user.queue(in, deadLetters(OptionalLong.of(1), exchange, null));
+    deny(ACL_OPERATION_WRITE, "exchange." + exchange);
+
+    user.publish("", in, "waits");
+
+    awaitDenial("WRITE");
+    deny(ACL_OPERATION_READ, in);
+    awaitDenial("READ");
+  }
+
+  @Test
+  void anAlternateExchangeHasTheAuthorityOfItsAuthor() {
+    user.queue(out, QueueArguments.NONE);
+    declareWithAlternate("");
+
+    assertThat(user.publish(exchange, out, "own")).isTrue();
+    assertThat(user.publish(exchange, view, "forged")).isFalse();
+    produce(view);
+
+    root.awaitDropped(view, "denied", 2);
+  }
+
+  @Test
+  void routesBetweenExchangesStopWithTheirAuthorsPermission() {
+    String next = name + ".next";
+    root.fanout(next, ledger);
+    declareWithAlternate(next);
+    user.api.bind(new BindingSpec(exchange, next, true, "bound", Map.of(), Set.of())).join();
+    deny(ACL_OPERATION_WRITE, "exchange." + next);
+
+    assertThat(user.publish(exchange, "bound", "forged")).isFalse();
+    assertThat(user.publish(exchange, "other", "forged")).isFalse();
+  }
+
+  @Test
+  void aBindingStopsWithItsAuthorsPermissionUntilAnotherUserRepeatsIt() {
+    user.fanout(exchange, in, out);
+    deny(ACL_OPERATION_WRITE, out);
+
+    user.publish(exchange, "", "published");
+    produce("");
+
+    root.awaitReady(in, 2);
+    root.awaitDropped(out, "denied", 2);
+    root.bind(exchange, out, "");
+    user.publish(exchange, "", "allowed");
+    root.awaitReady(out, 1);
+  }
+
+  @Test
+  void aBindingReadsNoExchangeThatItsAuthorMayNotRead() {
+    user.fanout(exchange, in);
+    user.exclusiveQueue(out, QueueArguments.NONE);
+    user.bind(exchange, out, "");
+    deny(ACL_OPERATION_READ, "exchange." + exchange);
+
+    assertThat(root.publish(exchange, "", "secret")).isFalse();
+  }
+
+  @Test
+  void furtherRoutingKeysAndRepliesNeedWriteOnTheirTopics() {
+    user.queue(in, QueueArguments.NONE);
+
+    assertThatThrownBy(() -> user.api.publish(message("", in), List.of(view)).join())
+        .hasMessageContaining("WRITE");
+    assertThatThrownBy(() -> user.publish("", ReplyAddress.PREFIX + ledger, "forged"))
+        .hasMessageContaining("WRITE");
+    assertThat(root.figures(in).getReady()).isZero();
+  }
+
+  @Test
+  void aWillDoesNotFollowItsQueueToAnotherTopic() {
+    user.queue(in, QueueArguments.NONE);
+
+    assertWillIsDropped(
+        message("", in),
+        () -> {
+          user.api.deleteQueue(in, false, false).join();
+          createOnLedger(in);
+        });
+  }
+
+  @Test
+  void aWaitingWillIsAuthorizedWhenItIsDue() {
+    root.bind(TopicSession.EXCHANGE, ledger, name);
+
+    assertWillIsDropped(
+        message(TopicSession.EXCHANGE, name),
+        () -> deny(ACL_OPERATION_WRITE, "exchange.amq.topic"));
+  }
+
+  private void assertWillIsDropped(Message message, Runnable meanwhile) {
+    var dropped = root.broker.metrics().registry().get("funes.sessions.wills.dropped").counter();
+    double before = dropped.count();
+    connectAndLeave(
+        Optional.of(new SessionSpec.Will(message, Duration.ofHours(1), Optional.empty())));
+    meanwhile.run();
+    connectAndLeave(Optional.empty()); // A clean start makes the will due.
+    await(() -> assertThat(dropped.count()).isEqualTo(before + 1));
+  }
+
+  private void connectAndLeave(Optional<SessionSpec.Will> will) {
+    var spec = new SessionSpec(name, SessionSpec.Dialect.MQTT, true, Duration.ofHours(1), 1, will);
+    new TestSession(CLUSTER, 1, principal, spec).close();
+  }
+
+  @Test
+  void aRuleForTheAuthorsHostApplies() {
+    user.fanout(exchange, in);
+    add(rule(ACL_OPERATION_WRITE, in).setHost(HOST).setEffect(AclEffect.ACL_EFFECT_DENY));
+
+    assertThat(root.publish(exchange, "", "denied")).isFalse();
+  }
+
+  private void awaitDenial(String operation) {
+    root.awaitAdvice(in, "user " + name + " has no " + operation + " permission");
+    assertThat(root.figures(in).getDead()).isOne();
+  }
+
+  private void declareWithAlternate(String alternate) {
+    user.api
+        .declareExchange(
+            new ExchangeSpec(
+                exchange,
+                ExchangeType.EXCHANGE_TYPE_DIRECT,
+                true,
+                false,
+                false,
+                Optional.of(alternate)))
+        .join();
+  }
+
+  private void alter(TestClient client, QueueSettings.Builder settings) {
+    client
+        .broker
+        .queues()
+        .alter(
+            client.context,
+            AlterQueueRequest.newBuilder().setName(in).setSettings(settings).build())
+        .join();
+  }
+
+  private void createOnLedger(String queue) {
+    user.broker
+        .queues()
+        .create(
+            user.context, CreateQueueRequest.newBuilder().setName(queue).setTopic(ledger).build())
+        .join();
+  }
+
+  private void produce(String key) {
+    var config =
+        ClientConfig.builder()
+            .servers(CLUSTER.addresses())
+            .tls(CLUSTER.caFile())
+            .certificate(CLUSTER.certificateFile(name), CLUSTER.keyFile(name));
+    try (Producer producer = Producer.open(config.build())) {
+      producer
+          .send(ProducerRecord.of("exchange." + exchange, key.getBytes(UTF_8), new byte[1]))
+          .join();
+    }
+  }
+
+  private static Message message(String exchange, String key) {
+    return new Message(exchange, key, null, new byte[1], List.of());
+  }
+
+  private void deny(AclOperation operation, String topic) {
+    add(rule(operation, topic).setEffect(AclEffect.ACL_EFFECT_DENY));
+  }
+
+  private AclRule.Builder rule(AclOperation operation, String prefix) {
+    return AclRule.newBuilder()
+        .setPrincipal(name)
+        .setHost("*")
+        .setResourceType(AclResourceType.ACL_RESOURCE_TYPE_TOPIC)
+        .setResourceName(prefix)
+        .setPattern(AclPattern.ACL_PATTERN_PREFIX)
+        .setOperation(operation)
+        .setEffect(AclEffect.ACL_EFFECT_ALLOW);
+  }
+
+  private void add(AclRule.Builder... rules) {
+    var request = AddAclsRequest.newBuilder();
+    List.of(rules).forEach(request::addRules);
+    Futures.retryIdempotent(() -> root.broker.security().addAcls(root.context, request.build()))
+        .join();
+  }
+}
