@@ -20,6 +20,7 @@ import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
@@ -28,7 +29,9 @@ import dev.funes.record.MessageHeaders;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,7 @@ final class ExchangeRouter implements Workers.Task {
   private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
   private static final String UNROUTED = "!('" + MessageHeaders.EXCHANGE + "' in headers)";
   private static final int RECORDS_MAX = 1_000;
+  private static final int ONLY_FOR_TAPS_MAX = 10_000;
   private static final int BYTES_MAX = 256 << 10;
   private static final long WAIT_MILLIS = 20_000;
 
@@ -63,6 +67,12 @@ final class ExchangeRouter implements Workers.Task {
   private final Exchange exchange;
   private final String queue;
   private volatile boolean hasWarned;
+
+  /**
+   * The delayed records that only taps still wait for. One that is missing here, as after a leader
+   * change, reaches the stored queues again.
+   */
+  private final Set<QueuePosition> onlyForTaps = ConcurrentHashMap.newKeySet();
 
   ExchangeRouter(
       ForwardContext node, ForwardMeters meters, InstantSource clock, CatalogEntry entry) {
@@ -180,8 +190,37 @@ final class ExchangeRouter implements Workers.Task {
       Delivery delivery, Message message, Targets targets) {
     // Stored queues delay their copies themselves, but taps cannot.
     long delayMillis = targets.taps().isEmpty() ? 0 : delayMillis(delivery, message);
+    var receipt = delivery.getReceipt();
+    var position =
+        QueuePosition.newBuilder()
+            .setPartition(receipt.getPartition())
+            .setOffset(receipt.getOffset())
+            .build();
+    boolean isCopied = onlyForTaps.contains(position);
     if (delayMillis > 0) {
-      return completedFuture(settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis));
+      Settlement.Builder later =
+          settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis);
+      if (isCopied || targets.storedCount() == 0 || onlyForTaps.size() >= ONLY_FOR_TAPS_MAX) {
+        return completedFuture(later);
+      }
+      targets.taps().clear();
+      return node.dispatcher()
+          .forwardRecord(message, targets)
+          .thenApply(
+              _ -> {
+                onlyForTaps.add(position);
+                return later;
+              });
+    }
+    if (isCopied) {
+      onlyForTaps.remove(position);
+      if (targets.taps().isEmpty()) {
+        meters.count(RecordResult.ROUTED);
+        return completedFuture(settlement(delivery, Settlement.Action.ACK));
+      }
+      targets.queues().clear();
+      targets.notified().clear();
+      targets.refusals().clear();
     }
     return node.dispatcher()
         .forwardRecord(message, targets)

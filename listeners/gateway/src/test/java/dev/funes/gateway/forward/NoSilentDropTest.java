@@ -62,6 +62,8 @@ class NoSilentDropTest {
   @Test
   void theQueuesApplyTheDelayAndTheExpiryOfARecord() {
     client.fanout("timed", "timed.q");
+    client.exclusiveQueue("timed.tap", QueueArguments.NONE);
+    client.bind("timed", "timed.tap", "");
 
     produce("exchange.timed", in(3_600_000));
     produce("exchange.timed", header(MessageHeaders.EXPIRES_AT, "1"));
@@ -72,7 +74,7 @@ class NoSilentDropTest {
 
   @Test
   void retentionKeepsARecordUntilItIsRouted() throws Exception {
-    client.fanout("brief");
+    client.fanout("brief", "brief.q");
     client.exclusiveQueue("brief.tap", QueueArguments.NONE);
     client.bind("brief", "brief.tap", "");
     admin.alterTopicConfigs("exchange.brief", Map.of("retention.ms", "1000"), Set.of());
@@ -86,6 +88,7 @@ class NoSilentDropTest {
         .isGreaterThanOrEqualTo(Long.parseLong(new String(due.value(), UTF_8)));
     var partition = client.broker.view().topic("exchange.brief").partition(0);
     await(() -> assertThat(CLUSTER.node(1).replica().log(partition).logStartOffset()).isOne());
+    client.awaitReady("brief.q", 1);
   }
 
   @Test
