@@ -348,11 +348,13 @@ class GatewayTest {
     api.declareExchange(exchange("wide", EXCHANGE_TYPE_FANOUT)).join();
     client.queues("late");
     List<CatalogChange.Step> steps = new ArrayList<>();
+    long topicId = client.broker.view().topic("late").topicId();
+    byte[] queue = client.broker.catalog().current().get(CatalogKind.QUEUE, "late").value();
     for (int i = 0; i < GatewayLimits.EXCHANGE_BINDINGS_MAX; i++) {
       var to =
           Binding.newBuilder()
               .setDestinationType(Binding.DestinationType.QUEUE)
-              .setResource("q" + i);
+              .setResource("wide." + i);
       var binding =
           StoredBinding.newBuilder().setSourceTopic("exchange.wide").setBinding(to).build();
       steps.add(
@@ -362,7 +364,16 @@ class GatewayTest {
               binding.toByteArray(),
               0,
               List.of(CatalogKind.EXCHANGE.key("exchange.wide"))));
-      if (steps.size() == 1_000) {
+      if (i <= GatewayLimits.COPIES_MAX) {
+        steps.add(
+            new CatalogChange.Put(
+                CatalogKind.QUEUE.key("wide." + i),
+                CatalogChange.ANY,
+                queue,
+                topicId,
+                List.of(CatalogKind.EXCHANGE.key("exchange.wide"))));
+      }
+      if ((i + 1) % 500 == 0) {
         CatalogChange change = new CatalogChange(steps);
         Futures.retryIdempotent(() -> client.broker.catalog().change(change)).join();
         steps.clear();

@@ -131,16 +131,10 @@ class NoSilentDropTest {
               .isEqualTo(Map.of("unroutable", 2L));
           assertThat(admin.exchanges().describe("/", "inner").droppedTotal())
               .isEqualTo(Map.of("unroutable", 1L));
-          assertThat(
-                  client
-                      .broker
-                      .metrics()
-                      .registry()
-                      .find("funes.exchange.dropped.records")
-                      .tags("topic", "exchange.unbound", "reason", "unroutable")
-                      .meters())
-              .map(meter -> meter.measure().iterator().next().getValue())
-              .containsExactly(2.0);
+          assertThat(client.broker.metrics().scrape(client.context).join())
+              .asString(UTF_8)
+              .contains(
+                  "funes_exchange_dropped_records_total{reason=\"unroutable\",topic=\"exchange.unbound\"} 2");
         });
   }
 
