@@ -14,6 +14,7 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
@@ -31,6 +32,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 final class S3Store implements ObjectStore {
   private static final int RANGE_NOT_SATISFIABLE = 416;
+
+/** More than the threads that call the store, so that none waits for a connection. */
+private static final int CONNECTIONS_MAX = 64;
 
   private final StoreSettings.S3 settings;
   private final String bucket;
@@ -50,13 +54,13 @@ final class S3Store implements ObjectStore {
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
+            // HttpsURLConnection cannot be aborted while it is blocked in a write.
+.httpClientBuilder(Apache5HttpClient.builder().maxConnections(CONNECTIONS_MAX)
                     .connectionTimeout(timeout.dividedBy(4))
                     .socketTimeout(timeout))
             .overrideConfiguration(
                 all ->
-                    all.apiCallTimeout(timeout)
+                    all.apiCallTimeout(timeout).apiCallAttemptTimeout(timeout.dividedBy(2))
                         .defaultProfileFile(ProfileFile.aggregator().build()));
     URI endpoint = settings.endpoint();
     this.client = (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
