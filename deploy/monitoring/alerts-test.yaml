@@ -334,6 +334,45 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "Calls of the object store keep failing on a."}
 
+  - name: FunesObjectStoreFailing on an idle node
+    interval: 1m
+    input_series:
+      - {series: 'funes_store_failing{job="funes", instance="a"}', values: 1x30}
+      - {series: 'funes_store_failing{job="funes", instance="b"}', values: 1x5 0x25}
+    alert_rule_test:
+      - {alertname: FunesObjectStoreFailing, eval_time: 3m, exp_alerts: []}
+      - alertname: FunesObjectStoreFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "Calls of the object store keep failing on a."}
+
+  - name: FunesTierUnreadable
+    interval: 1m
+    input_series:
+      - {series: 'funes_tier_unreadable_segments{job="funes", instance="a"}', values: 2x10}
+      - {series: 'funes_tier_unreadable_segments{job="funes", instance="b"}', values: 1x2 0x8}
+    alert_rule_test:
+      - {alertname: FunesTierUnreadable, eval_time: 3m, exp_alerts: []}
+      - alertname: FunesTierUnreadable
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "a cannot read records from the object store."}
+
+  - name: FunesTierSweepFailing
+    interval: 1m
+    input_series:
+      - {series: 'funes_tier_sweep_failures_total{job="funes", instance="a"}', values: 0x9 1x9 2x9 3x9 4x9 5x9 6x9 7x9}
+      - {series: 'funes_tier_sweep_failures_total{job="funes", instance="b"}', values: 0x9 1x69}
+    alert_rule_test:
+      - {alertname: FunesTierSweepFailing, eval_time: 3m, exp_alerts: []}
+      - alertname: FunesTierSweepFailing
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a cannot delete old objects from the object store."}
+
   - name: FunesCompactionBehind
     interval: 1m
     input_series:

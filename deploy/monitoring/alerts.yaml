@@ -165,11 +165,26 @@ groups:
   - name: funes-tiered-storage
     rules:
       - alert: FunesObjectStoreFailing
-        expr: rate(funes_tier_upload_failures_total[5m]) + rate(funes_tier_download_failures_total[5m]) > 0
+        expr: >-
+          rate(funes_tier_upload_failures_total[5m]) + rate(funes_tier_download_failures_total[5m]) > 0
+          or funes_store_failing == 1
         for: 15m
         labels: {severity: warning}
         annotations:
           summary: "Calls of the object store keep failing on {{ $labels.instance }}."
+      - alert: FunesTierUnreadable
+        expr: funes_tier_unreadable_segments > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read records from the object store."
+      # The range must exceed tier-delete-delay-millis, which is the time between attempts.
+      - alert: FunesTierSweepFailing
+        expr: increase(funes_tier_sweep_failures_total[30m]) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot delete old objects from the object store."
 
   - name: funes-backups
     rules:

@@ -5,6 +5,7 @@ import dev.funes.cli.access.QuotaCommand;
 import dev.funes.cli.access.UserCommand;
 import dev.funes.cli.backup.BackupCommand;
 import dev.funes.cli.backup.RestoreCommand;
+import dev.funes.cli.backup.TierCommand;
 import dev.funes.cli.cluster.ClusterCommand;
 import dev.funes.cli.console.Arguments;
 import dev.funes.cli.console.ExitCode;
@@ -148,6 +149,7 @@ public final class FunesCommandLine {
     commands.put("cluster", ClusterCommand::new);
     commands.put("backup", BackupCommand::new);
     commands.put("restore", RestoreCommand::new);
+    commands.put("tier", TierCommand::new);
     commands.put("top", TopCommand::new);
     commands.put("explain", ExplainCommand::new);
     commands.put("doctor", DoctorCommand::new);

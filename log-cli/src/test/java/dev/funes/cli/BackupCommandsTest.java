@@ -150,6 +150,8 @@ class BackupCommandsTest {
 
   @AfterAll
   static void deleteStore() throws IOException {
+    // A running node would register in the store again.
+    IntStream.rangeClosed(1, 3).forEach(SOURCE::stop);
     Directories.deleteTree(STORE);
   }
 

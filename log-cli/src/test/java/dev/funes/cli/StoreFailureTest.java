@@ -10,6 +10,7 @@ import dev.funes.log.PartitionLog;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.testing.FunesCluster;
 import dev.funes.store.StoreSettings;
+import dev.funes.store.StoredFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,72 @@ class StoreFailureTest {
     createStore();
     topic.awaitOffloaded(60);
     assertThat(topic.keys("consume", "trail", "-o", "start", "-e")).isEqualTo(numbers(0, 160));
+  }
+
+  @Test
+  void anIdleNodeReportsAFailingStoreAndThenUploadsWhatItLost() throws IOException {
+    uploaded();
+    removeStore();
+    awaitReported("cannot use the object store");
+
+    createStore();
+    await().atMost(PATIENCE).until(() -> Files.exists(firstObject()));
+    awaitHealthy();
+  }
+
+  @Test
+  void lostRecordsAreReportedWithoutAReaderUntilTheyAreTrimmed() throws IOException {
+    long end = offloaded();
+    removeStore();
+    createStore();
+    awaitReported("partition 0, offsets 0 to " + (end - 1));
+
+    cli.run("topic", "trim", "trail", "--to", Long.toString(end), "--yes").succeeded();
+    awaitHealthy();
+  }
+
+  @Test
+  void damageThatAReaderFindsIsReportedUntilItIsRepaired() throws IOException {
+    offloaded();
+    byte[] intact = Files.readAllBytes(firstObject());
+    Files.write(firstObject(), new byte[intact.length]);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                cli.run("consume", "trail", "-o", "start", "-e", "--timeout", "1s")
+                    .err()
+                    .contains("is damaged"));
+    awaitReported("is damaged");
+
+    Files.write(firstObject(), intact);
+    awaitHealthy();
+  }
+
+  private void awaitReported(String text) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(cli.run("cluster", "status").text()).contains("NOT HEALTHY", text));
+    assertThat(cli.run("explain", "topic", "trail", "-f", "json").text()).contains(text);
+    assertThat(cli.run("doctor", "-f", "json").text()).contains(text);
+  }
+
+  private void awaitHealthy() {
+    cli.run("cluster", "status", "--wait-healthy", "--timeout", "60s").succeeded();
+  }
+
+  private static Path firstObject() {
+    return STORE.resolve(log().tier().key(log().tier().segmentOf(0)) + StoredFile.DATA);
+  }
+
+  /** Returns the local start offset. */
+  private long offloaded() {
+    TieredTopic topic = uploaded();
+    long end = log().tier().endOffset();
+    endLocalRetention();
+    topic.awaitOffloaded(end - 1);
+    return end;
   }
 
   /** Returns a topic whose closed segments are both on the node and in the store. */

@@ -143,6 +143,8 @@ class UsageTest {
             "backup verify",
             "backup delete",
             "restore",
+            "tier",
+            "tier namespaces",
             "top",
             "explain",
             "explain group",

@@ -1,24 +1,28 @@
 package dev.funes.client;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A cluster, as returned by {@link Admin#describeClusterWithDetails}. Immutable. */
 public final class ClusterDetails {
   private final ClusterDescription description;
   private final int featureLevel;
+  private final String uuid;
   private final List<NodeDetails> nodes;
   private final List<Integer> metadataListeners;
 
   /** Copies the list. */
   public ClusterDetails(ClusterDescription description, int featureLevel, List<NodeDetails> nodes) {
-    this(description, featureLevel, nodes, List.of());
+    this(description, featureLevel, nodes, List.of(), "");
   }
 
   ClusterDetails(
       ClusterDescription description,
       int featureLevel,
       List<NodeDetails> nodes,
-      List<Integer> metadataListeners) {
+      List<Integer> metadataListeners,
+      String uuid) {
+    this.uuid = uuid;
     this.description = description;
     this.featureLevel = featureLevel;
     this.nodes = List.copyOf(nodes);
@@ -28,6 +32,14 @@ public final class ClusterDetails {
   /** Returns the cluster's nodes, Raft groups and health. */
   public ClusterDescription description() {
     return description;
+  }
+
+  /**
+   * Returns what distinguishes the cluster from others with the same name, such as a restored copy.
+   * Empty below feature level 6.
+   */
+  public Optional<String> uuid() {
+    return uuid.isEmpty() ? Optional.empty() : Optional.of(uuid);
   }
 
   /** Returns the cluster's feature level; see {@link Admin#upgradeCluster}. */

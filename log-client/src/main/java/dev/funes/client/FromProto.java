@@ -97,7 +97,8 @@ final class FromProto {
         response.getRaftGroupsList().stream()
             .filter(group -> group.getRaftGroup() == 0)
             .flatMap(group -> group.getListenersList().stream())
-            .toList());
+            .toList(),
+        response.getClusterUuid());
   }
 
   private static NodeDetails nodeDetails(Node node) {

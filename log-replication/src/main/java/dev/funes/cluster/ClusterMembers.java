@@ -20,19 +20,22 @@ import java.util.UUID;
  * @param retired ids of removed nodes, which are never given again: nothing that such a node may
  *     still send must be taken for a newer one's
  * @param balancing whether raft groups are being spread evenly; ends by itself when they are
+ * @param uuid distinguishes clusters with the same name, such as a restored one and its source;
+ *     empty below {@link FeatureLevel#CLUSTER_ID}
  */
 public record ClusterMembers(
     boolean founded,
     Map<NodeId, String> dataIds,
     Map<NodeId, NodeDuty> duties,
     Set<NodeId> retired,
-    boolean balancing) {
+    boolean balancing,
+    String uuid) {
 
   private static final String RESERVATION_END = "-0000-000000000000";
 
   /** Nothing is known yet. */
   public static final ClusterMembers NONE =
-      new ClusterMembers(false, Map.of(), Map.of(), Set.of(), false);
+      new ClusterMembers(false, Map.of(), Map.of(), Set.of(), false, "");
 
   public ClusterMembers {
     dataIds = Collections.unmodifiableSortedMap(new TreeMap<>(dataIds));
@@ -73,23 +76,27 @@ public record ClusterMembers(
   }
 
   public ClusterMembers withFounded() {
-    return new ClusterMembers(true, dataIds, duties, retired, balancing);
+    return new ClusterMembers(true, dataIds, duties, retired, balancing, uuid);
+  }
+
+  public ClusterMembers withUuid(String chosen) {
+    return new ClusterMembers(founded, dataIds, duties, retired, balancing, chosen);
   }
 
   public ClusterMembers withDataId(NodeId node, String dataId) {
     SortedMap<NodeId, String> changed = new TreeMap<>(dataIds);
     changed.put(node, dataId);
-    return new ClusterMembers(founded, changed, duties, retired, balancing);
+    return new ClusterMembers(founded, changed, duties, retired, balancing, uuid);
   }
 
   public ClusterMembers withDuty(NodeId node, NodeDuty duty) {
     SortedMap<NodeId, NodeDuty> changed = new TreeMap<>(duties);
     changed.put(node, duty);
-    return new ClusterMembers(founded, dataIds, changed, retired, balancing);
+    return new ClusterMembers(founded, dataIds, changed, retired, balancing, uuid);
   }
 
   public ClusterMembers withBalancing(boolean now) {
-    return new ClusterMembers(founded, dataIds, duties, retired, now);
+    return new ClusterMembers(founded, dataIds, duties, retired, now, uuid);
   }
 
   /** Forgets a node, but for its id. */
@@ -100,6 +107,6 @@ public record ClusterMembers(
     otherDuties.remove(node);
     SortedSet<NodeId> more = new TreeSet<>(retired);
     more.add(node);
-    return new ClusterMembers(founded, otherIds, otherDuties, more, balancing);
+    return new ClusterMembers(founded, otherIds, otherDuties, more, balancing, uuid);
   }
 }

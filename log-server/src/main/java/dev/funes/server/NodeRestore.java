@@ -39,6 +39,18 @@ public final class NodeRestore {
     return mark == null ? null : mark.backupId();
   }
 
+  /** Returns the id of a node's data directory; null unless that is readable on this host. */
+  public static @Nullable String dataIdOf(NodeConfig config) throws IOException {
+    IdentityFile file =
+        Files.isReadable(config.data().resolve(IdentityFile.NAME))
+            ? IdentityFile.find(config.data())
+            : null;
+    return (file != null
+            && file.json().path("cluster").asText().equals(config.placement().clusterId()))
+        ? file.json().path("dataId").textValue()
+        : null;
+  }
+
   public NodeConfig config() {
     return config;
   }

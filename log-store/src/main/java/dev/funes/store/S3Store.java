@@ -15,7 +15,6 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -33,8 +32,8 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 final class S3Store implements ObjectStore {
   private static final int RANGE_NOT_SATISFIABLE = 416;
 
-/** More than the threads that call the store, so that none waits for a connection. */
-private static final int CONNECTIONS_MAX = 64;
+  /** More than the threads that call the store, so that none waits for a connection. */
+  private static final int CONNECTIONS_MAX = 64;
 
   private final StoreSettings.S3 settings;
   private final String bucket;
@@ -55,12 +54,15 @@ private static final int CONNECTIONS_MAX = 64;
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
             // HttpsURLConnection cannot be aborted while it is blocked in a write.
-.httpClientBuilder(Apache5HttpClient.builder().maxConnections(CONNECTIONS_MAX)
+            .httpClientBuilder(
+                Apache5HttpClient.builder()
+                    .maxConnections(CONNECTIONS_MAX)
                     .connectionTimeout(timeout.dividedBy(4))
                     .socketTimeout(timeout))
             .overrideConfiguration(
                 all ->
-                    all.apiCallTimeout(timeout).apiCallAttemptTimeout(timeout.dividedBy(2))
+                    all.apiCallTimeout(timeout)
+                        .apiCallAttemptTimeout(timeout.dividedBy(2))
                         .defaultProfileFile(ProfileFile.aggregator().build()));
     URI endpoint = settings.endpoint();
     this.client = (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();

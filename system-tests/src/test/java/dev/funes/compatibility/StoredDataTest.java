@@ -96,6 +96,21 @@ class StoredDataTest {
       startNodes(funes, 1);
       assertPrintsWhatTheReleasedBuildPrinted(funes);
       assertGroupAndRetryQueueContinue(funes, "second");
+
+      // The upgraded cluster owns what it stored before it had a UUID.
+      String uuid =
+          JSON.readTree(funes.run("cluster status -f json").getFirst())
+              .path("clusterUuid")
+              .asText();
+      assertThat(uuid).hasSize(36);
+      funes.run("backup create");
+      assertThat(funes.run("backup delete --keep 1 --dry-run --config cluster.yaml"))
+          .singleElement()
+          .asString()
+          .contains(uuid);
+      assertThat(funes.run("tier namespaces --store store -f json"))
+          .isNotEmpty()
+          .allMatch(line -> line.contains(uuid));
     }
     assertNothingWasQuarantined();
   }

@@ -104,8 +104,9 @@ final class BackupRun implements Runnable {
 
   private BackupManifest create(BackupStore backups) throws IOException, InterruptedException {
     RunBackupStepRequest.Builder request = RunBackupStepRequest.newBuilder().setOptions(options);
+    String uuid = context.routing().replica().view().members().uuid();
     backups.list().backups().stream()
-        .filter(backup -> backup.cluster().equals(cluster()))
+        .filter(backup -> backup.cluster().equals(cluster()) && backup.clusterUuid().equals(uuid))
         .forEach(backup -> request.setPreviousId(backup.id()));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     int pauses = 0;
@@ -151,15 +152,16 @@ final class BackupRun implements Runnable {
     groups.forEach(
         each -> parts.add(PartWriter.part(each.getListBytes(), each.getListChunksList())));
     return new BackupManifest(
-        status.getId(),
-        cluster(),
-        timeMillis,
-        metadata.featureLevel(),
-        metadata.topicCount(),
-        metadata.partitionCount(),
-        status.getTotalBytes(),
-        status.getUploadedBytes(),
-        parts);
+            status.getId(),
+            cluster(),
+            timeMillis,
+            metadata.featureLevel(),
+            metadata.topicCount(),
+            metadata.partitionCount(),
+            status.getTotalBytes(),
+            status.getUploadedBytes(),
+            parts)
+        .withClusterUuid(metadata.members().uuid());
   }
 
   private List<RunBackupStepResponse> awaitUploads(Cut cut)

@@ -97,6 +97,7 @@ final class ClusterNodes {
     }
     response
         .setFounded(members.founded())
+        .setClusterUuid(members.uuid())
         .addAllRetiredNodes(members.retired().stream().map(NodeId::value).toList())
         .setReplicationFactor(placement.replicationFactor())
         .setDataRaftGroupCount(placement.dataRaftGroupCount())

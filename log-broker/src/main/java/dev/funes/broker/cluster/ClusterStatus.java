@@ -80,6 +80,7 @@ final class ClusterStatus {
       } else {
         Node reported = response.getNodes(0);
         merged.addNodes(reported);
+        problems.addAll(StoreStatus.problems(reported));
         if (reported.getDiskShort()) {
           problems.add(
               "node %s has %d bytes of free disk space and a reserve of %d: raft groups with a replica on it reject new records and topics"

@@ -104,6 +104,7 @@ final class NodeStatus {
     DiskReserve.State disk = replica.diskReserve().own();
     Node.Builder node = Node.newBuilder();
     security.describe(node);
+    StoreStatus.describe(replica, node);
     return node.setAddress(address())
         .setReachable(true)
         .setVersion(version)

@@ -66,7 +66,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
       findings.addAll(report.getCapacityList());
       HostRules.openFiles(report, findings);
       HostRules.mappings(report, findings);
-      HostRules.objectStore(report, findings);
+      StoreRules.ofNode(node, report, findings);
     } else if (!probed.isOld) {
       findings
           .warning("response", "The node did not report on its host in time.")

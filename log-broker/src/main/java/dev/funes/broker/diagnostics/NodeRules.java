@@ -130,7 +130,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
           .with(Figures.bytes("free", node.getDataBytesFree()))
           .with(Figures.bytes("reserve", node.getDiskReserveBytes()));
     }
-    HostRules.objectStore(host, findings);
+    StoreRules.ofNode(node, host, findings);
     if (host.getHeapLiveBytes() > HEAP_SHARE_MAX * node.getHeapMaxBytes()) {
       findings
           .warning(

@@ -68,6 +68,10 @@ record TopicRules(
     laggingGroups(findings);
     skew(findings);
     Topic stored = view.topic(topic.getTopic().getName());
+    boolean isTiered =
+        (stored != null && stored.localRetention().isOn())
+            || partitions().stream().anyMatch(each -> each.getRemoteBytes() > 0);
+    StoreRules.ofTopic(topic.getTopic().getName(), isTiered, cluster.nodes(), findings);
     if (stored != null && stored.isCompacted()) {
       new CompactionRules(stored, compaction, findings)
           .report(view.featureLevel(), transactions, cluster.detailed());

@@ -151,8 +151,16 @@ public final class NodeMeters {
             TierStatus::deletedObjects)
         .counter(
             "tier.sweep.failures",
-            "Failed attempts to delete unreferenced objects",
-            TierStatus::sweepFailures);
+            "Failed attempts to list objects or delete unreferenced ones",
+            TierStatus::sweepFailures)
+        .gauge(
+            "store.failing",
+            "1 while the node cannot use its object store",
+            row -> row.isFailing() ? 1 : 0)
+        .gauge(
+            "tier.unreadable.segments",
+            "Segments that are only in the object store and cannot be read",
+            TierStatus::unreadableSegments);
   }
 
   private static MeterRows<ScrubStatus> scrubColumns(MeterRows<ScrubStatus> rows) {

@@ -2,9 +2,12 @@ package dev.funes.cli.backup;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.replication.backup.StoreOwners;
 import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
+import dev.funes.store.backup.Owner;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -16,32 +19,44 @@ final class Choice {
   @Option(
       names = "--of",
       paramLabel = "CLUSTER",
-      description = "Consider only the backups of this cluster, if several share the store.")
+      description = "Consider only the cluster with this name or UUID, if several share the store.")
   private @Nullable String cluster;
 
-  /** Returns the backups that {@code --of} admits, oldest first. */
-  List<BackupManifest> all(BackupStore.Listing listing) {
-    return listing.backups().stream()
-        .filter(backup -> cluster == null || backup.cluster().equals(cluster))
-        .toList();
+  boolean admits(StoreOwners owners, @Nullable Owner owner) {
+    return cluster == null || (owner != null && owners.named(cluster).contains(owner));
   }
 
-  /** Like {@link #all}, but rejects a mixture of clusters. */
-  List<BackupManifest> ofOneCluster(BackupStore.Listing listing) {
-    List<String> clusters =
-        all(listing).stream().map(BackupManifest::cluster).distinct().sorted().toList();
+  /** Returns the backups that {@code --of} admits, oldest first. */
+  List<BackupManifest> all(BackupStore.Listing listing, StoreOwners owners) {
+    return listing.backups().stream().filter(backup -> admits(owners, owners.of(backup))).toList();
+  }
+
+  /**
+   * Returns the backups of the one cluster that {@code --of} or else {@code --config} names. A
+   * cluster without backups counts too, because it may be the one that is meant.
+   */
+  List<BackupManifest> toPrune(BackupStore.Listing listing, StoreOwners owners, StoreOptions store)
+      throws IOException {
+    List<Owner> meant =
+        cluster != null
+            ? owners.named(cluster)
+            : store.hasConfig() ? store.configured(owners) : owners.all();
+    requireOne(meant);
+    return listing.backups().stream().filter(backup -> meant.contains(owners.of(backup))).toList();
+  }
+
+  private static void requireOne(List<Owner> clusters) {
     if (clusters.size() > 1) {
       throw StoreOptions.usage(
-          "the store has backups of the clusters %s; choose one with --of"
-              .formatted(String.join(", ", clusters)));
+          "the clusters %s share the store; choose one with --of UUID"
+              .formatted(String.join(", ", clusters.stream().map(Owner::label).sorted().toList())));
     }
-    return all(listing);
   }
 
   /** Finds a backup by its id, or the newest one. */
   BackupManifest one(BackupStore backups, String id) throws StoreException {
     if (id.equals(LATEST)) {
-      return latest(backups.list());
+      return latest(backups);
     }
     requireId(id);
     try {
@@ -54,8 +69,11 @@ final class Choice {
     }
   }
 
-  private BackupManifest latest(BackupStore.Listing listing) {
-    List<BackupManifest> found = ofOneCluster(listing);
+  private BackupManifest latest(BackupStore backups) throws StoreException {
+    BackupStore.Listing listing = backups.list();
+    StoreOwners owners = new StoreOwners(backups.store(), listing.backups());
+    List<BackupManifest> found = all(listing, owners);
+    requireOne(found.stream().map(owners::of).distinct().toList());
     for (String damaged : listing.damaged().keySet()) {
       // Ids sort by time. An older backup must not silently stand in for a damaged one.
       if (found.isEmpty() || damaged.compareTo(found.getLast().id()) > 0) {

@@ -4,15 +4,19 @@ import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.Confirmation;
 import dev.funes.cli.console.ExitCode;
 import dev.funes.cli.format.Sizes;
+import dev.funes.replication.backup.StoreOwners;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +43,8 @@ final class DeleteCommand implements Callable<Integer> {
   @Option(
       names = "--keep",
       paramLabel = "COUNT",
-      description = "Delete all backups of a cluster except the newest COUNT.")
+      description =
+          "Delete all but the newest COUNT backups of the cluster that --of or else --config names.")
   private @Nullable Integer keep;
 
   @Option(names = "--dry-run", description = "Show what would be deleted.")
@@ -69,13 +74,20 @@ final class DeleteCommand implements Callable<Integer> {
   }
 
   private int delete(BackupStore backups) throws IOException {
-    Set<String> chosen = chosen(backups.list());
+    BackupStore.Listing listing = backups.list();
+    StoreOwners owners = new StoreOwners(backups.store(), listing.backups());
+    Set<String> chosen = chosen(listing, owners);
+    Map<String, String> labels = new HashMap<>();
+    listing
+        .backups()
+        .forEach(each -> labels.put(each.id(), " of cluster " + owners.of(each).label()));
+    UnaryOperator<String> label = id -> id + labels.getOrDefault(id, "");
     PrintWriter out = spec.commandLine().getOut();
     if (dryRun) {
-      chosen.forEach(id -> out.println("would delete backup " + id));
-    } else if (yes || chosen.isEmpty() || confirmed(chosen)) {
+      chosen.forEach(id -> out.println("would delete backup " + label.apply(id)));
+    } else if (yes || chosen.isEmpty() || confirmed(chosen, label)) {
       long freedBytes = backups.delete(chosen);
-      chosen.forEach(id -> out.println("deleted backup " + id));
+      chosen.forEach(id -> out.println("deleted backup " + label.apply(id)));
       out.println("freed " + Sizes.print(freedBytes));
     } else {
       throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
@@ -84,25 +96,31 @@ final class DeleteCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private boolean confirmed(Set<String> chosen) throws IOException {
+  private boolean confirmed(Set<String> chosen, UnaryOperator<String> label) throws IOException {
     String first = chosen.iterator().next();
     String more = chosen.size() > 1 ? " and " + (chosen.size() - 1) + " more" : "";
     return Confirmation.ask(
         spec,
         "deleting a backup",
         first,
-        "This deletes backup " + first + more + ", and cannot be undone.");
+        "This deletes backup " + label.apply(first) + more + ", and cannot be undone.");
   }
 
-  private Set<String> chosen(BackupStore.Listing listing) {
+  private Set<String> chosen(BackupStore.Listing listing, StoreOwners owners) throws IOException {
     if (keep != null) {
-      List<BackupManifest> all = choice.ofOneCluster(listing);
+      List<BackupManifest> all = choice.toPrune(listing, owners, store);
+      if (all.isEmpty() && !listing.backups().isEmpty()) {
+        spec.commandLine()
+            .getErr()
+            .println("the store has only backups of other clusters; see 'funes backup list'");
+        spec.commandLine().getErr().flush();
+      }
       List<BackupManifest> old = all.subList(0, Math.max(0, all.size() - keep));
       return new LinkedHashSet<>(old.stream().map(BackupManifest::id).toList());
     }
     for (String id : ids) {
       if (!listing.damaged().containsKey(id)
-          && choice.all(listing).stream().noneMatch(backup -> backup.id().equals(id))) {
+          && choice.all(listing, owners).stream().noneMatch(backup -> backup.id().equals(id))) {
         throw Choice.unknown(id);
       }
     }

@@ -7,9 +7,11 @@ import dev.funes.cli.console.JsonOut;
 import dev.funes.cli.console.Table;
 import dev.funes.cli.format.Sizes;
 import dev.funes.cli.format.Times;
+import dev.funes.replication.backup.StoreOwners;
 import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
+import dev.funes.store.backup.Owner;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,10 +43,12 @@ final class ListCommand implements Callable<Integer> {
 
   private int list(BackupStore backups) throws StoreException {
     BackupStore.Listing listing = backups.list();
+    StoreOwners owners = new StoreOwners(backups.store(), listing.backups());
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
-      case JSON -> choice.all(listing).forEach(backup -> json(backup, out));
-      case TABLE -> table(choice.all(listing)).print(out);
+      case JSON ->
+          choice.all(listing, owners).forEach(backup -> json(backup, owners.of(backup), out));
+      case TABLE -> table(choice.all(listing, owners), owners).print(out);
     }
     if (!listing.damaged().isEmpty()) {
       throw new CommandFailure(
@@ -54,8 +58,9 @@ final class ListCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static Table table(List<BackupManifest> backups) {
-    Table table = new Table("BACKUP", "CLUSTER", "TIME", "TOPICS", "SIZE", "UPLOADED");
+  private static Table table(List<BackupManifest> backups, StoreOwners owners) {
+    Table table =
+        new Table("BACKUP", "CLUSTER", "TIME", "TOPICS", "SIZE", "UPLOADED", "CLUSTER UUID");
     for (BackupManifest backup : backups) {
       table.row(
           backup.id(),
@@ -63,12 +68,13 @@ final class ListCommand implements Callable<Integer> {
           Times.printTimestamp(backup.timeMillis()),
           backup.topics(),
           Sizes.print(backup.sizeBytes()),
-          Sizes.print(backup.uploadedBytes()));
+          Sizes.print(backup.uploadedBytes()),
+          owners.of(backup).id());
     }
     return table;
   }
 
-  private static void json(BackupManifest backup, PrintWriter out) {
+  private static void json(BackupManifest backup, Owner owner, PrintWriter out) {
     JsonOut.print(
         out,
         json -> {
@@ -80,6 +86,7 @@ final class ListCommand implements Callable<Integer> {
           json.writeNumberField("partitions", backup.partitions());
           json.writeNumberField("sizeBytes", backup.sizeBytes());
           json.writeNumberField("uploadedBytes", backup.uploadedBytes());
+          json.writeStringField("clusterUuid", owner.id());
         });
   }
 }

@@ -2,7 +2,9 @@ package dev.funes.cli.backup;
 
 import dev.funes.cli.console.CommandFailure;
 import dev.funes.cli.console.ExitCode;
+import dev.funes.replication.backup.StoreOwners;
 import dev.funes.server.NodeConfig;
+import dev.funes.server.NodeRestore;
 import dev.funes.server.StartException;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
@@ -10,12 +12,15 @@ import dev.funes.store.StoreSettings;
 import dev.funes.store.StoreSettings.S3;
 import dev.funes.store.backup.BackupLock;
 import dev.funes.store.backup.BackupStore;
+import dev.funes.store.backup.Owner;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -33,7 +38,7 @@ final class StoreOptions {
       names = "--store",
       paramLabel = "DIR|URL",
       description =
-          "The directory, or s3://BUCKET/PREFIX, that holds the backups. Credentials come from"
+          "The directory, or s3://BUCKET/PREFIX, of the object store. Credentials come from"
               + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
   private @Nullable String store;
 
@@ -78,6 +83,16 @@ final class StoreOptions {
       throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + config);
     }
     return config == null ? List.of() : NodeConfig.loadAll(config, false);
+  }
+
+  /** Returns the clusters in the store that {@code --config} may describe. */
+  List<Owner> configured(StoreOwners owners) throws IOException {
+    List<NodeConfig> nodes = nodes();
+    List<String> dataIds = new ArrayList<>();
+    for (NodeConfig node : nodes) {
+      Optional.ofNullable(NodeRestore.dataIdOf(node)).ifPresent(dataIds::add);
+    }
+    return owners.configured(nodes.getFirst().placement(), dataIds);
   }
 
   boolean hasConfig() {

@@ -37,6 +37,7 @@ final class ClusterJson {
     json.writeBooleanField("balancing", cluster.balancing());
     json.writeNumberField("movesLeft", cluster.movesLeft());
     json.writeNumberField("featureLevel", details.featureLevel());
+    json.writeStringField("clusterUuid", details.uuid().orElse(null));
     json.writeArrayFieldStart("problems");
     for (String problem : cluster.problems()) {
       json.writeString(problem);

@@ -114,8 +114,7 @@ public final class RestorePlan {
     }
   }
 
-  private static byte[] read(Chunks chunks, List<BackupFile> files, String name)
-      throws StoreException {
+  static byte[] read(Chunks chunks, List<BackupFile> files, String name) throws StoreException {
     for (BackupFile file : files) {
       if (file.name().equals(name)) {
         return chunks.read(file);

@@ -1,12 +1,15 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the initial placement of a new cluster in the metadata Raft group while this node leads
- * that group. Runs on the maintenance thread.
+ * Stores the initial placement of a new cluster, and later its UUID, in the metadata Raft group
+ * while this node leads that group. Runs on the maintenance thread.
  */
 public final class ClusterBootstrap {
 
@@ -24,17 +27,19 @@ public final class ClusterBootstrap {
   }
 
   public void look() {
-    if (!metadata.leads() || metadata.view().members().founded() || proposed) {
+    ClusterView view = metadata.view();
+    boolean needsUuid =
+        view.featureLevel() >= FeatureLevel.CLUSTER_ID && view.members().uuid().isEmpty();
+    if (!metadata.leads() || (view.members().founded() && !needsUuid) || proposed) {
       return;
     }
     proposed = true;
     var _ =
-        metadata
-            .found(configured)
+        (needsUuid ? metadata.setUuid(UUID.randomUUID()) : metadata.found(configured))
             .whenComplete(
                 (outcome, failure) -> {
                   proposed = false; // to be tried again unless it is done
-                  LOG.debug("storing the placement: {}", outcome, failure);
+                  LOG.debug("storing the placement or UUID: {}", outcome, failure);
                 });
   }
 }

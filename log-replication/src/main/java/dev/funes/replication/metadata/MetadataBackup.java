@@ -87,6 +87,10 @@ public final class MetadataBackup {
     return snapshot.at();
   }
 
+  public ClusterMembers members() {
+    return snapshot.members();
+  }
+
   public Placement placement() {
     return placement;
   }

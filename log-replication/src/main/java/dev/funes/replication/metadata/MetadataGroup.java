@@ -34,6 +34,7 @@ import dev.funes.replication.security.SecurityOutcome;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -252,6 +253,11 @@ public final class MetadataGroup {
   /** Stores the placement that the founding nodes have from their configuration, once. */
   CompletableFuture<PlacementOutcome> found(Placement placement) {
     return place(new PlacementCommand.Found(placement));
+  }
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#CLUSTER_ID}. */
+  CompletableFuture<PlacementOutcome> setUuid(UUID uuid) {
+    return place(new PlacementCommand.SetUuid(uuid.toString()));
   }
 
   /** Tells where a node is now, and which data directory it has. */

@@ -83,6 +83,9 @@ record MetadataSnapshot(
   /** The section of {@link GrowthWire}. */
   private static final byte SECTION_GROWTH = 7;
 
+  /** The UUID of the cluster, from {@link FeatureLevel#CLUSTER_ID} on. */
+  private static final byte SECTION_UUID = 8;
+
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
       Short.BYTES + Wire.PARTITION_BYTES + Wire.SETTINGS_BYTES;
@@ -168,6 +171,11 @@ record MetadataSnapshot(
     if (placement != null && GrowthWire.isNeeded(placement)) {
       sections.put(SECTION_GROWTH, GrowthWire.encode(placement));
     }
+    if (!members.uuid().isEmpty()) {
+      ByteBuffer body = ByteBuffer.allocate(Wire.stringBytes(members.uuid()));
+      Wire.putString(body, members.uuid());
+      sections.put(SECTION_UUID, body.flip());
+    }
     size += sections.values().stream().mapToInt(body -> Byte.BYTES + body.remaining()).sum();
     ByteBuffer out = ByteBuffer.allocate(size).position(HEADER_BYTES);
     out.putLong(at.term()).putLong(at.index()).putLong(timeMillis);
@@ -247,13 +255,15 @@ record MetadataSnapshot(
         security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
+      } else if (tag == SECTION_UUID) {
+        members = members.withUuid(Wire.readString(in));
       } else if (tag == SECTION_GROWTH) {
         if (placement == null) {
           throw new MalformedEntryException("partitions are placed, but Raft groups are not");
         }
         placement = GrowthWire.read(in, placement);
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_GROWTH);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_UUID);
       }
     }
     Wire.readEnd(in);

@@ -58,6 +58,10 @@ final class PlacementApplier {
         case SetDuty duty -> duty(view, duty);
         case SetBalancing(boolean balancing) ->
             changed(view, view.placement(), view.members().withBalancing(balancing));
+        case PlacementCommand.SetUuid(String uuid) ->
+            view.members().uuid().isEmpty()
+                ? changed(view, view.placement(), view.members().withUuid(uuid))
+                : done(view);
         case SetLevel raise -> raise(view, raise);
         case SetRaftGroupTarget(int count, boolean balances) ->
             changed(

@@ -12,7 +12,8 @@ import java.util.List;
 
 /**
  * The metadata commands that change the nodes, the placement or the feature level; types 5 to 12,
- * and from {@link dev.funes.cluster.FeatureLevel#GROWTH} on 85 to 87.
+ * and from {@link dev.funes.cluster.FeatureLevel#GROWTH} on 85 to 87. Type 90 requires {@link
+ * dev.funes.cluster.FeatureLevel#CLUSTER_ID}.
  */
 sealed interface PlacementCommand extends MetadataCommand {
 
@@ -27,6 +28,7 @@ sealed interface PlacementCommand extends MetadataCommand {
   byte SET_RAFT_GROUP_TARGET = 85;
   byte ADD_RAFT_GROUP = 86;
   byte RAFT_GROUP_FOUNDED = 87;
+  byte SET_UUID = 90;
 
   /** Stores the placement that the founding nodes have from their configuration; once. */
   record Found(Placement placement) implements PlacementCommand {}
@@ -78,6 +80,9 @@ sealed interface PlacementCommand extends MetadataCommand {
   /** An added Raft group has had a leader, and may get partitions. */
   record RaftGroupFounded(RaftGroupId group) implements PlacementCommand {}
 
+  /** Gives the cluster its UUID, unless it has one. */
+  record SetUuid(String uuid) implements PlacementCommand {}
+
   @Override
   default ByteBuffer encode() {
     return switch (this) {
@@ -95,6 +100,11 @@ sealed interface PlacementCommand extends MetadataCommand {
       }
       case RaftGroupFounded(RaftGroupId group) ->
           MetadataCommand.header(RAFT_GROUP_FOUNDED, Integer.BYTES).putInt(group.value()).flip();
+      case SetUuid(String uuid) -> {
+        ByteBuffer out = MetadataCommand.header(SET_UUID, Wire.stringBytes(uuid));
+        Wire.putString(out, uuid);
+        yield out.flip();
+      }
       case Found(Placement placement) -> {
         ByteBuffer out = MetadataCommand.header(FOUND, PlacementWire.placementBytes(placement));
         PlacementWire.putPlacement(out, placement);
@@ -154,6 +164,7 @@ sealed interface PlacementCommand extends MetadataCommand {
               PlacementWire.readGroup(in), PlacementWire.readIds(in), PlacementWire.readIds(in));
       case SET_DUTY -> new SetDuty(PlacementWire.readNode(in), PlacementWire.readDuty(in));
       case SET_BALANCING -> new SetBalancing(Wire.readFlag(in));
+      case SET_UUID -> new SetUuid(Wire.readString(in));
       case SET_LEVEL -> new SetLevel(PlacementWire.readFeatureLevel(in), PlacementWire.readIds(in));
       case SET_RAFT_GROUP_TARGET -> new SetRaftGroupTarget(Wire.readInt(in), Wire.readFlag(in));
       case ADD_RAFT_GROUP ->

@@ -179,7 +179,7 @@ final class PlacementWire {
       duties.put(node, readDuty(in));
     }
     List<NodeId> retired = readIds(in);
-    return new ClusterMembers(founded, dataIds, duties, new TreeSet<>(retired), balancing);
+    return new ClusterMembers(founded, dataIds, duties, new TreeSet<>(retired), balancing, "");
   }
 
   private static <T> List<T> readList(

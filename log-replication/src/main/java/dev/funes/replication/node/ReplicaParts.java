@@ -111,12 +111,12 @@ final class ReplicaParts {
 
   private void beginUpkeep(ReplicaConfig config) {
     ClusterBootstrap bootstrap = new ClusterBootstrap(metadata, config.placement());
-    if (!metadata.view().members().founded()) {
+    if (metadata.view().members().uuid().isEmpty()) {
       Future<?> bootstrapping =
           MaintenanceScheduler.every(maintenance, ClusterBootstrap.LOOK_MILLIS, bootstrap::look);
       metadata.addListener(
           view -> {
-            if (view.members().founded()) {
+            if (!view.members().uuid().isEmpty()) {
               bootstrapping.cancel(false);
             }
           });

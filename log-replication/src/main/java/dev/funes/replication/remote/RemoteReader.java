@@ -38,10 +38,15 @@ public final class RemoteReader {
 
   private final @Nullable ObjectStore store;
   private final RemoteCache cache;
+  private final UnreadableSegments unreadable = new UnreadableSegments();
 
   RemoteReader(@Nullable ObjectStore store, RemoteCache cache) {
     this.store = store;
     this.cache = cache;
+  }
+
+  UnreadableSegments unreadable() {
+    return unreadable;
   }
 
   /** Like {@link PartitionLog#fetch}. */
@@ -197,19 +202,22 @@ public final class RemoteReader {
         key,
         Manifest.class,
         sizeBytes,
-        () -> {
-          StoredFile file = StoredFile.open(source, key);
-          ChunkIndex index = new ChunkIndex(file.attachment());
-          if (file.sizeBytes() != segment.sizeBytes()
-              || index.baseOffset(0) != segment.baseOffset()
-              || index.baseOffset(index.count()) != segment.nextOffset()) {
-            throw StoreException.damaged(key + StoredFile.MANIFEST, "it describes another segment");
-          }
-          return new Manifest(file, index);
-        });
+        () -> unreadable.track(key, () -> readManifest(source, key, segment)));
   }
 
-  private static RemoteCache.Item<ByteBuffer> chunk(String key, Manifest manifest, int chunk) {
+  private static Manifest readManifest(ObjectStore source, String key, RemoteSegment segment)
+      throws StoreException {
+    StoredFile file = StoredFile.open(source, key);
+    ChunkIndex index = new ChunkIndex(file.attachment());
+    if (file.sizeBytes() != segment.sizeBytes()
+        || index.baseOffset(0) != segment.baseOffset()
+        || index.baseOffset(index.count()) != segment.nextOffset()) {
+      throw StoreException.damaged(key + StoredFile.MANIFEST, "it describes another segment");
+    }
+    return new Manifest(file, index);
+  }
+
+  private RemoteCache.Item<ByteBuffer> chunk(String key, Manifest manifest, int chunk) {
     int position = manifest.index().position(chunk);
     int size = manifest.index().sizeBytes(chunk);
     // The download consists of whole blocks.
@@ -222,6 +230,6 @@ public final class RemoteReader {
         new ChunkKey(key, chunk),
         ByteBuffer.class,
         (int) (end - first),
-        () -> manifest.file().read(position, size).asReadOnlyBuffer());
+        () -> unreadable.track(key, () -> manifest.file().read(position, size).asReadOnlyBuffer()));
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
@@ -28,6 +29,7 @@ final class Sweep {
   private static final long UNFINISHED_MILLIS_MAX = TimeUnit.DAYS.toMillis(1);
 
   private final ObjectStore store;
+  private final Ownership ownership;
   private final String namespace;
   private final long term;
   private final long delayMillis;
@@ -37,8 +39,15 @@ final class Sweep {
   private long sweptVersion;
   private boolean completed;
 
-  Sweep(ObjectStore store, String namespace, long term, long delayMillis, InstantSource clock) {
+  Sweep(
+      ObjectStore store,
+      Ownership ownership,
+      String namespace,
+      long term,
+      long delayMillis,
+      InstantSource clock) {
     this.store = store;
+    this.ownership = ownership;
     this.namespace = namespace;
     this.term = term;
     this.delayMillis = delayMillis;
@@ -58,7 +67,7 @@ final class Sweep {
    * @return the number of deleted objects
    */
   int runIfDue(long version, Supplier<Set<String>> inFlight, Supplier<Collection<Tier>> tiers)
-      throws StoreException {
+      throws IOException {
     boolean isIdle = completed && version == sweptVersion && unreferenced.isEmpty();
     if (clock.millis() - sweptMillis
         < (isIdle ? Math.max(IDLE_MILLIS, delayMillis) : delayMillis)) {
@@ -66,6 +75,7 @@ final class Sweep {
     }
     completed = false;
     try {
+      ownership.claim(namespace);
       // In this order: a listed object that is no longer in flight is in the state, or never will
       // be.
       List<ObjectInfo> objects = store.list(TierKeys.group(namespace));

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param backlogBytes the closed segments that have not been uploaded
  */
 record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBytes) {
+
+  boolean hasWork() {
+    return upload != null || offloadOffset > 0;
+  }
+
   /**
    * @param ageMillisMin a younger segment stays local, whatever the limits
    */

@@ -15,7 +15,9 @@ public record TierStatus(
     long downloadFailures,
     long cacheBytes,
     long deletedObjects,
-    long sweepFailures) {
+    long sweepFailures,
+    boolean isFailing,
+    long unreadableSegments) {
   /** Of a node without an object store. */
-  public static final TierStatus NONE = new TierStatus(0, 0, 0, 0, 0, 0, 0, 0, 0);
+  public static final TierStatus NONE = new TierStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, false, 0);
 }

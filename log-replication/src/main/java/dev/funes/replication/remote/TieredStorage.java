@@ -3,10 +3,8 @@ package dev.funes.replication.remote;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.SegmentInfo;
-import dev.funes.log.Tier;
 import dev.funes.replication.TierLimits;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TierCommand;
@@ -19,12 +17,10 @@ import dev.funes.replication.tier.TierKeys;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.state.StateClosedException;
 import dev.funes.store.ObjectStore;
-import dev.funes.store.StoreException;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -33,8 +29,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +44,7 @@ public final class TieredStorage implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TieredStorage.class);
 
   private static final long ROUND_MILLIS = 500;
+  private static final long REREAD_MILLIS = 5_000;
   private static final int UPLOAD_THREADS = 4;
   private static final int DOWNLOAD_THREADS = 32;
 
@@ -55,7 +52,9 @@ public final class TieredStorage implements AutoCloseable {
   private static final long QUEUE_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
   private final ObjectStore store;
-  private final TierLimits limits;
+  private final Ownership ownership;
+  private final StoreProbe probe;
+  private final TierMaintenance maintenance;
   private final Supplier<Collection<DataGroup>> groups;
   private final MetadataGroup metadata;
   private final InstantSource clock;
@@ -64,12 +63,11 @@ public final class TieredStorage implements AutoCloseable {
   private final RemoteReader reader;
   private final ScheduledExecutorService rounds = MaintenanceScheduler.start("tier");
   private final ScheduledExecutorService sweeper = MaintenanceScheduler.start("tier-sweep");
+  private final ScheduledExecutorService prober = MaintenanceScheduler.start("tier-probe");
   private final ExecutorService uploaders = pool("funes-tier-upload-", UPLOAD_THREADS);
   private final ExecutorService downloaders = pool("funes-tier-download-", DOWNLOAD_THREADS);
   private final Set<PartitionId> uploading = ConcurrentHashMap.newKeySet();
-  private final Map<RaftGroupId, Sweep> sweeps = new HashMap<>(); // Only the sweeper uses it.
-  private final LongAdder deletedObjects = new LongAdder();
-  private final LongAdder sweepFailures = new LongAdder();
+
   private volatile long backlogBytes;
 
   /** Closes the store when it is closed. */
@@ -81,18 +79,31 @@ public final class TieredStorage implements AutoCloseable {
       Scrubber scrubber,
       InstantSource clock) {
     this.store = store;
-    this.limits = limits;
     this.groups = groups;
     this.metadata = metadata;
     this.clock = clock;
     this.uploads = new Uploads(store, scrubber::suspect);
     this.cache = new RemoteCache(limits.cacheBytes(), downloaders, System::nanoTime);
     this.reader = new RemoteReader(store, cache);
+    this.ownership =
+        new Ownership(
+            store, () -> Ownership.of(metadata.view().placement(), metadata.view().members()));
+    this.probe = new StoreProbe(ownership);
+    this.maintenance =
+        new TierMaintenance(
+            store, uploads, ownership, reader.unreadable(), limits.deleteDelayMillis(), clock);
   }
 
   public void start() {
     var _ = MaintenanceScheduler.every(rounds, ROUND_MILLIS, this::round);
     var _ = MaintenanceScheduler.every(sweeper, ROUND_MILLIS, this::sweep);
+    var _ = MaintenanceScheduler.every(sweeper, REREAD_MILLIS, this::reread);
+    var _ = MaintenanceScheduler.every(prober, ROUND_MILLIS, this::probe);
+  }
+
+  /** Whether some records of a Raft group are only in the object store. */
+  public static boolean hasOffloaded(DataGroup group) {
+    return partitions(group).stream().anyMatch(partition -> partition.log().remoteBytes() > 0);
   }
 
   public RemoteReader reader() {
@@ -115,8 +126,10 @@ public final class TieredStorage implements AutoCloseable {
         cached.downloadedBytes(),
         cached.failures(),
         cached.sizeBytes(),
-        deletedObjects.sum(),
-        sweepFailures.sum());
+        maintenance.deletedObjects(),
+        maintenance.failures(),
+        !failure().isEmpty(),
+        unreadable().stream().mapToLong(UnreadableSegments.OfTopic::segments).sum());
   }
 
   /** Why uploads fail; empty if they do not. */
@@ -124,20 +137,36 @@ public final class TieredStorage implements AutoCloseable {
     return uploads.failure();
   }
 
+  /** Why this node cannot use the store; empty if it can. */
+  public String failure() {
+    String probed = probe.failure();
+    return probed.isEmpty() ? uploads.failure() : probed;
+  }
+
+  /** The topics with remote segments that this node has found unreadable. */
+  public List<UnreadableSegments.OfTopic> unreadable() {
+    return reader.unreadable().isEmpty() ? List.of() : reader.unreadable().byTopic(allPartitions());
+  }
+
   private void round() {
     long backlog = 0;
+    boolean isIdle = true;
     for (DataGroup group : groups.get()) {
       if (group.leads() && metadata.view().featureLevel() >= FeatureLevel.GROWTH) {
         for (Partition partition : partitions(group)) {
           TierPlan plan = plan(partition);
           if (plan != null) {
             backlog += plan.backlogBytes();
+            isIdle &= !plan.hasWork();
             carryOut(group, partition, plan);
           }
         }
       }
     }
     backlogBytes = backlog;
+    if (isIdle) {
+      uploads.idle();
+    }
   }
 
   /** Returns null unless the partition's topic is tiered. */
@@ -156,9 +185,7 @@ public final class TieredStorage implements AutoCloseable {
   }
 
   private void carryOut(DataGroup group, Partition partition, TierPlan plan) {
-    if ((plan.offloadOffset() > 0 || plan.upload() != null)
-        && !uploads.isPaused(partition.id())
-        && uploading.add(partition.id())) {
+    if (plan.hasWork() && !uploads.isPaused(partition.id()) && uploading.add(partition.id())) {
       enqueue(group, partition);
     }
   }
@@ -193,7 +220,18 @@ public final class TieredStorage implements AutoCloseable {
   private boolean advance(DataGroup group, Partition partition) {
     long term = group.readyTerm();
     TierPlan plan = plan(partition);
-    if (term < 0 || plan == null || uploads.isPaused(partition.id())) {
+    if (term < 0 || plan == null || !plan.hasWork() || uploads.isPaused(partition.id())) {
+      return false;
+    }
+    String namespace = TierRows.namespace(group.state().rows());
+    if (namespace == null) {
+      String chosen = TierKeys.newNamespace(metadata.view().placement().clusterId(), group.id());
+      return group.propose(new TierCommand.SetNamespace(chosen)).join() instanceof Outcome.Done;
+    }
+    try {
+      ownership.claim(namespace); // Another owner would delete this cluster's objects.
+    } catch (IOException e) {
+      uploads.failed(e);
       return false;
     }
     boolean offloads = plan.offloadOffset() > 0;
@@ -203,11 +241,6 @@ public final class TieredStorage implements AutoCloseable {
     SegmentInfo segment = plan.upload();
     if (segment == null) {
       return offloads;
-    }
-    String namespace = TierRows.namespace(group.state().rows());
-    if (namespace == null) {
-      String chosen = TierKeys.newNamespace(metadata.view().placement().clusterId(), group.id());
-      return group.propose(new TierCommand.SetNamespace(chosen)).join() instanceof Outcome.Done;
     }
     return uploads.upload(
         new Uploads.Leadership(group, term),
@@ -228,49 +261,32 @@ public final class TieredStorage implements AutoCloseable {
   }
 
   private void sweep() {
-    for (DataGroup group : groups.get()) {
-      long term = group.readyTerm();
-      String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
-      if (namespace == null) {
-        sweeps.remove(group.id());
-        continue;
-      }
-      if (group.groupState().checkpointer().isHeld()) {
-        continue; // A backup may still copy the segments that the tiers have dropped.
-      }
-      Sweep sweep = sweeps.get(group.id());
-      if (sweep == null || sweep.term() != term) {
-        sweep = new Sweep(store, namespace, term, limits.deleteDelayMillis(), clock);
-        sweeps.put(group.id(), sweep);
-      }
-      try {
-        deletedObjects.add(sweep.runIfDue(version(group), uploads::inFlight, () -> tiers(group)));
-      } catch (StateClosedException e) {
-        LOG.debug("the replica is being replaced or the node is shutting down", e);
-      } catch (StoreException | RuntimeException e) {
-        sweepFailures.increment();
-        if (!sweeper.isShutdown()) {
-          LOG.warn("cannot delete old segments from the object store: {}", e.getMessage());
-        }
-      }
+    if (probe.failure().isEmpty()) {
+      groups.get().forEach(group -> maintenance.run(group, probe.incidents()));
     }
   }
 
-  /**
-   * Reads the rows, which fail once the replica is closed, whereas its partitions would be empty.
-   */
-  private static Collection<Tier> tiers(DataGroup group) {
-    return TierRows.read(group.state().rows()).values();
+  private void reread() {
+    if (!reader.unreadable().isEmpty() && probe.failure().isEmpty()) {
+      reader.unreadable().retry(allPartitions());
+    }
   }
 
-  /** Changes when the first segment of a tier changes, and with each upload. */
-  private long version(DataGroup group) {
-    long version = uploads.failures() + uploads.uploadedBytes();
-    for (Partition partition : partitions(group)) {
-      Tier tier = partition.log().tier();
-      version += tier.isEmpty() ? 0 : tier.segments().getFirst().name().hashCode();
+  private void probe() {
+    try {
+      probe.runIfDue(
+          metadata.leads(),
+          groups.get().stream()
+              .filter(group -> group.readyTerm() >= 0)
+              .flatMap(group -> Stream.ofNullable(TierRows.namespace(group.state().rows())))
+              .toList());
+    } catch (StateClosedException e) {
+      LOG.debug("the replica is being replaced or the node is shutting down", e);
     }
-    return version;
+  }
+
+  private List<Partition> allPartitions() {
+    return groups.get().stream().flatMap(group -> partitions(group).stream()).toList();
   }
 
   private static Collection<Partition> partitions(DataGroup group) {
@@ -293,7 +309,7 @@ public final class TieredStorage implements AutoCloseable {
   /** Interrupts the calls in flight. They use no file channel that the partitions share. */
   @Override
   public void close() {
-    List.of(rounds, sweeper, uploaders, downloaders).forEach(ExecutorService::shutdownNow);
+    List.of(rounds, sweeper, prober, uploaders, downloaders).forEach(ExecutorService::shutdownNow);
     store.close();
   }
 }

@@ -74,6 +74,7 @@ final class Uploads {
   private long pauseMillis;
   private long failedNanos;
   private String failure = "";
+  private boolean writeFailed;
 
   Uploads(ObjectStore store, Repairs repairs) {
     this.store = store;
@@ -128,9 +129,11 @@ final class Uploads {
     return true;
   }
 
-  private boolean confirm(Source source, String key) {
+  /** Returns true if the store has one segment, after uploading it again if necessary. */
+  boolean confirm(Source source, String key) {
     try {
       verify(key, source.segment().sizeBytes());
+      confirmed();
       return true;
     } catch (StoreException e) {
       if (!e.isDamage()) {
@@ -212,20 +215,40 @@ final class Uploads {
       if (source.isGone()) {
         LOG.debug("segment {} was deleted during its upload", key, e);
       } else {
-        failed(e);
+        uploadFailed(e);
       }
     }
     return OptionalLong.empty();
+  }
+
+  /** Ends the report of a failure once nothing is left to retry. */
+  synchronized void idle() {
+    if (System.nanoTime() - failedNanos > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
+      pauseMillis = 0;
+    }
+  }
+
+  /** A successful read does not show that writes work again. */
+  private synchronized void confirmed() {
+    if (!writeFailed) {
+      succeeded();
+    }
   }
 
   private synchronized void succeeded() {
     if (pauseMillis > 0) {
       LOG.info("uploads to the object store have resumed");
     }
+    writeFailed = false;
     pauseMillis = 0;
   }
 
-  private synchronized void failed(Exception e) {
+  private synchronized void uploadFailed(Exception e) {
+    writeFailed = true;
+    failed(e);
+  }
+
+  synchronized void failed(Exception e) {
     failures.increment();
     failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
     if (pauseMillis == 0) {

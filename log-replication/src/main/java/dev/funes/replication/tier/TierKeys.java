@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * segment's objects add a suffix. No two uploads use the same key.
  */
 public final class TierKeys {
+  /** The prefix of all namespaces. */
+  public static final String ROOT = "tier/";
+
   private static final Pattern OBJECT =
       Pattern.compile("(.*/\\d{20}-(\\d{1,18})-[0-9a-f]{8})\\.[a-z]+");
 
@@ -31,7 +34,12 @@ public final class TierKeys {
 
   /** The prefix of all keys of a Raft group. */
   public static String group(String namespace) {
-    return "tier/" + namespace + "/";
+    return ROOT + namespace + "/";
+  }
+
+  /** The object that names the cluster of a namespace. */
+  public static String owner(String namespace) {
+    return group(namespace) + "owner";
   }
 
   public static String partition(String namespace, PartitionId id) {

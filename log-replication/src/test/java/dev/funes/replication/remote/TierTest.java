@@ -35,6 +35,7 @@ import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
 import dev.funes.store.StoredFile;
+import dev.funes.store.backup.Owner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -267,7 +268,8 @@ class TierTest {
     }
     store.put(tier.prefix() + TierKeys.newName(1, TERM - 1) + ".data", new byte[1]);
     AtomicLong now = new AtomicLong();
-    Sweep sweep = new Sweep(store, "space", TERM, 100, () -> Instant.ofEpochMilli(now.get()));
+    Sweep sweep =
+        new Sweep(store, ownership("a"), "space", TERM, 100, () -> Instant.ofEpochMilli(now.get()));
 
     List<Integer> deleted = new ArrayList<>();
     for (long millis : new long[] {0, 99, 100}) {
@@ -279,9 +281,32 @@ class TierTest {
     assertThat(store.list(""))
         .extracting(ObjectInfo::key)
         .containsAll(kept)
-        .hasSize(kept.size() + 2);
+        .contains(TierKeys.owner("space"))
+        .hasSize(kept.size() + 3);
     assertThat(whenCached(() -> reader.fetch(log(), log().logStartOffset(), 1)))
         .isInstanceOf(Fetch.Batches.class);
+  }
+
+  @Test
+  void aSweepLeavesTheNamespaceOfAnotherClusterAlone() throws IOException {
+    offload(1);
+    ownership("").claim("space");
+    ownership("a").claim("space");
+    List<ObjectInfo> before = store.list("");
+
+    for (String uuid : List.of("b", "")) {
+      Sweep sweep = new Sweep(store, ownership(uuid), "space", TERM, 0, () -> Instant.EPOCH);
+      for (int i = 0; i < 2; i++) {
+        assertThatThrownBy(() -> sweep.runIfDue(0, Set::of, List::of))
+            .hasMessage("tier/space/ belongs to cluster prod (a)");
+      }
+    }
+
+    assertThat(store.list("")).isEqualTo(before);
+  }
+
+  private Ownership ownership(String uuid) {
+    return new Ownership(store, () -> new Owner(uuid, "prod", List.of(), List.of()));
   }
 
   private void assertSameRetention(LogSettings settings) throws IOException {

@@ -3,6 +3,7 @@ package dev.funes.store.backup;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -33,6 +34,31 @@ public record BackupManifest(
     if (parts.isEmpty() || !cluster.matches("[ -~]+")) {
       throw new IllegalArgumentException("a backup needs a cluster name and its metadata");
     }
+  }
+
+  /**
+   * Empty if the cluster had no UUID. It is stored as the identity of the first part, because older
+   * versions that share the store reject a manifest with an unknown field.
+   */
+  public String clusterUuid() {
+    return parts.getFirst().identity();
+  }
+
+  /** Returns a copy that belongs to the cluster with this UUID. */
+  public BackupManifest withClusterUuid(String uuid) {
+    List<BackupFile> marked = new ArrayList<>(parts);
+    BackupFile first = parts.getFirst();
+    marked.set(0, new BackupFile(first.name(), first.sizeBytes(), uuid, first.chunks()));
+    return new BackupManifest(
+        id,
+        cluster,
+        timeMillis,
+        featureLevel,
+        topics,
+        partitions,
+        sizeBytes,
+        uploadedBytes,
+        marked);
   }
 
   /** Returns an id such as {@code 20261226-191500-3fa9}. */

@@ -1,0 +1,12 @@
+package dev.funes.cli.backup;
+
+import dev.funes.cli.console.Subcommands;
+import picocli.CommandLine.Command;
+
+/** {@code funes tier}. */
+@Command(
+    name = "tier",
+    description = "Inspect tiered storage in an object store.",
+    subcommands = NamespacesCommand.class,
+    footer = {"%nExamples:", "  funes tier namespaces --config cluster.yaml"})
+public final class TierCommand extends Subcommands {}

@@ -1,0 +1,110 @@
+package dev.funes.replication.remote;
+
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.log.Tier;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.disk.Partitions.Partition;
+import dev.funes.replication.tier.TierRows;
+import dev.funes.state.StateClosedException;
+import dev.funes.store.ObjectStore;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the audits and sweeps of the Raft groups that a node leads. One thread runs it; any may read
+ * its counts.
+ */
+final class TierMaintenance {
+  private static final Logger LOG = LoggerFactory.getLogger(TierMaintenance.class);
+
+  private record Tasks(Sweep sweep, Audit audit) {}
+
+  private final ObjectStore store;
+  private final Uploads uploads;
+  private final Ownership ownership;
+  private final UnreadableSegments unreadable;
+  private final long delayMillis;
+  private final InstantSource clock;
+  private final Map<RaftGroupId, Tasks> tasks = new HashMap<>();
+  private final LongAdder deletedObjects = new LongAdder();
+  private final LongAdder failures = new LongAdder();
+
+  TierMaintenance(
+      ObjectStore store,
+      Uploads uploads,
+      Ownership ownership,
+      UnreadableSegments unreadable,
+      long delayMillis,
+      InstantSource clock) {
+    this.store = store;
+    this.uploads = uploads;
+    this.ownership = ownership;
+    this.unreadable = unreadable;
+    this.delayMillis = delayMillis;
+    this.clock = clock;
+  }
+
+  long deletedObjects() {
+    return deletedObjects.sum();
+  }
+
+  long failures() {
+    return failures.sum();
+  }
+
+  void run(DataGroup group, long incidents) {
+    try {
+      long term = group.readyTerm();
+      String namespace = term < 0 ? null : TierRows.namespace(group.state().rows());
+      if (namespace == null) {
+        tasks.remove(group.id());
+        return;
+      }
+      Tasks current = tasks.get(group.id());
+      if (current == null || current.sweep().term() != term) {
+        current =
+            new Tasks(
+                new Sweep(store, ownership, namespace, term, delayMillis, clock),
+                new Audit(store, namespace, uploads, unreadable));
+        tasks.put(group.id(), current);
+      }
+      Collection<Partition> partitions = group.groupState().partitions().all();
+      current.audit().runIfDue(incidents, partitions);
+      // A backup may still copy the segments that the tiers have dropped.
+      if (!group.groupState().checkpointer().isHeld()) {
+        deletedObjects.add(
+            current.sweep().runIfDue(version(partitions), uploads::inFlight, () -> tiers(group)));
+      }
+    } catch (StateClosedException e) {
+      LOG.debug("the replica is being replaced or the node is shutting down", e);
+    } catch (IOException | RuntimeException e) {
+      failures.increment();
+      if (!Thread.currentThread().isInterrupted()) {
+        LOG.warn("cannot list or delete segments in the object store: {}", e.getMessage());
+      }
+    }
+  }
+
+  /**
+   * Reads the rows, which fail once the replica is closed, whereas its partitions would be empty.
+   */
+  private static Collection<Tier> tiers(DataGroup group) {
+    return TierRows.read(group.state().rows()).values();
+  }
+
+  /** Changes when the first segment of a tier changes, and with each upload. */
+  private long version(Collection<Partition> partitions) {
+    long version = uploads.failures() + uploads.uploadedBytes();
+    for (Partition partition : partitions) {
+      Tier tier = partition.log().tier();
+      version += tier.isEmpty() ? 0 : tier.segments().getFirst().name().hashCode();
+    }
+    return version;
+  }
+}
