@@ -25,6 +25,8 @@ import dev.funes.record.Compression;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
+import java.net.Socket;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,6 +95,18 @@ class MonitoringTest {
     }
     eventually(() -> scrapeAll("admin")); // Pauses are counted from the first scrape.
     System.gc();
+    // A counter appears with its first drop.
+    eventually(MonitoringTest::publishUnroutableMessage);
+  }
+
+  private static void publishUnroutableMessage() throws IOException {
+    String[] address = CLUSTER.address("stomp", 1).split(":", 2);
+    String frames = "CONNECT\naccept-version:1.2\nhost:/\n\n\0" + "SEND\ndestination:/exchange/amq.direct/unbound\nreceipt:sent\n\n\0" + "DISCONNECT\nreceipt:done\n\n\0";
+    try (Socket socket = TestHttp.tls(CLUSTER, "admin").getSocketFactory().createSocket(address[0], Integer.parseInt(address[1]))) {
+      socket.setSoTimeout(60_000);
+      socket.getOutputStream().write(frames.getBytes(UTF_8));
+      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).contains("receipt-id:sent");
+    }
   }
 
   @Test
@@ -156,7 +170,7 @@ class MonitoringTest {
               .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
           assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
           assertThat(scrape.sum("funes_ready")).isEqualTo(3);
-          assertThat(scrape.sum("funes_partitions")).isEqualTo(6);
+          assertThat(scrape.sum("funes_partitions")).isEqualTo(9);
           assertThat(scrape.sum("funes_group_lag_records")).isEqualTo(4);
           assertThat(scrape.sum("funes_disk_free_bytes"))
               .isBetween(1.0, scrape.sum("funes_disk_size_bytes"));
