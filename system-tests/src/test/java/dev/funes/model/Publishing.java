@@ -1,0 +1,195 @@
+package dev.funes.model;
+
+import static dev.funes.model.Clients.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.ShutdownSignalException;
+import dev.funes.client.FunesException;
+import dev.funes.client.TransactionState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.eclipse.paho.client.mqttv3.MqttException;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/** The steps that publish. The node may reject a message only for a reason that the model knows. */
+final class Publishing implements AutoCloseable {
+  private final Clients clients;
+  private final Model model;
+  private final Subscribers subscribers;
+  private final Set<String> transactionTopics = new HashSet<>();
+  private final Set<String> changedTopics = new HashSet<>();
+  private final Map<Copy, Copy.State> statesAfterCommit = new HashMap<>();
+  private final List<Message> uncommittedForSubscribers = new ArrayList<>();
+  private OpenTransaction transaction;
+  private int lastId;
+
+  Publishing(Clients clients, Model model, Subscribers subscribers) {
+    this.clients = clients;
+    this.model = model;
+    this.subscribers = subscribers;
+  }
+
+  String publish(Step step) throws Exception {
+    Protocol protocol = step.get("via", Protocol.class);
+    // MQTT reaches only one exchange.
+    String topic =
+        protocol == Protocol.MQTT && Model.isExchange(step.get("to"))
+            ? Model.AMQ_TOPIC
+            : step.get("to");
+    List<Integer> accepted = new ArrayList<>();
+    Protocol.Sender sender = protocol.open(clients, topic);
+    try (var _ = sender.client()) {
+      for (Message message :
+          messages(
+              protocol,
+              topic,
+              step.get("keys"),
+              step.get("body", Message.Body.class),
+              step.get("time", Message.Time.class))) {
+        try {
+          sender.send().send(message);
+        } catch (ExecutionException
+            | IOException
+            | FunesException
+            | ShutdownSignalException
+            | MqttException
+            | AwsServiceException e) {
+          if (!mayReject(protocol, topic, message)) {
+            throw e;
+          }
+          model.count("rejected");
+          return accepted + ", rejected " + message.id();
+        }
+        assertThat(model.topics.get(topic).objections(message))
+            .as("rules of %s that the accepted %s breaks", topic, message)
+            .isEmpty();
+        accept(protocol, topic, message);
+        if (topic.equals(Model.AMQ_TOPIC)) {
+          subscribers.expect(message);
+        }
+        accepted.add(message.id());
+      }
+    }
+    return accepted.toString();
+  }
+
+  private boolean mayReject(Protocol protocol, String topic, Message message) {
+    boolean isAllOrNothing =
+        protocol == Protocol.AMQP
+            || protocol == Protocol.AWS
+            || (protocol == Protocol.STOMP && !topic.equals(Model.AMQ_TOPIC));
+    return model.topics.get(topic).rejects(message)
+        || (isAllOrNothing && topic.equals(Model.AMQ_TOPIC) && subscribers.inboxRejects(message))
+        || (isAllOrNothing
+            && model.targets(topic).stream().anyMatch(queue -> queue.rules().rejects(message)));
+  }
+
+  private List<Copy> accept(Protocol protocol, String topic, Message message) {
+    model.count("accepted");
+    return model.accept(
+        topic,
+        message,
+        Model.isExchange(topic) && protocol.writesRecords()
+            ? Copy.Route.ROUTED
+            : Copy.Route.DIRECT);
+  }
+
+  /** Creates the messages of a step, without the properties that its protocol cannot send. */
+  private List<Message> messages(
+      Protocol protocol, String topic, String keys, Message.Body body, Message.Time time) {
+    // The model could not tell when an expired message is routed or forwarded.
+    boolean isForwarded = Model.isExchange(topic) || topic.equals(QueueKind.JOBS.queue);
+    boolean hasTime = protocol.writesRecords() && !(time == Message.Time.EXPIRED && isForwarded);
+    boolean isAvro =
+        model.topics.get(topic).subject().equals(Message.AVRO_SUBJECT)
+            && protocol != Protocol.AWS
+            && body != Message.Body.INVALID;
+    boolean needsKey = protocol == Protocol.AWS && topic.equals(QueueKind.FIFO.queue);
+    List<Message> messages = new ArrayList<>();
+    for (int i = 0; i < keys.length(); i++) {
+      boolean hasKey = needsKey || (keys.charAt(i) != '-' && protocol != Protocol.MQTT);
+      messages.add(
+          new Message(
+              ++lastId,
+              hasKey ? keys.substring(i, i + 1) : null,
+              body,
+              hasTime ? time : Message.Time.NOW,
+              isAvro));
+    }
+    return messages;
+  }
+
+  String transact(Step step) throws Exception {
+    Protocol protocol = step.get("via", Protocol.class);
+    String topic = step.get("to");
+    if (changedTopics.contains(topic)) {
+      endTransaction(true); // Its producer has cached the former topic.
+    }
+    if (transaction == null) {
+      transaction = OpenTransaction.begin(clients, protocol);
+    }
+    transactionTopics.add(topic);
+    List<Message> messages =
+        messages(protocol, topic, step.get("keys"), Message.Body.PLAIN, Message.Time.NOW);
+    for (Message message : messages) {
+      transaction.write().send(topic, message);
+      for (Copy copy : accept(protocol, topic, message)) {
+        statesAfterCommit.put(copy, copy.state);
+        copy.state = Copy.State.UNCOMMITTED;
+      }
+      if (topic.equals(Model.AMQ_TOPIC)) {
+        uncommittedForSubscribers.add(message);
+      }
+    }
+    return messages.stream().map(Message::id).toList().toString();
+  }
+
+  void topicChanged(String topic) {
+    if (transactionTopics.contains(topic)) {
+      changedTopics.add(topic);
+    }
+  }
+
+  boolean transactionBlocksRouting() {
+    return transactionTopics.stream().anyMatch(Model::isExchange);
+  }
+
+  String endTransaction(boolean commit) {
+    if (transaction == null) {
+      return "none is open";
+    }
+    (commit ? transaction.commit() : transaction.abort()).run();
+    close();
+    eventually(
+        () ->
+            assertThat(clients.admin().transactions().list())
+                .noneMatch(
+                    info ->
+                        info.state() == TransactionState.COMMITTING
+                            || info.state() == TransactionState.ABORTING));
+    statesAfterCommit.forEach((copy, state) -> copy.state = commit ? state : Copy.State.ABORTED);
+    if (commit) {
+      uncommittedForSubscribers.forEach(subscribers::expect);
+    }
+    statesAfterCommit.clear();
+    uncommittedForSubscribers.clear();
+    transactionTopics.clear();
+    changedTopics.clear();
+    model.count("transactions");
+    return "";
+  }
+
+  @Override
+  public void close() {
+    if (transaction != null) {
+      transaction.close().run();
+      transaction = null;
+    }
+  }
+}

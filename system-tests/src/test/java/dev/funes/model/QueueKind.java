@@ -1,0 +1,108 @@
+package dev.funes.model;
+
+import dev.funes.client.Admin;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.NewQueue;
+import dev.funes.client.QueueSettings;
+import dev.funes.client.TopicSettings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The queues that a sequence can use. */
+enum QueueKind {
+  PLAIN("plain"),
+  /** Ordered by key, with two partitions. */
+  ORDERED("ordered"),
+  FILTERED("filtered"),
+  /** Filtered, on a topic with an Avro schema. */
+  AVRO("avro"),
+  /** On a topic that it does not own. Discards its dead letters. */
+  ATTACHED("attached"),
+  /** Declared over AMQP, with a dead-letter exchange. */
+  JOBS("jobs"),
+  /** A second queue on the topic of {@link #JOBS}. */
+  AUDIT("audit"),
+  SQS("sqs"),
+  FIFO("sqs.fifo");
+
+  final String queue;
+
+  QueueKind(String queue) {
+    this.queue = queue;
+  }
+
+  static QueueKind of(String queue) {
+    return Stream.of(values()).filter(kind -> kind.queue.equals(queue)).findAny().orElseThrow();
+  }
+
+  String topic() {
+    return this == AUDIT ? JOBS.queue : queue;
+  }
+
+  boolean isOrdered() {
+    return this == ORDERED || this == FIFO;
+  }
+
+  boolean isFiltered() {
+    return this == FILTERED || this == AVRO;
+  }
+
+  boolean holdsRetention() {
+    return this != ATTACHED && this != AUDIT;
+  }
+
+  void create(Clients clients) throws Exception {
+    Admin admin = clients.admin();
+    QueueSettings settings =
+        QueueSettings.DEFAULTS
+            .withLeaseMillis(Lease.DURATION.toMillis())
+            .withDeliveriesMax(QueueSettings.UNLIMITED);
+    NewQueue named = NewQueue.named(queue).withSettings(settings);
+    switch (this) {
+      case PLAIN -> admin.queues().create(named);
+      case ORDERED ->
+          admin
+              .queues()
+              .create(named.withPartitions(2).withSettings(settings.withOrderedByKey(true)));
+      case FILTERED, AVRO -> {
+        admin.queues().create(queue, settings.withFilter("json.wanted == true"));
+        if (this == AVRO) {
+          admin.alterTopicConfigs(queue, Map.of("schema.subject", Message.AVRO_SUBJECT), List.of());
+        }
+      }
+      case ATTACHED -> {
+        if (admin.listTopics().stream().noneMatch(topic -> topic.name().equals(queue))) {
+          admin.createTopic(queue, 1, TopicSettings.DEFAULTS);
+        }
+        admin
+            .queues()
+            .create(
+                named
+                    .withStartAtEnd(true)
+                    .withSettings(settings.withDeadLetters(DeadLetterPolicy.DISCARD)));
+      }
+      case JOBS ->
+          clients
+              .channel()
+              .queueDeclare(
+                  queue,
+                  true,
+                  false,
+                  false,
+                  Map.of("x-dead-letter-exchange", Model.exchangeOf(Model.DEAD_LETTERS)));
+      case AUDIT -> admin.queues().create(named.withTopic(topic()).withStartAtEnd(true));
+      case SQS, FIFO -> {
+        Map<String, String> attributes = new HashMap<>();
+        attributes.put("VisibilityTimeout", Long.toString(Lease.DURATION.toSeconds()));
+        if (this == FIFO) {
+          attributes.put("FifoQueue", "true");
+        }
+        clients
+            .sqs()
+            .createQueue(request -> request.queueName(queue).attributesWithStrings(attributes));
+      }
+    }
+  }
+}

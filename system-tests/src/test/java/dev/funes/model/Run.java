@@ -1,0 +1,95 @@
+package dev.funes.model;
+
+import static dev.funes.model.Clients.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.server.testing.FunesCluster;
+import java.util.List;
+import java.util.Objects;
+import org.eclipse.paho.client.mqttv3.MqttException;
+
+/** The state of one sequence, and the steps that involve all of it. Used by one thread. */
+final class Run implements AutoCloseable {
+  final Model model = new Model();
+  final Subscribers subscribers;
+  final Publishing publishing;
+  final Consuming consuming;
+  final Changes changes;
+  private final FunesCluster cluster;
+  private final Clients clients;
+
+  Run(FunesCluster cluster, Clients clients) {
+    this.cluster = cluster;
+    this.clients = clients;
+    subscribers = new Subscribers(clients, model);
+    publishing = new Publishing(clients, model, subscribers);
+    consuming = new Consuming(clients, model);
+    changes = new Changes(this, clients, model);
+  }
+
+  void start() throws Exception {
+    Message.registerSchemas(clients.admin());
+    changes.declare(Model.FANOUT);
+    changes.declare(Model.DEAD_LETTERS);
+    changes.awaitRouter(Model.AMQ_TOPIC);
+    changes.awaitRouter(Model.FANOUT);
+    awaitRouting();
+    subscribers.connect();
+    changes.readTopics();
+  }
+
+  QueueModel queue(Step step) {
+    return Objects.requireNonNull(
+        model.queues.get(QueueKind.of(step.get("queue"))), "no step has created the queue");
+  }
+
+  /** Waits until every accepted message and dead letter is in the topics of its queues. */
+  void awaitRouting() {
+    if (publishing.transactionBlocksRouting()) {
+      publishing.endTransaction(true);
+    }
+    for (String topic : List.of(Model.FANOUT, Model.AMQ_TOPIC)) {
+      eventually(
+          () -> {
+            var exchange = clients.admin().exchanges().describe("/", Model.exchangeOf(topic));
+            assertThat(exchange.incomplete()).as("incomplete figures of %s", topic).isFalse();
+            assertThat(exchange.waiting()).as("unrouted records in %s", topic).isZero();
+          });
+    }
+    consuming.awaitForwarding();
+  }
+
+  /** Routing, forwarding, leases and a transaction may all be in progress. */
+  String restart(boolean kill) throws Exception {
+    if (kill) {
+      cluster.kill(1);
+    } else {
+      cluster.stop(1);
+    }
+    clients.close();
+    consuming.abandon("amqp");
+    cluster.restart(1);
+    cluster.awaitLeaders();
+    subscribers.connect();
+    model.queues.values().forEach(queue -> queue.sawRestart = true);
+    model.count("restarts");
+    return "";
+  }
+
+  String verify() throws Exception {
+    publishing.endTransaction(true);
+    awaitRouting();
+    for (QueueModel queue : model.queues.values()) {
+      consuming.drain(queue);
+    }
+    subscribers.verify();
+    return "";
+  }
+
+  @Override
+  public void close() throws MqttException {
+    try (subscribers) {
+      publishing.close();
+    }
+  }
+}
