@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code funes queue}, {@code funes exchange}, {@code funes session} and {@link QueueConsumer}
  * against a node.
  */
+@Tag("slow")
 class QueueCommandsTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
 

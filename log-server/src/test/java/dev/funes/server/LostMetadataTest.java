@@ -22,12 +22,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node leads a raft group, and has lost what it knew of the topics. */
 @Timeout(240)
+@Tag("slow")
 class LostMetadataTest {
   private static final String GROUP = "billing";
   private static final Duration PATIENCE = Duration.ofMinutes(1);

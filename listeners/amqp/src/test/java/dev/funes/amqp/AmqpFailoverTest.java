@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Clients of different nodes, while the leader of their queue stops. */
+@Tag("slow")
 class AmqpFailoverTest {
   @RegisterExtension
   static final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("amqp");

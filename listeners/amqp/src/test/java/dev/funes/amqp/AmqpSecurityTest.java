@@ -37,10 +37,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** TLS, logins, access rules and quotas. */
+@Tag("slow")
 class AmqpSecurityTest {
   @RegisterExtension
   static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("amqp");

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A session that moves between nodes. */
+@Tag("slow")
 class MqttFailoverTest {
   @RegisterExtension
   static final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("mqtt");

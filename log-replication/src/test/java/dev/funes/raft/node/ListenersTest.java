@@ -8,11 +8,13 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cluster.NodeId;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("slow")
 class ListenersTest {
 
   private static final NodeId LEADER = new NodeId(1);

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower continues after a copied checkpoint, whatever its own Raft log held before. */
 @Timeout(120)
+@Tag("slow")
 class CheckpointInstallTest {
 
   private static final RaftGroupId GROUP = new RaftGroupId(1);
@@ -110,7 +111,6 @@ class CheckpointInstallTest {
   }
 
   /** As a leader it would later send them to a lagging follower as if they were committed. */
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void formerLeaderKeepsNoUncommittedEntriesBelowTheCheckpoint(boolean copiedBeforeStart)

@@ -47,10 +47,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may change which offset of a consumer group, and what is told of it. */
+@Tag("slow")
 class GroupCommandsTest {
 
   private static final String GROUP = "billing";

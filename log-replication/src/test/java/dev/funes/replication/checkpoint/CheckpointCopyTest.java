@@ -36,10 +36,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A checkpoint on its way from one replica's directory into another's. */
+@Tag("slow")
 class CheckpointCopyTest {
 
   private static final PartitionId PARTITION = new PartitionId(1, 0);

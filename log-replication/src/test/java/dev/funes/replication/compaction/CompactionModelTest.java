@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compacts random histories on three replicas, with a key map smaller than the key set and with
  * appends, trims, restarts and new terms in the middle of rewrites.
  */
+@Tag("slow")
 class CompactionModelTest {
   private static final int KEYS = 80;
   private static final long TOMBSTONE_MILLIS = 4_000;

@@ -45,12 +45,14 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every RPC that a secure node serves is closed to callers without the right identity. */
 @SuppressWarnings("NullAway.Init") // connect() sets the fields
+@Tag("slow")
 final class AuthenticationTest {
   private static final ECKey KEY = TestTokens.newKey("first");
   private static final TokenSettings TOKENS = TestTokens.accepting(KEY);

@@ -38,11 +38,13 @@ import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What operators and members do to a consumer group, each as the other sees it. */
+@Tag("slow")
 class GroupServiceTest {
   @RegisterExtension static final FunesCluster NODE = FunesCluster.ofNodes(1);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The checks see what is wrong, and only that. -Dfunes.seed repeats; -Dfunes.histories is how many.
  */
+@Tag("slow")
 final class ChecksTest {
   private static final long SEED = Long.getLong("funes.seed", System.nanoTime());
   private static final int HISTORIES = Integer.getInteger("funes.histories", 100);

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 
 /** Access rules and quotas, on a node with TLS and access keys. */
+@Tag("slow")
 class SqsAccessTest {
   @RegisterExtension
   static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("aws");

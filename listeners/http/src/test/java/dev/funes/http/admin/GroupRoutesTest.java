@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 class GroupRoutesTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http");

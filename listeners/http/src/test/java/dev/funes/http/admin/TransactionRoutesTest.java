@@ -27,6 +27,7 @@ import dev.funes.server.testing.FunesCluster;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The transaction "secret-job" stays open. It has written to orders and staged an offset of the
  * group billing. Alice may describe the topic and the group, and the watcher only the id.
  */
+@Tag("slow")
 class TransactionRoutesTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http").withSecurity();

@@ -16,12 +16,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Uses the record routes of three nodes, each of which leads only some partitions. */
 @Timeout(180)
+@Tag("slow")
 class RecordFailoverTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withListener("http");

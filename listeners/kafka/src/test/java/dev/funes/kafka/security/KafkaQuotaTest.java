@@ -30,12 +30,14 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Quotas on the Kafka port. Each user has a topic of the same name. Times are only lower bounds.
  */
+@Tag("slow")
 final class KafkaQuotaTest {
   @RegisterExtension
   static final FunesCluster NODE =
