@@ -2,6 +2,7 @@ package dev.funes.http.monitoring;
 
 import static dev.funes.client.AccessRule.Operation.DESCRIBE;
 import static dev.funes.http.monitoring.MonitoringFiles.find;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -26,7 +27,6 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.net.Socket;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,11 +103,18 @@ class MonitoringTest {
 
   private static void publishUnroutableMessage() throws IOException {
     String[] address = CLUSTER.address("stomp", 1).split(":", 2);
-    String frames = "CONNECT\naccept-version:1.2\nhost:/\n\n\0" + "SEND\ndestination:/exchange/amq.direct/unbound\nreceipt:sent\n\n\0" + "DISCONNECT\nreceipt:done\n\n\0";
-    try (Socket socket = TestHttp.tls(CLUSTER, "admin").getSocketFactory().createSocket(address[0], Integer.parseInt(address[1]))) {
+    String frames =
+        "CONNECT\naccept-version:1.2\nhost:/\n\n\0"
+            + "SEND\ndestination:/exchange/amq.direct/unbound\nreceipt:sent\n\n\0"
+            + "DISCONNECT\nreceipt:done\n\n\0";
+    try (Socket socket =
+        TestHttp.tls(CLUSTER, "admin")
+            .getSocketFactory()
+            .createSocket(address[0], Integer.parseInt(address[1]))) {
       socket.setSoTimeout(60_000);
       socket.getOutputStream().write(frames.getBytes(UTF_8));
-      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8)).contains("receipt-id:sent");
+      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+          .contains("receipt-id:sent");
     }
   }
 
