@@ -33,7 +33,7 @@ class NodeModelTest {
     if (file != null) {
       return Stream.of(Sequence.parse(file, Files.readString(Path.of(file))));
     }
-    long first = Long.getLong("funes.seed", System.currentTimeMillis());
+    long first = Long.getLong("funes.seed", 1);
     long end =
         System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("funes.model.seconds", 60));
     return Stream.iterate(
