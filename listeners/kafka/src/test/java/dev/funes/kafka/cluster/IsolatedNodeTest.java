@@ -33,7 +33,15 @@ class IsolatedNodeTest {
     String isolated = cluster.address("kafka", 1);
     try (var producer =
         new KafkaProducer<>(
-            Map.<String, Object>of("bootstrap.servers", isolated, "metadata.max.age.ms", 200),
+            Map.<String, Object>of(
+                "bootstrap.servers",
+                isolated,
+                "metadata.max.age.ms",
+                200,
+                // All nodes are down for a moment, and the client would then forget all but the
+                // first.
+                "metadata.recovery.strategy",
+                "none"),
             new StringSerializer(),
             new StringSerializer())) {
       assertThat(send(producer)).isZero();
