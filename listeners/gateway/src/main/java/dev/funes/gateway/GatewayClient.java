@@ -55,6 +55,11 @@ public interface GatewayClient {
    */
   CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys);
 
+  /**
+   * Like {@link #publish}, but a bound queue that rejects the message only counts it as dropped.
+   */
+  CompletableFuture<Boolean> publishToEach(Message message);
+
   /** Like {@link #publish}, and returns where the message, or its first version, is stored. */
   CompletableFuture<Published> publishAndLocate(Message message, List<String> moreRoutingKeys);
 

@@ -134,6 +134,11 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
+  public CompletableFuture<Boolean> publishToEach(Message message) {
+    return closing ? isClosed() : Futures.call(() -> publisher.publishToEach(message));
+  }
+
+  @Override
   public CompletableFuture<Published> publishAndLocate(
       Message message, List<String> moreRoutingKeys) {
     return closing

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.TopicSession;
 import dev.funes.stomp.frame.Frame;
 import dev.funes.stomp.frame.Rejections;
 import dev.funes.stomp.message.Destination;
@@ -99,7 +100,10 @@ final class Sends {
   }
 
   private CompletableFuture<Boolean> publish(Message message) {
-    return context.gateway().publish(message, List.of());
+    // As in MQTT, one bound queue must not keep a message from the subscribers of a topic.
+    return message.exchange().equals(TopicSession.EXCHANGE)
+        ? context.gateway().publishToEach(message)
+        : context.gateway().publish(message, List.of());
   }
 
   /** A receipt for a queue means that it has the message. A requester, though, may have left. */
