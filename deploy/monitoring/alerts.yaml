@@ -1,4 +1,4 @@
-# Alert rules for Funes. docs/monitoring.md explains each alert.
+# Alert rules for Funes. docs/operations/monitoring.md explains each alert.
 # Give each cluster its own job, with a name that starts with "funes".
 groups:
   - name: funes-availability

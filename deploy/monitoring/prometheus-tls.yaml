@@ -1,4 +1,4 @@
-# Scrapes a cluster that has security on. docs/monitoring.md shows how to create the user.
+# Scrapes a cluster that has security on. docs/operations/monitoring.md shows how to create the user.
 # Relative paths start at the directory of this file.
 global:
   scrape_interval: 15s

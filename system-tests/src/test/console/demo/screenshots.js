@@ -1,5 +1,5 @@
 // Takes screenshots of the cluster of demo/cluster.js: node demo/screenshots.js URL [WORD...]
-// With words, it takes only those whose file name contains one of them. docs/console.png is overview-readme.png.
+// With words, it takes only those whose file name contains one of them. docs/operations/console.png is overview-readme.png.
 import { fileURLToPath } from "node:url";
 import { launchBrowser, openPage } from "../harness/browser.js";
 

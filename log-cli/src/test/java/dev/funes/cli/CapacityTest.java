@@ -41,7 +41,7 @@ class CapacityTest {
         .contains(
             "funes_capacity_used{limit=\"transactional-ids\"} 1.0",
             "funes_capacity_used{limit=\"topic-queues\"} 1.0");
-    String page = Files.readString(Path.of("../docs/capacity.md"));
+    String page = Files.readString(Path.of("../docs/operations/capacity.md"));
     for (Capacity capacity : Capacity.values()) {
       assertThat(page).contains("| `" + capacity.label() + "` |");
     }

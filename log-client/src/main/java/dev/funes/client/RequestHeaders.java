@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record headers of the request-reply protocol (see docs/request-reply.md). Their values are
+ * The record headers of the request-reply protocol (see docs/guide/request-reply.md). Their values are
  * UTF-8 text.
  */
 public final class RequestHeaders {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes requests to a topic and waits for the replies on a reply topic. Requests and replies are
  * ordinary durable records, so they survive a restart of either side, and a late reply can still be
- * retrieved. See docs/request-reply.md.
+ * retrieved. See docs/guide/request-reply.md.
  *
  * <p>Thread-safe; share one requester across an application. Any number of requesters can use the
  * same topics.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ClientExamplesTest {
   @Test
   void showsOnlyCodeThatIsCompiled() throws IOException {
-    DocumentedCode.assertCompiled("client.md", ClientExamples.class);
+    DocumentedCode.assertCompiled("protocols/java-client.md", ClientExamples.class);
   }
 
   @Test

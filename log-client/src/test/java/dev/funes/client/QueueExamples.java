@@ -2,7 +2,7 @@ package dev.funes.client;
 
 import java.time.Duration;
 
-/** The examples of docs/queues.md, compiled. */
+/** The examples of docs/guide/queues.md, compiled. */
 @SuppressWarnings("FutureReturnValueIgnored") // an unconfirmed record is delivered again
 abstract class QueueExamples {
   volatile boolean running;

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class QueueExamplesTest {
   @Test
   void showsOnlyCodeThatIsCompiled() throws IOException {
-    DocumentedCode.assertCompiled("queues.md", QueueExamples.class);
+    DocumentedCode.assertCompiled("guide/queues.md", QueueExamples.class);
   }
 }

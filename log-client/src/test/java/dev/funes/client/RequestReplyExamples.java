@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** The examples of docs/request-reply.md, compiled. */
+/** The examples of docs/guide/request-reply.md, compiled. */
 final class RequestReplyExamples {
   private RequestReplyExamples() {}
 

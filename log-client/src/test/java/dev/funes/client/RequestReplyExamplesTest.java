@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class RequestReplyExamplesTest {
   @Test
   void showsOnlyCodeThatIsCompiled() throws IOException {
-    DocumentedCode.assertCompiled("request-reply.md", RequestReplyExamples.class);
+    DocumentedCode.assertCompiled("guide/request-reply.md", RequestReplyExamples.class);
   }
 }

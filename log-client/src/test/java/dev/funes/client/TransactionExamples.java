@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-/** The examples of docs/transactions.md, compiled. */
+/** The examples of docs/guide/transactions.md, compiled. */
 @SuppressWarnings("FutureReturnValueIgnored") // commit() reports failed sends
 final class TransactionExamples {
   private TransactionExamples() {}

@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class TransactionExamplesTest {
   @Test
   void showsOnlyCodeThatIsCompiled() throws IOException {
-    DocumentedCode.assertCompiled("transactions.md", TransactionExamples.class);
+    DocumentedCode.assertCompiled("guide/transactions.md", TransactionExamples.class);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual, the configuration parser and the DEFAULTS constants agree. */
 class DocumentedDefaultsTest {
-  private static final Path MANUAL = Path.of("../docs/configuration.md");
+  private static final Path MANUAL = Path.of("../docs/reference/configuration.md");
   private static final String REQUIRED_KEYS =
       """
       cluster: demo

@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The example of docs/groups.md: every record counts once in a store, whoever is killed. */
+/** The example of docs/guide/groups.md: every record counts once in a store, whoever is killed. */
 class ExactlyOnceStoreTest {
   private static final int PARTITIONS = 6;
 
@@ -140,7 +140,7 @@ class ExactlyOnceStoreTest {
             .replaceAll("\\s+", "");
     Matcher blocks =
         Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Path.of("../docs/groups.md")));
+            .matcher(Files.readString(Path.of("../docs/guide/groups.md")));
     int count = 0;
     while (blocks.find()) {
       count++;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
     description = "List and describe the exchanges and bindings of AMQP clients.",
     subcommands = {ExchangeListCommand.class, ExchangeDescribeCommand.class},
     footer = {
-      "%nAMQP clients declare and delete exchanges. See docs/amqp.md.",
+      "%nAMQP clients declare and delete exchanges. See docs/protocols/amqp.md.",
       "%nExamples:",
       "  funes exchange list",
       "  funes exchange describe logs"

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
     },
     footer = {
       "%nA queue leases each record of a topic to one consumer at a time, until it is",
-      "acknowledged. To send a record, run 'funes produce TOPIC'. See docs/queues.md.",
+      "acknowledged. To send a record, run 'funes produce TOPIC'. See docs/guide/queues.md.",
       "%nExamples:",
       "  funes queue create jobs",
       "  funes produce jobs --delay 10s hello",

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     description = "List and delete the sessions of MQTT clients.",
     subcommands = {SessionListCommand.class, SessionDeleteCommand.class},
     footer = {
-      "%nSee docs/mqtt.md.",
+      "%nSee docs/protocols/mqtt.md.",
       "%nExamples:",
       "  funes session list",
       "  funes session delete sensor-17"

@@ -59,7 +59,7 @@ final class SettingOptions {
       names = "--filter",
       paramLabel = "EXPR",
       description =
-          "Deliver only records that match this expression; '' selects all. See docs/replay.md.")
+          "Deliver only records that match this expression; '' selects all. See docs/guide/replay.md.")
   private @Nullable String filter;
 
   @Option(

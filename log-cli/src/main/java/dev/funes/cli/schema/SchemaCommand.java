@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
       DeleteCommand.class
     },
     footer = {
-      "%nA subject is a named sequence of schema versions. See docs/schemas.md.",
+      "%nA subject is a named sequence of schema versions. See docs/guide/schemas.md.",
       "%nExamples:",
       "  funes schema register order order.avsc",
       "  funes topic create orders --schema order",

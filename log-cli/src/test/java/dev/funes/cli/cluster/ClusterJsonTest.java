@@ -98,7 +98,7 @@ class ClusterJsonTest {
 
   @Test
   void everyFieldIsDocumented() throws IOException {
-    String manual = Files.readString(Path.of("..", "docs", "cli.md"));
+    String manual = Files.readString(Path.of("..", "docs", "reference", "cli.md"));
     String section =
         manual.substring(
             manual.indexOf("### The cluster as JSON"), manual.indexOf("## Exit codes"));
