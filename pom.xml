@@ -30,9 +30,9 @@
     <module>log-client</module>
     <module>log-broker</module>
     <module>log-server</module>
+    <module>log-gateway</module>
     <module>listeners/common</module>
     <module>listeners/kafka</module>
-    <module>listeners/gateway</module>
     <module>listeners/amqp</module>
     <module>listeners/aws</module>
     <module>listeners/mqtt</module>

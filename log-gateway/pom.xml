@@ -7,7 +7,6 @@
     <groupId>dev.funes</groupId>
     <artifactId>funes</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>listener-gateway</artifactId>
   <name>Funes listener-gateway</name>
